@@ -77,6 +77,7 @@
     <re2j.version>1.8</re2j.version>
     <netty-tcnative.version>2.0.87.Final</netty-tcnative.version>
     <jose4j.version>0.9.7</jose4j.version>
+    <oauth2-oidc-sdk.version>11.39</oauth2-oidc-sdk.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <prometheus-metrics.version>1.10.0</prometheus-metrics.version>
     <jackson.version>2.22.4</jackson.version>
@@ -342,6 +343,11 @@
         <version>${jose4j.version}</version>
       </dependency>
       <dependency>
+        <groupId>com.nimbusds</groupId>
+        <artifactId>oauth2-oidc-sdk</artifactId>
+        <version>${oauth2-oidc-sdk.version}</version>
+      </dependency>
+      <dependency>
         <groupId>org.bouncycastle</groupId>
         <artifactId>bcpkix-jdk18on</artifactId>
         <version>${bouncycastle.version}</version>
@@ -593,6 +599,8 @@
             <environmentVariables>
               <!-- Where commands record the logins of secure clusters; by default that is in the user's home. -->
               <XDG_CONFIG_HOME>${project.build.directory}/config</XDG_CONFIG_HOME>
+              <!-- The launcher then starts no AOT training, which would outlive the test. -->
+              <XDG_CACHE_HOME>/dev/null</XDG_CACHE_HOME>
             </environmentVariables>
           </configuration>
         </plugin>
@@ -618,6 +626,8 @@
             <environmentVariables>
               <!-- Where commands record the logins of secure clusters; by default that is in the user's home. -->
               <XDG_CONFIG_HOME>${project.build.directory}/config</XDG_CONFIG_HOME>
+              <!-- The launcher then starts no AOT training, which would outlive the test. -->
+              <XDG_CACHE_HOME>/dev/null</XDG_CACHE_HOME>
               <BARNABAS_JAVA_OPTS>${test.node.java}</BARNABAS_JAVA_OPTS>
             </environmentVariables>
           </configuration>

@@ -76,6 +76,11 @@
       <groupId>org.bitbucket.b_c</groupId>
       <artifactId>jose4j</artifactId>
     </dependency>
+    <!-- The console's single sign-on. -->
+    <dependency>
+      <groupId>com.nimbusds</groupId>
+      <artifactId>oauth2-oidc-sdk</artifactId>
+    </dependency>
     <!-- Messages of the Kafka protocol as JSON, for the classes of kafka-clients that need it. -->
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>

@@ -4,7 +4,7 @@ package io.barnabas.metadata.rules.access;
  * One entry of an access control list.
  *
  * @param pattern the resources that the rule is about
- * @param principal the user, as {@code User:name}; {@link #ANYBODY} for all users
+ * @param principal a user or a group, as {@code User:name} or {@code Group:name}; {@link #ANYBODY} for all users
  * @param host the host of the caller: an address, a network such as {@code 10.0.0.0/8}, or {@link #ANY}
  * @param operation the operation that the rule allows or denies
  * @param allows whether the rule allows the operation or denies it
@@ -23,7 +23,9 @@ public record AccessRule(ResourcePattern pattern, String principal, String host,
     }
 
     boolean isFor(AccessRules.Caller caller) {
-        return (principal.equals(ANYBODY) || principal.equals(caller.principal()))
+        return (principal.equals(ANYBODY)
+                        || principal.equals(caller.principal())
+                        || caller.groups().contains(principal))
                 && (host.equals(ANY) || caller.isFrom().test(host));
     }
 

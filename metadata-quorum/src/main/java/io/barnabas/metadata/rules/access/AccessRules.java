@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -168,7 +169,8 @@ public record AccessRules(
      * The client whose access is checked.
      *
      * @param principal the user, such as {@code User:anna}
+     * @param groups the user's groups, such as {@code Group:ops}
      * @param isFrom whether the caller's address is the host, or in the network, that a rule names
      */
-    public record Caller(String principal, Predicate<String> isFrom) {}
+    public record Caller(String principal, Set<String> groups, Predicate<String> isFrom) {}
 }

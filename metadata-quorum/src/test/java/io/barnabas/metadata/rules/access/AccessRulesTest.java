@@ -52,7 +52,9 @@ class AccessRulesTest {
                     ResourceKind kind = draw.any(List.of(ResourceKind.TOPIC, ResourceKind.GROUP));
                     String name = draw.any(RandomAccessRules.NAMES);
                     AccessRules.Caller caller = new AccessRules.Caller(
-                            "User:" + user, host -> host.equals(address) || CidrUtils.isInRange(address, host));
+                            "User:" + user,
+                            Set.of(),
+                            host -> host.equals(address) || CidrUtils.isInRange(address, host));
 
                     boolean allowed = switch (rules.judge(caller, operation, kind, name)) {
                         case Verdict.ByRule(AccessRule rule) -> rule.allows();

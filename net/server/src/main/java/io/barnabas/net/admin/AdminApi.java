@@ -19,7 +19,9 @@ public final class AdminApi<Q, A> {
         /** Such a request is written to the audit log. */
         ALTER_CLUSTER,
         /** The handler checks the permissions for the topics that the request concerns. */
-        PER_TOPIC
+        PER_TOPIC,
+        /** Only nodes may send the request, and no user. */
+        OTHER_NODE
     }
 
     /** The node that carries a request out. */

@@ -2,6 +2,7 @@ package io.barnabas.net.admin;
 
 import static io.barnabas.net.admin.AdminApi.Permission.ALTER_CLUSTER;
 import static io.barnabas.net.admin.AdminApi.Permission.DESCRIBE_CLUSTER;
+import static io.barnabas.net.admin.AdminApi.Permission.OTHER_NODE;
 import static io.barnabas.net.admin.AdminApi.Permission.PER_TOPIC;
 import static io.barnabas.net.admin.AdminApi.Routing.ANY_NODE;
 import static io.barnabas.net.admin.AdminApi.Routing.CHOSEN_NODE;
@@ -21,7 +22,9 @@ import io.barnabas.net.admin.message.SetAsideMessages.Batches;
 import io.barnabas.net.admin.message.SetAsideMessages.Contents;
 import io.barnabas.net.admin.message.SetAsideMessages.Listing;
 import io.barnabas.net.admin.message.SetAsideMessages.Query;
+import io.barnabas.net.broker.events.rules.Event;
 import io.barnabas.net.broker.health.rules.Verdict;
+import io.barnabas.net.broker.http.rules.Session;
 import io.barnabas.net.feature.balance.rules.BalanceReport;
 import io.barnabas.net.feature.balance.rules.BalanceRequest;
 import io.barnabas.net.feature.balance.rules.NodeLoad;
@@ -40,6 +43,8 @@ import io.barnabas.net.feature.copy.link.status.rules.LinkStatus;
 import io.barnabas.net.feature.copy.link.status.rules.NodeLinkReport;
 import io.barnabas.net.feature.find.rules.FindQuestion;
 import io.barnabas.net.feature.find.rules.Findings;
+import io.barnabas.net.feature.production.rules.NodeSetup;
+import io.barnabas.net.feature.production.rules.ProductionReport;
 import io.barnabas.tasks.TaskProblem;
 import java.util.ArrayList;
 import java.util.List;
@@ -102,6 +107,44 @@ public final class AdminApis {
     /** Returns the number of ids in the request. */
     public static final AdminApi<Query, Integer> SET_ASIDE_DELETE =
             setAside(ALTER_CLUSTER, new SetAsideEnvelope<>("delete", Integer.class));
+
+    // The production check, events and sessions
+
+    public static final AdminApi<Nothing, ProductionReport> PRODUCTION_CHECK = row(
+            "production check",
+            carrier(DESCRIBE_LOG_DIRS, 4, 10_170, "the production check"),
+            DESCRIBE_CLUSTER,
+            ANY_NODE,
+            new JsonEnvelope<>(Nothing.class, ProductionReport.class));
+
+    public static final AdminApi<Nothing, NodeSetup> NODE_SETUP = row(
+            "node setup",
+            carrier(DESCRIBE_LOG_DIRS, 4, 10_171, "the production check"),
+            OTHER_NODE,
+            CHOSEN_NODE,
+            new JsonEnvelope<>(Nothing.class, NodeSetup.class));
+
+    public static final AdminApi<Event.Query, Event.History> EVENTS = row(
+            "events",
+            carrier(DESCRIBE_LOG_DIRS, 4, 10_172, "events"),
+            DESCRIBE_CLUSTER,
+            ANY_NODE,
+            new JsonEnvelope<>(Event.Query.class, Event.History.class));
+
+    /** Returns the number of entries in the request, like {@link #SHARE_SESSIONS}. */
+    public static final AdminApi<Event.Batch, Integer> SHARE_EVENTS = row(
+            "share events",
+            carrier(DESCRIBE_LOG_DIRS, 4, 10_173, "events"),
+            OTHER_NODE,
+            CHOSEN_NODE,
+            new JsonEnvelope<>(Event.Batch.class, Integer.class));
+
+    public static final AdminApi<Session.Batch, Integer> SHARE_SESSIONS = row(
+            "share sessions",
+            carrier(DESCRIBE_LOG_DIRS, 4, 10_174, "sessions"),
+            OTHER_NODE,
+            CHOSEN_NODE,
+            new JsonEnvelope<>(Session.Batch.class, Integer.class));
 
     // Balancing
 

@@ -7,10 +7,12 @@ import io.barnabas.metadata.StateBudget;
 import io.barnabas.metadata.group.GroupCoordinator;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.net.broker.clock.ClusterClock;
+import io.barnabas.net.broker.events.EventLog;
 import io.barnabas.net.broker.network.rules.NetworkState;
 import io.barnabas.net.broker.offsets.OffsetsView;
 import io.barnabas.net.common.config.NodeSettings;
 import io.barnabas.tasks.TaskRunner;
+import java.util.Collection;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -33,6 +35,18 @@ public interface Broker {
     /** The node that leads the metadata quorum; empty while this node knows none. */
     default Optional<NodeInfo> quorumLeader() {
         return quorum().image().node(quorum().status().leader());
+    }
+
+    /** The registered nodes, without this one. */
+    default Collection<NodeInfo> otherNodes() {
+        return quorum().image().nodes().values().stream()
+                .filter(node -> node.id() != nodeId())
+                .toList();
+    }
+
+    /** The history of the cluster, as far as this node knows it. */
+    default EventLog events() {
+        return new EventLog(nodeId(), this::nowMs);
     }
 
     /** The groups and transactions that this node coordinates. */

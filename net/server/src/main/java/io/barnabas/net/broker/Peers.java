@@ -4,6 +4,7 @@ import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.net.Causes;
 import io.barnabas.net.admin.AdminApi;
 import io.barnabas.net.admin.AdminException;
+import io.barnabas.net.common.security.login.Identity;
 import io.barnabas.net.proto.PageAnswer;
 import io.barnabas.net.proto.PageQuestion;
 import java.net.InetAddress;
@@ -68,10 +69,6 @@ public interface Peers {
     /** Requests a page of another node's console. */
     CompletableFuture<PageAnswer> ask(NodeInfo node, PageQuestion page, Duration timeout);
 
-    /**
-     * A user who has not connected to a Kafka listener.
-     *
-     * @param principal such as {@code User:anna}
-     */
-    record ForwardedUser(String principal, InetAddress address) {}
+    /** A user who has not connected to a Kafka listener. */
+    record ForwardedUser(Identity identity, InetAddress address) {}
 }

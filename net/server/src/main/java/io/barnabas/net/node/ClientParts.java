@@ -18,6 +18,7 @@ import io.barnabas.net.broker.connection.KafkaListenerConfig;
 import io.barnabas.net.broker.connection.ListenerSecurity;
 import io.barnabas.net.broker.connection.PeerRequests;
 import io.barnabas.net.broker.connection.RequestLatencies;
+import io.barnabas.net.broker.events.EventLog;
 import io.barnabas.net.broker.offsets.OffsetsView;
 import io.barnabas.net.broker.transaction.CoordinatorClient;
 import io.barnabas.net.broker.transaction.LedPartitions;
@@ -27,9 +28,11 @@ import io.barnabas.net.common.config.LostTopic;
 import io.barnabas.net.common.security.access.AccessControl;
 import io.barnabas.net.common.security.login.Mechanisms;
 import io.barnabas.net.common.security.quota.ClientQuotas;
+import io.barnabas.net.feature.production.ProductionFeature;
 import io.barnabas.net.node.data.FileNeeds;
 import io.barnabas.net.node.settings.GroupSettingsReader;
 import io.barnabas.net.node.settings.NodeConfig;
+import io.barnabas.net.node.settings.OpenListeners;
 import io.barnabas.net.node.settings.ProtectedListener;
 import io.barnabas.net.node.settings.SizedSettings;
 import io.barnabas.net.raft.ReplicaLinks;
@@ -148,11 +151,13 @@ final class ClientParts {
                 cluster::isCutOff,
                 cluster::network,
                 budget,
+                new EventLog(config.nodeId(), context.clock()::nowMs),
                 config.broker());
     }
 
     /** Returns what the listeners and the features need beside the broker. Their users are the same. */
-    NodeServices.Options options(NodeBroker broker, EncryptedListeners encrypted, SettingsWatch settings)
+    NodeServices.Options options(
+            NodeBroker broker, EncryptedListeners encrypted, SettingsWatch settings, FileNeeds files)
             throws NodeStartException {
         MetadataQuorum quorum = broker.quorum();
         boolean hasLogins = config.listeners().stream().anyMatch(ProtectedListener::hasLogins);
@@ -169,14 +174,17 @@ final class ClientParts {
                                 () -> quorum.image().security().users(),
                                 broker.clock()::loginMs))
                         : Optional.empty(),
+                config.clients().http(),
                 encrypted::validationError,
                 context.storage(),
-                config.metadataDir().resolve("schedules"),
+                config.metadataDir(),
                 new NodeServices.Monitoring(
                         connections,
                         certificates,
                         new RequestLatencies(),
-                        config.http().byPartition()));
+                        config.http().byPartition(),
+                        new ProductionFeature.Site(
+                                files.warning(config.sockets().maxConnections()), OpenListeners.of(config))));
     }
 
     /** Creates the Kafka listeners, without binding their ports yet. */

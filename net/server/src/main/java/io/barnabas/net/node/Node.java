@@ -6,6 +6,7 @@ import io.barnabas.net.node.recovery.RecoveryProgress;
 import io.barnabas.net.node.settings.NodeConfig;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -171,6 +172,12 @@ public final class Node implements AutoCloseable {
                 LOG.error("node {} stops: {}", config.nodeId(), reason);
                 Thread.ofPlatform().name("give-up").start(Node.this::close);
             }
+        }
+
+        @Override
+        public String stopCause() {
+            return Objects.requireNonNullElse(
+                    failure.get(), isSuperseded ? "a recovery began" : "a signal or a command stopped them");
         }
 
         @Override

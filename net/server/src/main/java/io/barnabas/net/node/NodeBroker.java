@@ -15,6 +15,7 @@ import io.barnabas.net.broker.RecordMemory;
 import io.barnabas.net.broker.TopicTraffic;
 import io.barnabas.net.broker.Transactions;
 import io.barnabas.net.broker.clock.ClusterClock;
+import io.barnabas.net.broker.events.EventLog;
 import io.barnabas.net.broker.network.rules.NetworkState;
 import io.barnabas.net.broker.offsets.OffsetsView;
 import io.barnabas.tasks.TaskRunner;
@@ -39,6 +40,7 @@ record NodeBroker(
         BooleanSupplier cutOff,
         Supplier<NetworkState> networkState,
         StateBudget budget,
+        EventLog events,
         BrokerSettings settings)
         implements Broker {
 

@@ -12,11 +12,14 @@ import io.barnabas.net.broker.extension.Extensions;
 import io.barnabas.net.broker.extension.Feature;
 import io.barnabas.net.broker.health.HealthCheck;
 import io.barnabas.net.broker.health.TaskSurvey;
+import io.barnabas.net.broker.http.HttpLogins;
 import io.barnabas.net.broker.http.Page;
 import io.barnabas.net.broker.http.Router;
+import io.barnabas.net.broker.http.Sessions;
 import io.barnabas.net.broker.metrics.NodeMetrics;
 import io.barnabas.net.broker.objectstore.ClusterStorage;
 import io.barnabas.net.common.security.access.AccessControl;
+import io.barnabas.net.common.security.login.HttpSignIn;
 import io.barnabas.net.common.security.login.Mechanisms;
 import io.barnabas.net.common.security.quota.ClientQuotas;
 import io.barnabas.net.feature.backup.BackupFeature;
@@ -27,7 +30,9 @@ import io.barnabas.net.feature.copy.CopyIntake;
 import io.barnabas.net.feature.copy.link.LinkFeature;
 import io.barnabas.net.feature.delay.DelayFeature;
 import io.barnabas.net.feature.delay.intake.ScheduleIntake;
+import io.barnabas.net.feature.events.EventsFeature;
 import io.barnabas.net.feature.find.FindFeature;
+import io.barnabas.net.feature.production.ProductionFeature;
 import io.barnabas.net.feature.schema.SchemaFeature;
 import io.barnabas.net.feature.schema.SchemaRegistry;
 import io.barnabas.net.feature.schema.SchemaValidation;
@@ -56,20 +61,23 @@ public final class NodeServices {
     private final NodeMetrics metrics;
     private final KafkaApis.Hooks hooks;
     private final List<Feature> features;
+    private final Sessions sessions;
+    private final EventsFeature events;
 
     /**
      * The parts of the node that some features need, beside the broker.
      *
      * @param logins the mechanisms by which HTTP requests are authenticated; empty when none are
-     * @param schedules the directory for the indexes of delayed delivery
+     * @param directory the metadata directory, which also has the history of events and the indexes of delayed delivery
      */
     public record Options(
             AccessControl access,
             ClientQuotas quotas,
             Optional<Mechanisms> logins,
+            HttpSignIn signIn,
             NodeChecks.TlsCheck tls,
             ClusterStorage storage,
-            Path schedules,
+            Path directory,
             Monitoring monitoring) {
 
         /** Returns the options of a node without security and files, whose features are never started. */
@@ -78,15 +86,21 @@ public final class NodeServices {
                     new AccessControl(AccessControl.Settings.NONE, () -> AccessRules.NONE),
                     ClientQuotas.NONE,
                     Optional.empty(),
+                    HttpSignIn.PASSWORDS,
                     NodeChecks.TlsCheck.WITHOUT_TLS,
                     new ClusterStorage(),
-                    Path.of("schedules"),
-                    new Monitoring(Map.of(), new Certificates(), new RequestLatencies(), true));
+                    Path.of("metadata"),
+                    new Monitoring(
+                            Map.of(),
+                            new Certificates(),
+                            new RequestLatencies(),
+                            true,
+                            new ProductionFeature.Site(Optional.empty(), List.of())));
         }
     }
 
     /**
-     * The inputs of the metrics.
+     * The inputs of the metrics and of the production check.
      *
      * @param connections the number of connected clients, by listener
      * @param byPartition whether each partition has series of its own
@@ -95,7 +109,8 @@ public final class NodeServices {
             Map<String, IntSupplier> connections,
             Certificates certificates,
             RequestLatencies latencies,
-            boolean byPartition) {}
+            boolean byPartition,
+            ProductionFeature.Site site) {}
 
     public NodeServices(Broker broker, Options options) {
         this.broker = broker;
@@ -134,17 +149,21 @@ public final class NodeServices {
         RecordAccess records = new RecordAccess(access, schemas, options.quotas());
         BalanceFeature balance = new BalanceFeature(broker);
         BackupFeature backup = new BackupFeature(broker, options.storage());
+        this.sessions = new Sessions(broker);
+        this.events = new EventsFeature(broker, access, options.directory().resolve("events.jsonl"));
         this.features = List.of(
+                events,
+                new ProductionFeature(broker, access, health, monitoring.certificates(), monitoring.site()),
                 balance,
                 new LinkFeature(broker),
-                new DelayFeature(broker, access, options.schedules()),
+                new DelayFeature(broker, access, options.directory().resolve("schedules")),
                 new ShareFeature(broker, records),
                 backup,
                 new TierFeature(broker, options.storage(), access, monitoring.byPartition()),
                 new SchemaFeature(broker, schemas, access),
                 new FindFeature(broker, schemas, access, options.quotas()),
                 new TelemetryFeature(broker, access),
-                new ConsoleFeature(broker, records, metrics, options.logins()));
+                new ConsoleFeature(broker, records, metrics, options.logins(), sessions));
         features.forEach(feature -> feature.register(extensions));
         this.hooks = new KafkaApis.Hooks(
                 intake(schemas), backup::beforeDeleting, new NodeChecks(balance::decommission, options.tls()));
@@ -163,6 +182,10 @@ public final class NodeServices {
         return options;
     }
 
+    EventsFeature events() {
+        return events;
+    }
+
     List<Feature> features() {
         return features;
     }
@@ -171,7 +194,8 @@ public final class NodeServices {
     public ApiTable apis(Executor logins) {
         return new ApiTable(
                 KafkaApis.all(broker, extensions, hooks, logins),
-                options.monitoring().latencies());
+                options.monitoring().latencies(),
+                broker.events());
     }
 
     /**
@@ -183,6 +207,10 @@ public final class NodeServices {
     public Router pages(Supplier<Optional<String>> unready, List<String> allowedHosts) {
         Map<String, Page> pages = new HashMap<>(extensions.pages());
         pages.putAll(Router.monitoringPages(unready, health, metrics, options.access()));
-        return new Router(broker, pages, options.logins(), allowedHosts);
+        return new Router(
+                broker,
+                pages,
+                options.logins().map(passwords -> new HttpLogins(broker, passwords, options.signIn(), sessions)),
+                allowedHosts);
     }
 }

@@ -69,6 +69,9 @@ final class NodeStartup {
 
         /** Whether {@link #giveWayToRecovery} is the reason for the stop. */
         boolean isSuperseded();
+
+        /** Returns why the node stops, for the history of events. */
+        String stopCause();
     }
 
     NodeStartup(NodeContext context, RecoveryProgress progress, Owner owner) {
@@ -117,7 +120,7 @@ final class NodeStartup {
                 clients.openGroups(quorum, settings, clients.markerWriter(quorum, host, led, links, nodes), budget);
         CompletableFuture<PeerRequests.Answers> answers = new CompletableFuture<>();
         NodeBroker broker = clients.broker(quorum, groups, host, nodes, answers, budget);
-        NodeServices services = new NodeServices(broker, clients.options(broker, encrypted, settings));
+        NodeServices services = new NodeServices(broker, clients.options(broker, encrypted, settings, files));
         for (Feature feature : services.features()) {
             stopSteps.add(feature.getClass().getSimpleName(), feature::close);
         }
@@ -176,6 +179,7 @@ final class NodeStartup {
             site.openRegistry(config.http().registry().get(), encrypted.first(), pages);
         }
         stopSteps.add("leadership", () -> handOver(quorum, host, member));
+        stopSteps.add("the announcement of the stop", () -> services.events().announceStop(owner.stopCause()));
         synchronized (stopSteps) {
             serving = true;
         }

@@ -11,6 +11,7 @@ import io.barnabas.net.broker.connection.Api;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.PeerRequests;
 import io.barnabas.net.broker.connection.RequestContext;
+import io.barnabas.net.broker.events.rules.Event;
 import io.barnabas.net.common.security.access.Access;
 import io.barnabas.net.common.text.Controls;
 import java.time.Duration;
@@ -137,7 +138,7 @@ public final class AdminDispatcher {
 
     private <Q, A> CompletionStage<ApiMessage> dispatch(Served<Q, A> row, Call call) {
         AdminApi<Q, A> api = row.api();
-        if (!isAllowed(api.permission(), call.context().access())) {
+        if (!isAllowed(api.permission(), call.context())) {
             throw AdminException.denied("you may not " + api.operation() + " the cluster");
         }
         Q request = api.requestIn(call.message());
@@ -155,11 +156,13 @@ public final class AdminDispatcher {
         return api.permission() == AdminApi.Permission.ALTER_CLUSTER && !PeerRequests.isFromPeer(context);
     }
 
-    private static boolean isAllowed(AdminApi.Permission permission, Access access) {
+    private static boolean isAllowed(AdminApi.Permission permission, RequestContext context) {
+        Access access = context.access();
         return switch (permission) {
             case DESCRIBE_CLUSTER -> access.allowsCluster(Operation.DESCRIBE);
             case ALTER_CLUSTER -> access.allowsCluster(Operation.ALTER);
             case PER_TOPIC -> true;
+            case OTHER_NODE -> PeerRequests.isFromPeer(context);
         };
     }
 
@@ -216,7 +219,7 @@ public final class AdminDispatcher {
                         Thread::startVirtualThread);
     }
 
-    private static <Q> void audit(AdminApi<Q, ?> api, Q request, RequestContext context, ApiMessage response) {
+    private <Q> void audit(AdminApi<Q, ?> api, Q request, RequestContext context, ApiMessage response) {
         String outcome = api.changes(request) ? "" : ", dry run";
         try {
             api.answerIn(response);
@@ -224,6 +227,11 @@ public final class AdminDispatcher {
             outcome = ", rejected";
         }
         audit(context, api.describe(request), outcome);
+        if (outcome.isEmpty()) {
+            broker.events()
+                    .record(Event.of(Event.Kind.OPERATION, "Ran " + api.describe(request), List.of(), context.cause())
+                            .by(context.login().principal()));
+        }
     }
 
     private static void audit(RequestContext context, String order, String outcome) {

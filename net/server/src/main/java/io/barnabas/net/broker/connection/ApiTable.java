@@ -1,5 +1,6 @@
 package io.barnabas.net.broker.connection;
 
+import io.barnabas.net.broker.events.EventLog;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.List;
@@ -15,14 +16,16 @@ public final class ApiTable {
 
     private final Map<ApiKeys, Api<?, ?>> apis = new EnumMap<>(ApiKeys.class);
     private final RequestLatencies latencies;
+    private final EventLog events;
 
     /** Creates a table of these APIs. */
     public ApiTable(List<Api<?, ?>> served) {
-        this(served, new RequestLatencies());
+        this(served, new RequestLatencies(), new EventLog(0, () -> 0));
     }
 
-    /** Creates a table whose listeners record their latencies in a given place. */
-    public ApiTable(List<Api<?, ?>> served, RequestLatencies latencies) {
+    /** Creates a table whose listeners record their latencies and changes in given places. */
+    public ApiTable(List<Api<?, ?>> served, RequestLatencies latencies, EventLog events) {
+        this.events = events;
         this.latencies = latencies;
         served.forEach(api -> apis.put(api.key(), api));
     }
@@ -35,6 +38,10 @@ public final class ApiTable {
     /** Returns the latencies of the requests that listeners have served with this table. */
     public RequestLatencies latencies() {
         return latencies;
+    }
+
+    EventLog events() {
+        return events;
     }
 
     /** Returns all APIs served. */

@@ -2,6 +2,7 @@ package io.barnabas.net.broker.connection;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.barnabas.net.broker.events.EventLog;
 import io.barnabas.net.common.text.PropertiesText;
 import java.util.EnumSet;
 import java.util.List;
@@ -42,29 +43,33 @@ final class ChangeLog {
             ApiKeys.DELETE_SHARE_GROUP_OFFSETS);
 
     /** Replaces secrets. Clients can send any setting name, also one that the node refuses. */
-    private static final String SECRET = "(secret)";
+    static final String SECRET = "(secret)";
 
     private static final List<String> PROOFS = List.of("salt", "saltedPassword", "hmac");
 
     private ChangeLog() {}
 
-    /** Logs a request once it is answered, if it changes the cluster. */
+    /** Logs a request once it is answered, if it changes the cluster, and adds its changes to the history. */
     static void follow(
             ApiHandler<ApiMessage, ApiMessage> handler,
             RequestContext context,
             ApiMessage request,
-            CompletionStage<ApiMessage> answer) {
+            CompletionStage<ApiMessage> answer,
+            EventLog history) {
         ApiKeys key = ApiKeys.forId(request.apiKey());
 
-        if (CHANGES.contains(key)
-                && LOG.isInfoEnabled()
-                && !PeerRequests.isFromPeer(context)
-                && !handler.logsChangeItself(request)) {
+        if (CHANGES.contains(key) && !PeerRequests.isFromPeer(context) && !handler.logsChangeItself(request)) {
+
             answer.thenAccept(done -> tell(context, key, request, done));
+            answer.thenAccept(done -> ChangeEvents.of(request, done, context.cause())
+                    .forEach(event -> history.record(event.by(context.login().principal()))));
         }
     }
 
     private static void tell(RequestContext context, ApiKeys key, ApiMessage request, ApiMessage answer) {
+        if (!LOG.isInfoEnabled()) {
+            return;
+        }
         Set<String> refusals = new TreeSet<>();
         MessageJson.write(answer, context.apiVersion())
                 .findValues("errorCode")

@@ -3,6 +3,7 @@ package io.barnabas.net.broker.connection;
 import io.barnabas.net.Causes;
 import io.barnabas.net.ConnectionLimit;
 import io.barnabas.net.RefusalLog;
+import io.barnabas.net.broker.events.EventLog;
 import io.barnabas.net.common.security.access.AccessControl;
 import io.barnabas.net.common.security.login.Login;
 import io.barnabas.net.frame.ArrivedFrame;
@@ -64,6 +65,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private final FrameReader frames;
     private final RequestDecoder decoder;
     private final RequestLatencies latencies;
+    private final EventLog events;
     private final ResponseOrderer<Outgoing> orderer = new ResponseOrderer<>();
     /** The responses that handlers have not completed yet. */
     private final Set<CompletableFuture<?>> waiting = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -111,6 +113,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         this.frames = frames;
         this.decoder = new RequestDecoder(apis, memory.forOneRequest());
         this.latencies = apis.latencies();
+        this.events = apis.events();
         this.throttle = new Throttle(config.security().quotas(), login);
         this.turns = new Turns(longWork, throttle::answered);
     }
@@ -162,7 +165,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
                 (InetSocketAddress) channel.channel().remoteAddress(),
                 login,
                 control.of(
-                        login.principal(), (InetSocketAddress) channel.channel().remoteAddress()),
+                        login.identity(), (InetSocketAddress) channel.channel().remoteAddress()),
                 throttle.mutations(),
                 channel.channel().eventLoop(),
                 departure,
@@ -229,7 +232,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         long sinceNs = System.nanoTime();
         try {
             CompletionStage<ApiMessage> answer = handler.handle(context, request.message());
-            ChangeLog.follow(handler, context, request.message(), answer);
+            ChangeLog.follow(handler, context, request.message(), answer, events);
             return answer;
         } finally {
             throttle.worked(sinceNs);

@@ -7,6 +7,7 @@ import io.barnabas.net.PeerRpc;
 import io.barnabas.net.broker.Peers;
 import io.barnabas.net.common.security.access.Access;
 import io.barnabas.net.common.security.access.AccessControl;
+import io.barnabas.net.common.security.login.Identity;
 import io.barnabas.net.common.security.login.Login;
 import io.barnabas.net.common.security.quota.ClientQuotas;
 import io.barnabas.net.common.security.quota.MutationQuota;
@@ -21,6 +22,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.network.ClientInformation;
@@ -36,7 +38,7 @@ import org.apache.kafka.common.protocol.MessageUtil;
  */
 public final class PeerRequests implements Peers {
 
-    private static final String PRINCIPAL = "User:another-node";
+    private static final Login OF_A_NODE = Login.known(() -> "User:another-node");
 
     private final int nodeId;
     private final PeerRpc nodes;
@@ -51,8 +53,8 @@ public final class PeerRequests implements Peers {
 
     /** Whether a request came from another node. That node must not be asked in turn. */
     public static boolean isFromPeer(RequestContext context) {
-        return context.login().principal().equals(PRINCIPAL)
-                && context.listener().isEmpty();
+        // Not by the principal, which a user could have too.
+        return context.login().equals(OF_A_NODE);
     }
 
     @Override
@@ -64,7 +66,8 @@ public final class PeerRequests implements Peers {
     public CompletableFuture<ApiMessage> ask(
             NodeInfo node, ForwardedUser user, short version, ApiMessage request, Duration timeout) {
         ClientQuestion.Builder question = ClientQuestion.newBuilder()
-                .setPrincipal(user.principal())
+                .setPrincipal(user.identity().principal())
+                .addAllGroups(user.identity().groups())
                 .setAddress(user.address().getHostAddress());
         return ask(node, question, version, request, timeout);
     }
@@ -137,8 +140,9 @@ public final class PeerRequests implements Peers {
             ApiMessage request = api.key().messageType.newRequest();
             request.read(new ByteBufferAccessor(question.getRequest().asReadOnlyByteBuffer()), version);
             String user = question.getPrincipal();
+            Identity identity = new Identity(user, Set.copyOf(question.getGroupsList()));
             InetSocketAddress remote = new InetSocketAddress(address(question.getAddress()), 0);
-            Access access = user.isEmpty() ? Access.OPEN : control.of(user, remote);
+            Access access = user.isEmpty() ? Access.OPEN : control.of(identity, remote);
             Errors refusal = api.refusal(access, request);
             if (refusal != Errors.NONE) {
                 return CompletableFuture.completedFuture(
@@ -153,7 +157,7 @@ public final class PeerRequests implements Peers {
                     false,
                     "",
                     remote,
-                    Login.known(() -> user.isEmpty() ? PRINCIPAL : user),
+                    user.isEmpty() ? OF_A_NODE : Login.known(identity),
                     access,
                     new MutationQuota(user.isEmpty() ? ClientQuotas.NONE : quotas),
                     loops.group().next(),
@@ -163,7 +167,7 @@ public final class PeerRequests implements Peers {
             CompletableFuture<ApiMessage> response = CompletableFuture.supplyAsync(
                             () -> handler.handle(context, request), loops.longWork())
                     .thenCompose(CompletionStage::toCompletableFuture);
-            ChangeLog.follow(handler, context, request, response);
+            ChangeLog.follow(handler, context, request, response, apis.events());
             // The response may complete on an event loop, which must not wait for records to be read from a disk.
             return response.thenApplyAsync(
                     done -> {

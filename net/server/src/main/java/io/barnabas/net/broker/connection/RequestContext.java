@@ -40,4 +40,10 @@ public record RequestContext(
         MutationQuota mutations,
         EventLoop eventLoop,
         Departure departure,
-        HeldMemory memory) {}
+        HeldMemory memory) {
+
+    /** Returns the cause of the events that this request brings about. */
+    public String cause() {
+        return "a request from " + remote.getAddress().getHostAddress();
+    }
+}

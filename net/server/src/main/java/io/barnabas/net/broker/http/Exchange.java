@@ -2,6 +2,7 @@ package io.barnabas.net.broker.http;
 
 import io.barnabas.net.Causes;
 import io.barnabas.net.ConnectionLimit;
+import io.barnabas.net.common.security.login.Identity;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -10,7 +11,9 @@ import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.DefaultHttpContent;
+import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.DefaultHttpResponse;
+import io.netty.handler.codec.http.EmptyHttpHeaders;
 import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
@@ -90,18 +93,23 @@ final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
         try {
             QueryStringDecoder decoded = new QueryStringDecoder(uri);
             Front asked = front.get();
-            String principal = asked.admit(decoded.path(), headers, remote);
+            Identity user = asked.admit(decoded.path(), headers, remote);
             return asked.answer(new PageRequest(
                     method.equals(HttpMethod.HEAD) ? HttpMethod.GET : method,
                     uri,
                     decoded.path(),
                     decoded.parameters(),
-                    headers.get(HttpHeaderNames.ACCEPT, ""),
+                    headers,
                     body,
-                    principal,
+                    user,
                     remote));
         } catch (RefusedException e) {
-            return refusal(uri, e.status(), Causes.message(e));
+            Reply.Whole refusal = refusal(uri, e.status(), Causes.message(e));
+            return e.status() == 401 && !wantsPrompt(headers)
+                    ? new Reply.WithHeaders(
+                            refusal,
+                            new DefaultHttpHeaders().add(HttpHeaderNames.WWW_AUTHENTICATE, "Bearer realm=\"Barnabas\""))
+                    : refusal;
         } catch (IllegalArgumentException e) {
             return refusal(uri, 400, "the request is malformed: " + e.getMessage());
         } catch (InterruptedException e) {
@@ -113,7 +121,12 @@ final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
         }
     }
 
-    private static Reply refusal(String uri, int status, String message) {
+    /** The challenge for Basic makes a browser ask for a password itself. The console has its own page for that. */
+    private static boolean wantsPrompt(HttpHeaders headers) {
+        return !headers.contains("X-Requested-With") && !HttpLogins.hasToken(headers);
+    }
+
+    private static Reply.Whole refusal(String uri, int status, String message) {
         return uri.startsWith(RegistryRoute.PATH)
                 ? RegistryRoute.refusal(status, message)
                 : Reply.text(status, message);
@@ -121,15 +134,9 @@ final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
 
     private void send(ChannelHandlerContext channel, Reply reply, HttpVersion version, boolean headersOnly) {
         switch (reply) {
-            case Reply.Whole whole -> {
-                DefaultFullHttpResponse response = new DefaultFullHttpResponse(
-                        version,
-                        HttpResponseStatus.valueOf(whole.status()),
-                        headersOnly ? Unpooled.EMPTY_BUFFER : Unpooled.wrappedBuffer(whole.body()));
-                HttpUtil.setContentLength(response, whole.body().length);
-                describe(response, reply);
-                finish(channel, response);
-            }
+            case Reply.Whole whole -> sendWhole(channel, whole, EmptyHttpHeaders.INSTANCE, version, headersOnly);
+            case Reply.WithHeaders(Reply.Whole whole, HttpHeaders headers) ->
+                sendWhole(channel, whole, headers, version, headersOnly);
             case Reply.Moved moved -> {
                 DefaultFullHttpResponse response =
                         new DefaultFullHttpResponse(version, HttpResponseStatus.MOVED_PERMANENTLY);
@@ -152,6 +159,23 @@ final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
                     out.flush();
                 });
         }
+    }
+
+    private void sendWhole(
+            ChannelHandlerContext channel,
+            Reply.Whole whole,
+            HttpHeaders headers,
+            HttpVersion version,
+            boolean headersOnly) {
+        DefaultFullHttpResponse response = new DefaultFullHttpResponse(
+                version,
+                HttpResponseStatus.valueOf(whole.status()),
+                headersOnly ? Unpooled.EMPTY_BUFFER : Unpooled.wrappedBuffer(whole.body()));
+        HttpUtil.setContentLength(response, whole.body().length);
+        describe(response, whole);
+        headers.names().forEach(response.headers()::remove);
+        response.headers().add(headers);
+        finish(channel, response);
     }
 
     /** Sends the pieces of an answer. */

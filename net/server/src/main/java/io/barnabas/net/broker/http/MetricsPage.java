@@ -41,7 +41,7 @@ final class MetricsPage implements Page {
 
     @Override
     public Reply answer(PageRequest request) throws RefusedException {
-        if (!control.of(request.principal(), request.remote()).allowsCluster(Operation.DESCRIBE)) {
+        if (!request.access(control).allowsCluster(Operation.DESCRIBE)) {
             throw new RefusedException(403, request.principal() + " may not describe the cluster");
         }
         ExpositionFormatWriter format = format(request.accept());

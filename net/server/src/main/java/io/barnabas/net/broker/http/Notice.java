@@ -1,6 +1,6 @@
 package io.barnabas.net.broker.http;
 
-import io.barnabas.net.tls.ListenerTls;
+import io.barnabas.net.common.security.login.Identity;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.net.InetSocketAddress;
 import java.util.Optional;
@@ -18,8 +18,8 @@ final class Notice implements Front {
     }
 
     @Override
-    public String admit(String path, HttpHeaders headers, InetSocketAddress remote) {
-        return ListenerTls.ANONYMOUS;
+    public Identity admit(String path, HttpHeaders headers, InetSocketAddress remote) {
+        return Identity.ANONYMOUS;
     }
 
     @Override

@@ -3,8 +3,10 @@ package io.barnabas.net.broker.http;
 import com.google.protobuf.ByteString;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.net.broker.Broker;
+import io.barnabas.net.common.security.login.Identity;
 import io.barnabas.net.proto.PageAnswer;
 import io.barnabas.net.proto.PageQuestion;
+import io.netty.handler.codec.http.EmptyHttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import java.io.ByteArrayOutputStream;
@@ -14,6 +16,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Forwards requests for pages of another node, which {@code node=N} in the query names. */
@@ -55,6 +58,7 @@ public final class OtherNodes {
                         .collect(Collectors.toMap(
                                 Map.Entry::getKey, part -> part.getValue().getFirst())))
                 .setPrincipal(request.principal())
+                .addAllGroups(request.user().groups())
                 .setAddress(request.remote().getAddress().getHostAddress())
                 .build();
     }
@@ -78,9 +82,9 @@ public final class OtherNodes {
                         ? new QueryStringDecoder(question.getUri()).parameters()
                         : question.getQueryMap().entrySet().stream()
                                 .collect(Collectors.toMap(Map.Entry::getKey, part -> List.of(part.getValue()))),
-                "",
+                EmptyHttpHeaders.INSTANCE,
                 question.getBody().toByteArray(),
-                question.getPrincipal(),
+                new Identity(question.getPrincipal(), Set.copyOf(question.getGroupsList())),
                 new InetSocketAddress(InetAddress.ofLiteral(question.getAddress()), 0));
     }
 

@@ -12,6 +12,11 @@ public interface Page {
         throw new RefusedException(405, "only GET requests are forwarded to other nodes");
     }
 
+    /** Whether the page is served before a user has signed in. It is never forwarded to another node. */
+    default boolean isPublic() {
+        return false;
+    }
+
     /** Whether the page uses the parameter {@code node} itself. Otherwise the request is forwarded to that node. */
     default boolean choosesNode() {
         return false;

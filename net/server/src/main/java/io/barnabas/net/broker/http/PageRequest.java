@@ -2,10 +2,15 @@ package io.barnabas.net.broker.http;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.barnabas.net.Causes;
+import io.barnabas.net.common.security.access.Access;
+import io.barnabas.net.common.security.access.AccessControl;
+import io.barnabas.net.common.security.login.Identity;
 import io.barnabas.net.common.text.UserText;
 import io.barnabas.net.schema.format.value.InvalidJsonException;
 import io.barnabas.net.schema.format.value.JsonText;
 import io.barnabas.net.schema.format.value.WholeNumber;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -19,18 +24,32 @@ import java.util.Optional;
  * @param uri the path and the query, not decoded
  * @param path the path without the query, beginning with a slash
  * @param query the part after the question mark, by name
- * @param accept the media types that the client accepts
- * @param principal the authenticated user, as {@code User:name}
+ * @param headers empty if another node has forwarded the request
  */
 public record PageRequest(
         HttpMethod method,
         String uri,
         String path,
         Map<String, List<String>> query,
-        String accept,
+        HttpHeaders headers,
         byte[] body,
-        String principal,
+        Identity user,
         InetSocketAddress remote) {
+
+    /** Returns the authenticated user, as {@code User:name}. */
+    public String principal() {
+        return user.principal();
+    }
+
+    /** Returns the permissions of the user. */
+    public Access access(AccessControl control) {
+        return control.of(user, remote);
+    }
+
+    /** Returns the media types that the client accepts. */
+    public String accept() {
+        return headers.get(HttpHeaderNames.ACCEPT, "");
+    }
 
     /** Returns a parameter in the query; refuses one that is given twice with different values. */
     public Optional<String> query(String name) throws RefusedException {

@@ -26,7 +26,7 @@ public final class Questions {
     }
 
     public static ForwardedUser user(PageRequest httpRequest) {
-        return new ForwardedUser(httpRequest.principal(), httpRequest.remote().getAddress());
+        return new ForwardedUser(httpRequest.user(), httpRequest.remote().getAddress());
     }
 
     public ApiMessage ask(PageRequest httpRequest, NodeInfo node, short version, ApiMessage request)

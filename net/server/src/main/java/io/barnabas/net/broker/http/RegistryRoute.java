@@ -11,7 +11,7 @@ public final class RegistryRoute {
 
     private RegistryRoute() {}
 
-    static Reply refusal(int status, String message) {
+    static Reply.Whole refusal(int status, String message) {
         return new Reply.Whole(
                 status, TYPE, RegistryException.json(status, message).toString().getBytes(StandardCharsets.UTF_8));
     }

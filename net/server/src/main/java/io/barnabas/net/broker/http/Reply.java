@@ -1,5 +1,6 @@
 package io.barnabas.net.broker.http;
 
+import io.netty.handler.codec.http.HttpHeaders;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
@@ -14,6 +15,14 @@ public sealed interface Reply {
 
     /** An answer that is sent at once. */
     record Whole(int status, String type, byte[] body) implements Reply {}
+
+    /** An answer with further headers, such as cookies. */
+    record WithHeaders(Whole whole, HttpHeaders headers) implements Reply {
+        @Override
+        public String type() {
+            return whole.type();
+        }
+    }
 
     /** An answer that is sent piece by piece, for as long as the client stays. */
     record Stream(String type, Writer writer) implements Reply {}
@@ -60,11 +69,11 @@ public sealed interface Reply {
         void write(OutputStream out) throws IOException;
     }
 
-    static Reply json(String body) {
+    static Whole json(String body) {
         return new Whole(200, "application/json", body.getBytes(StandardCharsets.UTF_8));
     }
 
-    static Reply text(int status, String body) {
+    static Whole text(int status, String body) {
         return new Whole(status, "text/plain; charset=utf-8", (body + "\n").getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -5,10 +5,7 @@ import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.health.HealthCheck;
 import io.barnabas.net.broker.metrics.NodeMetrics;
 import io.barnabas.net.common.security.access.AccessControl;
-import io.barnabas.net.common.security.login.Login;
-import io.barnabas.net.common.security.login.LoginAudit;
-import io.barnabas.net.common.security.login.LoginFailedException;
-import io.barnabas.net.common.security.login.Mechanisms;
+import io.barnabas.net.common.security.login.Identity;
 import io.barnabas.net.proto.PageAnswer;
 import io.barnabas.net.proto.PageQuestion;
 import io.barnabas.net.tls.ListenerTls;
@@ -17,15 +14,11 @@ import io.netty.handler.codec.http.HttpHeaders;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
@@ -34,31 +27,23 @@ import java.util.function.Supplier;
  */
 public final class Router implements Front {
 
-    private static final String BASIC = "Basic ";
-    private static final long REMEMBERED_NS = TimeUnit.MINUTES.toNanos(1);
-    private static final int MOST_REMEMBERED = 1_000;
-
     /** The pages by the prefix of their paths. */
     private final NavigableMap<String, Page> pages = new TreeMap<>();
 
     private final OtherNodes others;
     private final KnownHosts hosts;
-    private final Optional<Mechanisms> logins;
-    /** Recent successful logins by their header, since checking a password takes milliseconds. */
-    private final Map<String, Remembered> remembered = new ConcurrentHashMap<>();
-
-    /** @param proofs the user's SCRAM credentials at the time of the login */
-    private record Remembered(String principal, Map<String, String> proofs, long atNs) {}
+    private final Optional<HttpLogins> logins;
 
     /**
      * @param pages by the prefix of their paths
-     * @param logins the mechanisms by which HTTP requests are authenticated; empty when none are
+     * @param logins empty when HTTP requests are not authenticated
      * @param allowedHosts {@code http.allowed.hosts}
      */
-    public Router(Broker broker, Map<String, Page> pages, Optional<Mechanisms> logins, List<String> allowedHosts) {
+    public Router(Broker broker, Map<String, Page> pages, Optional<HttpLogins> logins, List<String> allowedHosts) {
         this.hosts = new KnownHosts(broker, allowedHosts);
         this.others = new OtherNodes(broker);
         this.pages.putAll(pages);
+        this.pages.put(SessionPage.PATH, new SessionPage(logins, new Cookies(broker)));
         this.logins = logins;
     }
 
@@ -82,55 +67,29 @@ public final class Router implements Front {
     }
 
     @Override
-    public String admit(String path, HttpHeaders headers, InetSocketAddress remote) throws RefusedException {
+    public Identity admit(String path, HttpHeaders headers, InetSocketAddress remote) throws RefusedException {
         requireOwnPage(headers);
         if (logins.isEmpty()) {
             // Monitors use host names of their own, and the metrics disclose little.
             if (!isForEverybody(path) && !path.equals(MetricsPage.PATH)) {
                 hosts.require(headers.get(HttpHeaderNames.HOST, ""));
             }
-            return ListenerTls.ANONYMOUS;
+            return Identity.ANONYMOUS;
         }
-        String given = headers.get(HttpHeaderNames.AUTHORIZATION, "");
-        Remembered known = remembered.get(given);
-        if (known != null
-                && System.nanoTime() - known.atNs() < REMEMBERED_NS
-                && known.proofs().equals(proofs(known.principal()))) {
-            return known.principal();
+        try {
+            return logins.get().userOf(headers, remote);
+        } catch (RefusedException e) {
+            // A proxy's own credentials, or an old password that a browser keeps sending, must not prevent a sign-in.
+            if (isForEverybody(path) || pageAt(path).isPublic()) {
+                return Identity.ANONYMOUS;
+            }
+            throw e;
         }
-        if (!given.startsWith(BASIC)) {
-            return ListenerTls.ANONYMOUS;
-        }
-        String principal = logIn(given.substring(BASIC.length()), remote);
-        if (remembered.size() >= MOST_REMEMBERED) {
-            remembered.clear();
-        }
-        remembered.put(given, new Remembered(principal, proofs(principal), System.nanoTime()));
-        return principal;
     }
 
     /** Load balancers request the health pages, under the host name that they have for the service. */
     private static boolean isForEverybody(String path) {
         return path.startsWith(HealthPage.PATH) || path.equals(VerdictPage.STATUS_PATH);
-    }
-
-    private Map<String, String> proofs(String principal) {
-        return logins.orElseThrow().proofs(principal.substring(principal.indexOf(':') + 1));
-    }
-
-    private String logIn(String encoded, InetSocketAddress remote) throws RefusedException {
-        String pair = new String(Base64.getDecoder().decode(encoded), StandardCharsets.UTF_8);
-        int colon = pair.indexOf(':');
-        Login login = Login.by(logins.orElseThrow());
-        try {
-            login.choose(Mechanisms.PLAIN, false);
-            login.goOn(("\0" + pair.substring(0, Math.max(0, colon)) + "\0" + pair.substring(colon + 1))
-                    .getBytes(StandardCharsets.UTF_8));
-            return login.principal();
-        } catch (LoginFailedException e) {
-            LoginAudit.refused(login, remote, e);
-            throw new RefusedException(401, "the user is not known, or the password is wrong");
-        }
     }
 
     /**
@@ -147,24 +106,29 @@ public final class Router implements Front {
 
     @Override
     public Reply answer(PageRequest request) throws RefusedException, IOException, InterruptedException {
+        Page page = pageAt(request.path());
+        if (page.isPublic()) {
+            return page.answer(request);
+        }
         if (logins.isPresent()
                 && request.principal().equals(ListenerTls.ANONYMOUS)
                 && !isForEverybody(request.path())) {
             throw new RefusedException(401, "log in as a user of the cluster");
         }
-        Page page = pageOf(request);
-        return !page.choosesNode() && others.isMeant(request) ? others.ask(request) : page.answer(request);
+        Reply reply = !page.choosesNode() && others.isMeant(request) ? others.ask(request) : page.answer(request);
+        return logins.map(known -> known.whileSignedIn(request.headers(), reply))
+                .orElse(reply);
     }
 
-    private Page pageOf(PageRequest request) throws RefusedException {
-        for (Map.Entry<String, Page> page = pages.floorEntry(request.path());
+    private Page pageAt(String path) throws RefusedException {
+        for (Map.Entry<String, Page> page = pages.floorEntry(path);
                 page != null;
                 page = pages.lowerEntry(page.getKey())) {
-            if (request.path().startsWith(page.getKey())) {
+            if (path.startsWith(page.getKey())) {
                 return page.getValue();
             }
         }
-        throw new RefusedException(404, "there is nothing at " + request.path());
+        throw new RefusedException(404, "there is nothing at " + path);
     }
 
     /** Answers a request that another node forwards; that node has authenticated the user. */
@@ -175,7 +139,7 @@ public final class Router implements Front {
                 return OtherNodes.answer(
                         question.getMethod().isEmpty()
                                 ? answer(request)
-                                : pageOf(request).answerForwarded(request));
+                                : pageAt(request.path()).answerForwarded(request));
             } catch (RefusedException e) {
                 return OtherNodes.answer(Reply.text(e.status(), Causes.message(e)));
             }

@@ -25,9 +25,7 @@ final class VerdictPage implements Page {
     @Override
     public Reply answer(PageRequest request) throws RefusedException, InterruptedException {
         return switch (request.path()) {
-            case PATH ->
-                Reply.json(ReportJson.write(
-                        Questions.await(health.verdict(control.of(request.principal(), request.remote())))));
+            case PATH -> Reply.json(ReportJson.write(Questions.await(health.verdict(request.access(control)))));
             case STATUS_PATH -> {
                 Severity status = Questions.await(health.verdict(Access.OPEN)).status();
                 yield Reply.text(status == Severity.ERROR ? 503 : 200, ReportJson.label(status));

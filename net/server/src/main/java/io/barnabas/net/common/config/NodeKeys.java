@@ -340,6 +340,7 @@ public final class NodeKeys {
             CLIENTS,
             SecurityKeys.TLS,
             SecurityKeys.LOGINS,
+            SecurityKeys.SIGN_IN,
             SecurityKeys.ACCESS,
             HTTP,
             NEW_TOPICS,

@@ -108,6 +108,10 @@ public final class SecurityKeys {
     public static final Setting<String> TOKEN_SUBJECT =
             LOGINS.add("sasl.oauthbearer.sub.claim.name", text(), "sub", """
             Token claim that contains the user name.""");
+    public static final Setting<String> TOKEN_GROUPS =
+            LOGINS.optional("sasl.oauthbearer.groups.claim.name", text(), "groups", """
+            Token claim that lists the user's groups, such as groups or realm_access.roles. ACLs for Group:NAME apply to
+            their members. If not set, users have no groups.""");
     public static final Setting<Integer> TOKEN_SKEW =
             LOGINS.add("sasl.oauthbearer.clock.skew.seconds", integer(0, 3_600), 30, """
             Maximum allowed difference between the clocks of the issuer and the node.""");
@@ -143,6 +147,22 @@ public final class SecurityKeys {
             LOGINS.add("delegation.token.expiry.check.interval.ms", longInteger(1), 3_600_000, """
             Interval at which expired delegation tokens are removed. A token is rejected as soon as it expires.""");
 
+    static final SettingTable SIGN_IN =
+            new SettingTable("Sign-in to the console", "These settings apply if a listener uses SASL.");
+    public static final Setting<Long> SESSION_TIMEOUT_MS =
+            SIGN_IN.add("http.session.timeout.ms", longInteger(1_000, 31_536_000_000L), 28_800_000, """
+            Time after which a user must sign in to the console again.""");
+    public static final Setting<String> OIDC_CLIENT_ID =
+            SIGN_IN.optional("http.oidc.client.id", text(), "barnabas-console", """
+            The console's client ID at the OpenID Connect provider that sasl.oauthbearer.expected.issuer names. If
+            set, the console offers single sign-on.""");
+    public static final Setting<String> OIDC_CLIENT_SECRET =
+            SIGN_IN.optional("http.oidc.client.secret", password(), "", """
+            Secret of that client. Leave it out for a public client.""");
+    public static final Setting<List<String>> OIDC_SCOPES = SIGN_IN.add(
+            "http.oidc.scopes", listOf("a scope", item -> item.matches("\\S+")), "openid,profile,email", """
+            Scopes that the console requests. Some providers add the groups to a token only for a scope such as groups.""");
+
     static final SettingTable ACCESS = new SettingTable("Authorization", "");
 
     private static final String STANDARD_AUTHORIZER = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
@@ -168,7 +188,7 @@ public final class SecurityKeys {
 
     /** The names of all these settings. */
     public static Set<String> names() {
-        return Stream.of(RAFT_TLS, TLS, LOGINS, ACCESS)
+        return Stream.of(RAFT_TLS, TLS, LOGINS, SIGN_IN, ACCESS)
                 .flatMap(table -> table.settings().keySet().stream())
                 .collect(Collectors.toUnmodifiableSet());
     }

@@ -7,7 +7,8 @@ public final class PrincipalText {
     /** The prefix of every client's principal. */
     public static final String USER = "User:";
 
-    private static final String GROUP = "Group:";
+    /** The prefix of a group of users, which a token names. */
+    public static final String GROUP = "Group:";
 
     private PrincipalText() {}
 
@@ -15,7 +16,7 @@ public final class PrincipalText {
     public static String login(String text) {
         if (startsWith(text, GROUP)) {
             throw new IllegalArgumentException(
-                    "'" + text + "' refers to a group of users, but ACLs apply only to users; if it is a user name,"
+                    "'" + text + "' refers to a group of users, but one user is expected; if it is a user name,"
                             + " write " + USER + text);
         }
         String login = withoutType(text);
@@ -23,6 +24,18 @@ public final class PrincipalText {
             throw new IllegalArgumentException("the user's name is empty");
         }
         return login;
+    }
+
+    /** Returns the principal of the user or the group that a text names, for an ACL. */
+    public static String principal(String text) {
+        if (!startsWith(text, GROUP)) {
+            return USER + login(text);
+        }
+        String name = text.substring(GROUP.length());
+        if (name.isEmpty()) {
+            throw new IllegalArgumentException("the group's name is empty");
+        }
+        return GROUP + name;
     }
 
     /** Returns a text without a leading {@code User:}, in whatever case. */

@@ -40,18 +40,18 @@ public final class AclCheckPage implements Page {
         if (!request.method().equals(HttpMethod.POST)) {
             throw new RefusedException(405, "POST a JSON object with the lists of ACLs to 'add' and to 'remove'");
         }
-        if (!control.of(request.principal(), request.remote()).allowsCluster(Operation.ALTER)) {
+        if (!request.access(control).allowsCluster(Operation.ALTER)) {
             throw new RefusedException(403, request.principal() + " may not alter the cluster");
         }
         JsonNode change = request.json();
         Access after = control.after(
                         rules(change.path("add"), acl -> AclBindings.validationErrorAsNew(acl, control::isSchedule)),
                         rules(change.path("remove"), AclBindings::validationError))
-                .of(request.principal(), request.remote())
+                .of(request.user(), request.remote())
                 .quietly();
         return Reply.json(JsonNodeFactory.instance
                 .objectNode()
-                .put("user", request.principal().substring(request.principal().indexOf(':') + 1))
+                .put("user", request.user().name())
                 .put("locksOut", !after.allowsCluster(Operation.ALTER) || !after.allowsCluster(Operation.DESCRIBE))
                 .toString());
     }

@@ -35,6 +35,12 @@ final class AssetsPage implements Page {
         }
     }
 
+    /** The files are the same for everybody, and include the sign-in page. */
+    @Override
+    public boolean isPublic() {
+        return true;
+    }
+
     /** Returns the media type of a file by its name. */
     static String type(String name) throws RefusedException {
         String type = TYPES.get(name.substring(name.lastIndexOf('.') + 1));

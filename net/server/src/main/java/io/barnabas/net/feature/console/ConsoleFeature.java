@@ -1,16 +1,21 @@
 package io.barnabas.net.feature.console;
 
+import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.extension.Extensions;
 import io.barnabas.net.broker.extension.Feature;
+import io.barnabas.net.broker.http.Sessions;
 import io.barnabas.net.broker.metrics.NodeMetrics;
 import io.barnabas.net.common.security.access.AccessControl;
 import io.barnabas.net.common.security.login.Mechanisms;
+import io.barnabas.tasks.RunningTask;
 import io.barnabas.tasks.Task;
 import io.barnabas.tasks.TaskRunner;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
+import org.jspecify.annotations.Nullable;
 
 /** The web console with the manual, and the HTTP routes for topics, records, nodes and settings. */
 public final class ConsoleFeature implements Feature {
@@ -20,11 +25,15 @@ public final class ConsoleFeature implements Feature {
     private final RecordAccess records;
     private final NodeMetrics metrics;
     private final Optional<Mechanisms> logins;
+    private final Sessions sessions;
     private final History history;
     private final ScheduledExecutorService recorder = TaskRunner.newThreads("history", 1);
+    private volatile @Nullable RunningTask sharing;
 
     /** @param logins the mechanisms by which HTTP requests are authenticated; empty when none are */
-    public ConsoleFeature(Broker broker, RecordAccess records, NodeMetrics metrics, Optional<Mechanisms> logins) {
+    public ConsoleFeature(
+            Broker broker, RecordAccess records, NodeMetrics metrics, Optional<Mechanisms> logins, Sessions sessions) {
+        this.sessions = sessions;
         this.broker = broker;
         this.control = records.control();
         this.records = records;
@@ -35,6 +44,10 @@ public final class ConsoleFeature implements Feature {
 
     @Override
     public void register(Extensions node) {
+        node.admin()
+                .serve(
+                        AdminApis.SHARE_SESSIONS,
+                        (_, batch) -> CompletableFuture.completedFuture(sessions.receive(batch)));
         node.addPage("/", new AssetsPage());
         node.addPage(ManualPage.PATH, new ManualPage());
         node.addPage(KafkaPage.PATH, new KafkaPage(broker, control));
@@ -55,6 +68,9 @@ public final class ConsoleFeature implements Feature {
     /** Records traffic and lags, also on a node without an HTTP listener: the consoles of other nodes show them. */
     @Override
     public void start() {
+        if (logins.isPresent()) {
+            sharing = broker.tasks().start(sessions.task(), "sessions");
+        }
         broker.tasks()
                 .start(
                         new Task("recording traffic and lags", Duration.ofSeconds(History.STEP_S), history::remember)
@@ -65,5 +81,6 @@ public final class ConsoleFeature implements Feature {
     @Override
     public void stop() {
         recorder.shutdownNow();
+        Optional.ofNullable(sharing).ifPresent(RunningTask::stop);
     }
 }

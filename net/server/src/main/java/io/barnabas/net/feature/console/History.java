@@ -118,7 +118,7 @@ public final class History implements Page {
         List<Moment> all = List.copyOf(moments);
         Optional<String> group = request.query("group");
         if (group.isPresent()) {
-            if (!control.of(request.principal(), request.remote()).allowsGroup(Operation.DESCRIBE, group.get())) {
+            if (!request.access(control).allowsGroup(Operation.DESCRIBE, group.get())) {
                 throw new RefusedException(403, request.principal() + " may not describe group '" + group.get() + "'");
             }
             return Reply.json(JSON.writeValueAsString(Map.of(
@@ -129,7 +129,7 @@ public final class History implements Page {
                             .map(moment -> moment.lags().getOrDefault(group.get(), 0L))
                             .toList())));
         }
-        if (!control.of(request.principal(), request.remote()).allowsCluster(Operation.DESCRIBE)) {
+        if (!request.access(control).allowsCluster(Operation.DESCRIBE)) {
             throw new RefusedException(403, request.principal() + " may not describe the cluster");
         }
         List<Traffic> rates = traffic().topics().rates(_ -> true);

@@ -134,23 +134,25 @@ public final class KafkaPage implements Page {
         ApiMessage request = MessageJson.read(type, MessageJson.complete(type, object, version), version);
         // A user who may not add ACLs must not learn which topics exist.
         Predicate<String> isSchedule = topic -> control.isSchedule(topic)
-                && control.of(httpRequest.principal(), httpRequest.remote())
-                        .quietly()
-                        .allowsCluster(Operation.ALTER);
-        ruleErrors(request, isSchedule).findFirst().ifPresent(reason -> {
-            throw new IllegalArgumentException(reason);
-        });
+                && httpRequest.access(control).quietly().allowsCluster(Operation.ALTER);
+        ruleErrors(request, isSchedule, broker.settings().explicit().containsKey(AclBindings.GROUPS_CLAIM))
+                .findFirst()
+                .ifPresent(reason -> {
+                    throw new IllegalArgumentException(reason);
+                });
         return request;
     }
 
     /** Returns why ACLs or quotas that the request's handler would add can never match. */
-    private static Stream<String> ruleErrors(ApiMessage request, Predicate<String> isSchedule) {
+    private static Stream<String> ruleErrors(ApiMessage request, Predicate<String> isSchedule, boolean hasGroups) {
         return switch (request) {
             case CreateAclsRequestData acls ->
                 acls.creations().stream()
                         .map(CreateAclsRequest::aclBinding)
                         .filter(acl -> AclBindings.validationError(acl).isEmpty())
-                        .flatMap(acl -> AclBindings.validationErrorAsNew(acl, isSchedule).stream());
+                        .flatMap(acl -> AclBindings.validationErrorAsNew(acl, isSchedule)
+                                .or(() -> AclBindings.groupError(acl, () -> hasGroups))
+                                .stream());
             case AlterClientQuotasRequestData quotas ->
                 quotas.entries().stream()
                         .filter(entry -> entry.ops().stream().anyMatch(change -> !change.remove()))

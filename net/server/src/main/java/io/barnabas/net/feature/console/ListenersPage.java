@@ -51,7 +51,7 @@ public final class ListenersPage implements Page {
                 .image()
                 .node(broker.nodeId())
                 .orElseThrow(() -> new RefusedException(503, "this node has not joined the cluster yet"));
-        String user = request.principal().substring(request.principal().indexOf(':') + 1);
+        String user = request.user().name();
         Set<String> credentials =
                 logins.map(known -> known.proofs(user).keySet()).orElse(Set.of());
         List<Listener> listeners = self.listeners().stream()

@@ -71,7 +71,7 @@ public final class NodePage implements Page {
         if (!request.path().equals(PATH)) {
             throw new RefusedException(404, "there is nothing at " + request.path());
         }
-        Access access = control.of(request.principal(), request.remote());
+        Access access = request.access(control);
         if (!access.allowsCluster(Operation.DESCRIBE)) {
             throw new RefusedException(403, request.principal() + " may not describe the cluster");
         }

@@ -77,7 +77,7 @@ public final class RecordsPage implements Page {
         }
         String name =
                 request.query("topic").orElseThrow(() -> new RefusedException(400, "specify a topic: ?topic=NAME"));
-        Access access = control.of(request.principal(), request.remote());
+        Access access = request.access(control);
         if (!access.allowsTopic(Operation.READ, name)) {
             throw new RefusedException(403, request.principal() + " may not read topic '" + name + "'");
         }
@@ -198,7 +198,7 @@ public final class RecordsPage implements Page {
     private Reply send(PageRequest request) throws RefusedException, IOException, InterruptedException {
         JsonNode json = request.json();
         String name = json.path("topic").asText();
-        Access access = control.of(request.principal(), request.remote());
+        Access access = request.access(control);
         if (!access.allowsTopic(Operation.WRITE, name)) {
             throw new RefusedException(403, request.principal() + " may not write to topic '" + name + "'");
         }

@@ -71,7 +71,7 @@ final class SettingCheckPage implements Page {
         String name = request.query("topic")
                 .orElseThrow(
                         () -> new RefusedException(400, "specify the change: ?topic=NAME&setting=NAME&value=VALUE"));
-        if (!control.of(request.principal(), request.remote()).allowsTopic(Operation.DESCRIBE_CONFIGS, name)) {
+        if (!request.access(control).allowsTopic(Operation.DESCRIBE_CONFIGS, name)) {
             throw new RefusedException(
                     403, request.principal() + " may not describe the settings of topic '" + name + "'");
         }

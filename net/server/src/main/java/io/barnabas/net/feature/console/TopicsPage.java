@@ -75,7 +75,7 @@ public final class TopicsPage implements Page {
     }
 
     private Selection selection(PageRequest request, MetadataImage image) throws RefusedException {
-        Access access = control.of(request.principal(), request.remote());
+        Access access = request.access(control);
         Optional<String> name = request.query("topic");
         if (name.isEmpty()) {
             Access quiet = access.quietly();

@@ -36,7 +36,7 @@ final class DelayedPage implements Page {
     public Reply answer(PageRequest request) throws RefusedException, IOException, InterruptedException {
         String topic =
                 request.query("topic").orElseThrow(() -> new RefusedException(400, "specify a topic: ?topic=NAME"));
-        if (!control.of(request.principal(), request.remote()).allowsTopic(Operation.DESCRIBE, topic)) {
+        if (!request.access(control).allowsTopic(Operation.DESCRIBE, topic)) {
             throw new RefusedException(403, request.principal() + " may not describe topic " + topic);
         }
         MetadataImage image = broker.quorum().image();

@@ -40,9 +40,7 @@ record FindPage(Broker broker, AccessControl control, SchemaRegistry schemas) im
     public Reply answer(PageRequest httpRequest) throws RefusedException, IOException, InterruptedException {
         FindRequest request = request(httpRequest);
         Findings findings = new Questions(broker).ask(httpRequest, AdminApis.FIND, new FindQuestion(request, null));
-        RecordDecoder decoder = new ReadableSchemas(
-                        schemas, control.of(httpRequest.principal(), httpRequest.remote()), false)
-                .decoder();
+        RecordDecoder decoder = new ReadableSchemas(schemas, httpRequest.access(control), false).decoder();
         // Decoded records may be many times as large as those that were read, so each is sent by itself.
         return new Reply.Stream("application/x-ndjson", out -> {
             RecordsAnswer lines = new RecordsAnswer(out);

@@ -154,7 +154,7 @@ public final class FindRequests implements AdminHandler<FindQuestion, Findings> 
                         broker.leaderOf(topic.id(), partition).leader(), _ -> new TreeMap<>())
                 .put(partition, below));
         ForwardedUser user =
-                new ForwardedUser(context.login().principal(), context.remote().getAddress());
+                new ForwardedUser(context.login().identity(), context.remote().getAddress());
         // Each answer is merged when it arrives, so that a search holds only one while it waits for a slow leader.
         AtomicReference<Findings> all = new AtomicReference<>(Findings.NONE);
         BinaryOperator<Findings> merge =

@@ -140,7 +140,7 @@ final class RegistryPage implements Page {
                         path,
                         request.query(),
                         UnsafeByteOperations.unsafeWrap(request.body()),
-                        SchemaRegistry.rights(control.of(request.principal(), request.remote()))),
+                        SchemaRegistry.rights(request.access(control))),
                 isLast);
         if (outcome instanceof SchemaRegistry.Outcome.Answered(RegistryApi.Response done)
                 && !done.changes().isEmpty()) {

@@ -35,8 +35,7 @@ final class SchemaChangesPage implements Page {
         String subject = request.query("subject").orElse("");
         SchemaId from = id(request, "from");
         SchemaId to = id(request, "to");
-        ReadableSchemas schemas =
-                new ReadableSchemas(registry, control.of(request.principal(), request.remote()), false);
+        ReadableSchemas schemas = new ReadableSchemas(registry, request.access(control), false);
         comparing.acquire();
         try {
             return Reply.json(JSON.writeValueAsString(

@@ -30,7 +30,7 @@ public final class ClientsPage implements Page {
 
     @Override
     public Reply answer(PageRequest request) throws RefusedException, IOException {
-        if (!control.of(request.principal(), request.remote()).allowsCluster(Operation.DESCRIBE)) {
+        if (!request.access(control).allowsCluster(Operation.DESCRIBE)) {
             throw new RefusedException(403, request.principal() + " may not describe the cluster");
         }
         List<Map<String, Object>> clients = new ArrayList<>();

@@ -52,7 +52,7 @@ public final class StoragePage implements Page {
 
     @Override
     public Reply answer(PageRequest httpRequest) throws RefusedException, IOException, InterruptedException {
-        if (!control.of(httpRequest.principal(), httpRequest.remote()).allowsCluster(Operation.DESCRIBE)) {
+        if (!httpRequest.access(control).allowsCluster(Operation.DESCRIBE)) {
             throw new RefusedException(403, httpRequest.principal() + " may not describe the cluster");
         }
         Optional<String> topic = httpRequest.query("topic");

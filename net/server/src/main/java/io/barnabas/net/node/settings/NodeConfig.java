@@ -11,6 +11,7 @@ import io.barnabas.net.common.config.HostPort;
 import io.barnabas.net.common.config.NodeKeys;
 import io.barnabas.net.common.config.Voter;
 import io.barnabas.net.common.security.access.AccessControl;
+import io.barnabas.net.common.security.login.HttpSignIn;
 import io.barnabas.net.common.security.login.Kerberos;
 import io.barnabas.net.common.security.login.Mechanisms;
 import io.barnabas.net.common.text.PropertiesText;
@@ -149,6 +150,7 @@ public record NodeConfig(
     public record Clients(
             Path directory,
             Mechanisms.Settings logins,
+            HttpSignIn http,
             Optional<Kerberos.Settings> kerberos,
             AccessControl.Settings access) {}
 

@@ -6,6 +6,7 @@ import io.barnabas.net.common.config.ListenerKey;
 import io.barnabas.net.common.config.SecurityKeys;
 import io.barnabas.net.common.config.Setting;
 import io.barnabas.net.common.security.access.AccessControl;
+import io.barnabas.net.common.security.login.HttpSignIn;
 import io.barnabas.net.common.security.login.Kerberos;
 import io.barnabas.net.common.security.login.Mechanisms;
 import io.barnabas.net.common.security.login.Tokens;
@@ -39,10 +40,10 @@ record SecurityReader(Map<String, String> settings, Function<String, Path> path)
             if (listener.isEncrypted() && SecurityKeys.KEY_STORE.find(tls).isEmpty()) {
                 problems.add("listeners=" + listener + " needs a certificate: set " + SecurityKeys.KEY_STORE.name());
             }
-            boolean asksWho = listener.hasLogins()
-                    || listener.isEncrypted()
-                            && SecurityKeys.CLIENT_AUTH.in(tls).equals("required");
-            if (!asksWho && !isInsecure() && !listener.address().isLoopback()) {
+
+            if (!authenticates(listener, settings)
+                    && !isInsecure()
+                    && !listener.address().isLoopback()) {
                 problems.add("listeners=" + listener
                         + " is not allowed: other machines can reach it and would have full access without"
                         + " authentication. Secure the cluster with 'barnabas quorum format --secure', or accept"
@@ -56,11 +57,11 @@ record SecurityReader(Map<String, String> settings, Function<String, Path> path)
                         + ", which would send passwords unencrypted; use PLAIN with SASL_SSL");
             }
         }
-        if (get(SecurityKeys.MECHANISMS).contains(Mechanisms.OAUTHBEARER)) {
+        if (acceptsTokens()) {
             Stream.of(SecurityKeys.TOKEN_KEYS, SecurityKeys.TOKEN_ISSUER, SecurityKeys.TOKEN_AUDIENCE)
                     .filter(key -> !isSet(key))
                     .forEach(key -> problems.add(key.name()
-                            + " is missing; without it, OAUTHBEARER would accept tokens that were not issued for"
+                            + " is missing; without it, the node would accept tokens that were not issued for"
                             + " this cluster"));
         }
         try {
@@ -69,10 +70,13 @@ record SecurityReader(Map<String, String> settings, Function<String, Path> path)
             problems.add(
                     "GSSAPI needs a JAAS entry in " + SecurityKeys.KERBEROS_JAAS.name() + ": " + Causes.message(e));
         }
-        boolean consoleAsksWho = listeners.stream().anyMatch(ProtectedListener::hasLogins)
-                && listeners.stream().anyMatch(ProtectedListener::isEncrypted);
+        if (isSet(SecurityKeys.OIDC_CLIENT_ID) && listeners.stream().noneMatch(ProtectedListener::hasLogins)) {
+            problems.add(
+                    SecurityKeys.OIDC_CLIENT_ID.name()
+                            + " has no effect, because the console asks nobody to sign in unless a listener uses SASL; secure the cluster first");
+        }
         http.forEach((key, address) -> {
-            if (!address.isLoopback() && !consoleAsksWho && !isInsecure()) {
+            if (!address.isLoopback() && !protectsHttp(listeners) && !isInsecure()) {
                 problems.add(key + "=" + address
                         + " is not allowed: other machines can reach it without authentication. Secure the cluster"
                         + " with 'barnabas quorum format --secure', or set " + SecurityKeys.INSECURE_LISTENERS.name()
@@ -80,6 +84,24 @@ record SecurityReader(Map<String, String> settings, Function<String, Path> path)
             }
         });
         return problems;
+    }
+
+    static boolean authenticates(ProtectedListener listener, Map<String, String> settings) {
+        return listener.hasLogins()
+                || listener.isEncrypted()
+                        && SecurityKeys.CLIENT_AUTH
+                                .in(ListenerKey.tlsOf(listener.name(), settings))
+                                .equals("required");
+    }
+
+    /** Whether HTTP requests are authenticated and encrypted, which follows from the listeners for clients. */
+    static boolean protectsHttp(List<ProtectedListener> listeners) {
+        return listeners.stream().anyMatch(ProtectedListener::hasLogins)
+                && listeners.stream().anyMatch(ProtectedListener::isEncrypted);
+    }
+
+    private boolean acceptsTokens() {
+        return get(SecurityKeys.MECHANISMS).contains(Mechanisms.OAUTHBEARER) || isSet(SecurityKeys.OIDC_CLIENT_ID);
     }
 
     /** Returns what is wrong with the settings, given the addresses of the Raft servers. */
@@ -118,6 +140,20 @@ record SecurityReader(Map<String, String> settings, Function<String, Path> path)
                         Duration.ofMillis(get(SecurityKeys.MAX_REAUTH_MS)),
                         Duration.ofMillis(get(SecurityKeys.FAILURE_DELAY_MS)),
                         SecurityKeys.TOKEN_KEYS.find(settings).map(this::tokens)),
+                new HttpSignIn(
+                        Duration.ofMillis(get(SecurityKeys.SESSION_TIMEOUT_MS)),
+                        SecurityKeys.TOKEN_KEYS
+                                .find(settings)
+                                .filter(_ -> acceptsTokens())
+                                .map(this::tokens),
+                        SecurityKeys.OIDC_CLIENT_ID
+                                .find(settings)
+                                .map(id -> new HttpSignIn.Client(
+                                        id,
+                                        SecurityKeys.OIDC_CLIENT_SECRET
+                                                .find(settings)
+                                                .filter(secret -> !secret.isEmpty()),
+                                        get(SecurityKeys.OIDC_SCOPES)))),
                 kerberos(listeners),
                 new AccessControl.Settings(
                         !get(SecurityKeys.AUTHORIZER).isEmpty(),
@@ -146,6 +182,7 @@ record SecurityReader(Map<String, String> settings, Function<String, Path> path)
                 get(SecurityKeys.TOKEN_ISSUER),
                 get(SecurityKeys.TOKEN_AUDIENCE),
                 get(SecurityKeys.TOKEN_SUBJECT),
+                SecurityKeys.TOKEN_GROUPS.find(settings),
                 get(SecurityKeys.TOKEN_SKEW));
     }
 

@@ -14,6 +14,7 @@ import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.net.common.kafkaclient.TopicIds;
 import io.barnabas.net.common.security.access.Access;
 import io.barnabas.net.common.security.access.AccessControl;
+import io.barnabas.net.common.security.login.Identity;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Set;
@@ -73,6 +74,6 @@ class OffsetsTopicLookupTest {
                 new ResourcePattern(ResourceKind.TOPIC, false, OffsetsTopic.NAME), "User:ben", "*", operation, true);
         AccessRules rules = AccessRules.NONE.with(List.of(rule), List.of());
         return new AccessControl(new AccessControl.Settings(true, Set.of(), false), () -> rules)
-                .of("User:ben", new InetSocketAddress("127.0.0.1", 1));
+                .of(Identity.of("User:ben"), new InetSocketAddress("127.0.0.1", 1));
     }
 }

@@ -165,7 +165,12 @@ class SecureListenerTest {
                 Duration.ZERO,
                 Duration.ofMillis(10),
                 Optional.of(new Tokens.Settings(
-                        directory.resolve("jwks.json").toUri(), ISSUER, List.of("barnabas"), "sub", 30)));
+                        directory.resolve("jwks.json").toUri(),
+                        ISSUER,
+                        List.of("barnabas"),
+                        "sub",
+                        Optional.of("groups"),
+                        30)));
         Optional<ListenerTls> tls = protocol.endsWith("SSL") ? Optional.of(tls(certificates)) : Optional.empty();
         return new ServedBroker(
                 new FakeBroker(directory.resolve("broker")),

@@ -2,6 +2,7 @@ package io.barnabas.net.broker.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.net.common.security.login.Identity;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -51,8 +52,8 @@ class ExchangeTest {
         private final Semaphore turns = new Semaphore(1, true);
 
         @Override
-        public String admit(String path, HttpHeaders headers, InetSocketAddress remote) {
-            return "User:ANONYMOUS";
+        public Identity admit(String path, HttpHeaders headers, InetSocketAddress remote) {
+            return Identity.ANONYMOUS;
         }
 
         @Override

@@ -122,11 +122,16 @@ class RouterTest {
                         new ClientQuotas(
                                 () -> broker.quorum().image().security().quotas(), 1),
                         logins,
+                        plain.signIn(),
                         plain.tls(),
                         plain.storage(),
-                        plain.schedules(),
+                        plain.directory(),
                         new NodeServices.Monitoring(
-                                Map.of("PLAINTEXT", served::connections), certificates, served.latencies(), true)));
+                                Map.of("PLAINTEXT", served::connections),
+                                certificates,
+                                served.latencies(),
+                                true,
+                                plain.monitoring().site())));
         HttpListener bound = HttpListener.bind("127.0.0.1", 0, Optional.empty(), () -> "the node starts");
         bound.open(services.pages(Optional::empty, List.of("barnabas.example.org")));
         return bound;

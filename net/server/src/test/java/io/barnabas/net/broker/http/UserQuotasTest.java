@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.metadata.rules.access.QuotaEntity;
 import io.barnabas.metadata.rules.access.Quotas;
+import io.barnabas.net.common.security.login.Identity;
 import io.barnabas.net.common.security.quota.ClientQuotas;
 import io.barnabas.net.common.security.quota.QuotaKey;
+import io.netty.handler.codec.http.EmptyHttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import java.io.ByteArrayOutputStream;
 import java.net.InetSocketAddress;
@@ -28,7 +30,15 @@ class UserQuotasTest {
     private final UserQuotas quotas = new UserQuotas(kafka);
 
     private static PageRequest request(HttpMethod method, String user, int bytes) {
-        return new PageRequest(method, "/", "/", Map.of(), "", new byte[bytes], user, new InetSocketAddress(0));
+        return new PageRequest(
+                method,
+                "/",
+                "/",
+                Map.of(),
+                EmptyHttpHeaders.INSTANCE,
+                new byte[bytes],
+                Identity.of(user),
+                new InetSocketAddress(0));
     }
 
     @Test

@@ -14,6 +14,7 @@ import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.metadata.rules.image.TopicNames;
 import io.barnabas.net.common.security.access.Access;
 import io.barnabas.net.common.security.access.AccessControl;
+import io.barnabas.net.common.security.login.Identity;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -81,7 +82,7 @@ class LostTopicTest {
                         () -> rules,
                         name -> LostTopic.originalOf(image, name),
                         name -> name)
-                .of("User:anna", new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+                .of(Identity.of("User:anna"), new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
 
         assertThat(anna.allowsTopic(Operation.READ, "lost.salaries")).isFalse();
         assertThat(anna.allowsTopic(Operation.READ, "lost.orders")).isTrue();

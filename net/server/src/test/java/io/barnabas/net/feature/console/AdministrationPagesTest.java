@@ -23,7 +23,9 @@ import io.barnabas.net.broker.http.RefusedException;
 import io.barnabas.net.broker.http.Reply;
 import io.barnabas.net.broker.metrics.NodeMetrics;
 import io.barnabas.net.common.security.access.AccessControl;
+import io.barnabas.net.common.security.login.Identity;
 import io.barnabas.net.tls.Certificates;
+import io.netty.handler.codec.http.EmptyHttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import java.net.InetAddress;
@@ -78,9 +80,9 @@ class AdministrationPagesTest {
                 uri,
                 parts.path(),
                 parts.parameters(),
-                "*/*",
+                EmptyHttpHeaders.INSTANCE,
                 body.getBytes(StandardCharsets.UTF_8),
-                "User:" + user,
+                Identity.of("User:" + user),
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 1)));
         return new ObjectMapper().readTree(((Reply.Whole) reply).body());
     }

@@ -14,10 +14,11 @@ import io.barnabas.net.broker.http.UserQuotas;
 import io.barnabas.net.broker.recordio.PartitionReader;
 import io.barnabas.net.common.security.access.Access;
 import io.barnabas.net.common.security.access.AccessControl;
+import io.barnabas.net.common.security.login.Identity;
 import io.barnabas.net.common.security.quota.ClientQuotas;
 import io.barnabas.net.feature.schema.ReadableSchemas;
 import io.barnabas.net.feature.schema.SchemaRegistry;
-import io.barnabas.net.tls.ListenerTls;
+import io.netty.handler.codec.http.EmptyHttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import java.io.ByteArrayOutputStream;
@@ -73,12 +74,13 @@ class TypedValuesTest {
                 uri,
                 parts.path(),
                 parts.parameters(),
-                "*/*",
+                EmptyHttpHeaders.INSTANCE,
                 body.getBytes(StandardCharsets.UTF_8),
-                ListenerTls.ANONYMOUS,
+                Identity.ANONYMOUS,
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 1)));
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         switch (reply) {
+            case Reply.WithHeaders with -> out.write(with.whole().body());
             case Reply.Whole whole -> out.write(whole.body());
             case Reply.Moved moved -> throw new AssertionError(moved);
             case Reply.Stream stream -> stream.writer().write(out);
@@ -189,7 +191,14 @@ class TypedValuesTest {
                 .new Meter(
                         new ByteArrayOutputStream(),
                         new PageRequest(
-                                HttpMethod.GET, "/", "/", Map.of(), "", new byte[0], "", new InetSocketAddress(0))),
+                                HttpMethod.GET,
+                                "/",
+                                "/",
+                                Map.of(),
+                                EmptyHttpHeaders.INSTANCE,
+                                new byte[0],
+                                Identity.ANONYMOUS,
+                                new InetSocketAddress(0))),
                 List.of(scan),
                 Map.of(),
                 turns);

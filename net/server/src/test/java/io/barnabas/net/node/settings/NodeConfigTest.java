@@ -53,6 +53,11 @@ class NodeConfigTest {
                 .isEqualTo(new TreeMap<>(Map.<String, String>ofEntries(
                         Map.entry("node.id", "(required)"),
                         Map.entry("broker.rack", "(none)"),
+                        Map.entry("sasl.oauthbearer.groups.claim.name", "(none)"),
+                        Map.entry("http.session.timeout.ms", "28800000"),
+                        Map.entry("http.oidc.client.id", "(none)"),
+                        Map.entry("http.oidc.client.secret", "(none)"),
+                        Map.entry("http.oidc.scopes", "openid,profile,email"),
                         Map.entry("replica.selector.class", ""),
                         Map.entry("listeners", "PLAINTEXT://127.0.0.1:9092"),
                         Map.entry("advertised.listeners", "(none)"),

@@ -7,6 +7,7 @@ import io.barnabas.metadata.rules.access.ResourceKind;
 import io.barnabas.metadata.rules.access.ResourcePattern;
 import io.barnabas.metadata.rules.access.Verdict;
 import io.barnabas.net.RefusalLog;
+import io.barnabas.net.common.security.login.Identity;
 import io.barnabas.net.common.text.HostText;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -66,10 +67,10 @@ public final class AccessControl {
     }
 
     /** Returns a client's permissions by the rules as they are now. */
-    public Access of(String principal, InetSocketAddress remote) {
-        return !settings.enforced() || settings.superUsers().contains(principal)
+    public Access of(Identity user, InetSocketAddress remote) {
+        return !settings.enforced() || settings.superUsers().contains(user.principal())
                 ? Access.OPEN
-                : new Ruled(rules.get(), caller(principal, remote.getAddress()), remote, true);
+                : new Ruled(rules.get(), caller(user, remote.getAddress()), remote, true);
     }
 
     /** Whether a topic has no rules of its own, because those of its target hold. */
@@ -82,9 +83,9 @@ public final class AccessControl {
         return new AccessControl(settings, () -> rules.get().with(added, removed), originals, governing);
     }
 
-    static AccessRules.Caller caller(String principal, InetAddress address) {
+    static AccessRules.Caller caller(Identity user, InetAddress address) {
         List<String> spellings = HostText.spellings(address);
-        return new AccessRules.Caller(principal, host -> HostText.covers(host, spellings));
+        return new AccessRules.Caller(user.principal(), user.groups(), host -> HostText.covers(host, spellings));
     }
 
     private final class Ruled implements Access {
@@ -150,6 +151,7 @@ public final class AccessControl {
                     && current == that.current
                     && settings.equals(that.settings())
                     && caller.principal().equals(that.caller.principal())
+                    && caller.groups().equals(that.caller.groups())
                     && remote.getAddress().equals(that.remote.getAddress());
         }
 

@@ -5,10 +5,12 @@ import io.barnabas.metadata.rules.access.AccessRules;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.access.ResourceKind;
 import io.barnabas.metadata.rules.access.Verdict;
+import io.barnabas.net.common.security.login.Identity;
 import java.net.InetAddress;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.ResourceType;
@@ -34,8 +36,8 @@ public record AccessQuestion(
     public Answer judge(Collection<AclBinding> bindings) {
         AccessRules rules =
                 AccessRules.NONE.with(bindings.stream().map(AclBindings::toRule).toList(), List.of());
-        AccessRules.Caller caller = host.map(address -> AccessControl.caller(principal, address))
-                .orElseGet(() -> new AccessRules.Caller(principal, _ -> false));
+        AccessRules.Caller caller = host.map(address -> AccessControl.caller(Identity.of(principal), address))
+                .orElseGet(() -> new AccessRules.Caller(principal, Set.of(), _ -> false));
         Verdict verdict =
                 rules.judge(caller, Operation.valueOf(operation.name()), ResourceKind.valueOf(type.name()), name);
         return switch (verdict) {

@@ -8,6 +8,7 @@ import io.barnabas.metadata.rules.image.ScheduleTopics;
 import io.barnabas.net.common.text.HostText;
 import io.barnabas.net.common.text.PrincipalText;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
@@ -21,6 +22,9 @@ public final class AclBindings {
 
     /** The length of the longest schema subject. Names of topics are shorter. */
     private static final int MAX_NAME_CHARS = 1_000;
+
+    /** The node setting without which no user belongs to a group. */
+    public static final String GROUPS_CLAIM = "sasl.oauthbearer.groups.claim.name";
 
     private AclBindings() {}
 
@@ -91,9 +95,24 @@ public final class AclBindings {
                         .map(reason -> "the ACL can never match: " + reason));
     }
 
+    /** Returns why an ACL for a group can never match: the node has no value of {@link #GROUPS_CLAIM}. */
+    public static Optional<String> groupError(AclBinding binding, BooleanSupplier hasGroups) {
+        String principal = binding.entry().principal();
+        return principal.startsWith(PrincipalText.GROUP) && !hasGroups.getAsBoolean()
+                ? Optional.of("the ACL can never match: '" + principal
+                        + "' refers to a group of users, but users have groups only if the nodes have the setting "
+                        + GROUPS_CLAIM + "; if it is a user name, write " + PrincipalText.USER + principal)
+                : Optional.empty();
+    }
+
     private static Optional<String> mismatch(AccessRule rule) {
-        if (!rule.principal().startsWith(PrincipalText.USER)) {
-            return Optional.of("no client has the principal '" + rule.principal() + "'; expected User:name");
+        if (rule.principal().equals(PrincipalText.GROUP + AccessRule.ANY)) {
+            return Optional.of("* is no wildcard in the name of a group; User:* stands for all users");
+        }
+        if (!rule.principal().startsWith(PrincipalText.USER)
+                && !rule.principal().startsWith(PrincipalText.GROUP)) {
+            return Optional.of(
+                    "no client has the principal '" + rule.principal() + "'; expected User:name or Group:name");
         }
         ResourceKind kind = rule.pattern().kind();
         Operation operation = rule.operation();

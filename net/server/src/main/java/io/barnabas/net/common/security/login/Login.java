@@ -5,6 +5,7 @@ import io.barnabas.net.tls.ListenerTls;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import javax.security.sasl.SaslException;
 import javax.security.sasl.SaslServer;
@@ -50,11 +51,17 @@ public final class Login {
         /**
          * The client is authenticated, or need not be.
          *
+         * @param groups as in {@link Identity}
          * @param mechanism the SASL mechanism; empty when the principal comes from the connection itself
          * @param untilNs when the session expires, in the time of {@link System#nanoTime}; empty for never
          * @param delegated whether the client has logged in with a delegation token
          */
-        record Known(Supplier<String> principal, String mechanism, Optional<Long> untilNs, boolean delegated)
+        record Known(
+                Supplier<String> principal,
+                Set<String> groups,
+                String mechanism,
+                Optional<Long> untilNs,
+                boolean delegated)
                 implements State {}
 
         /** The client has failed to authenticate. */
@@ -77,7 +84,13 @@ public final class Login {
 
     /** The login of a connection whose client need not authenticate, or has done so by a certificate. */
     public static Login known(Supplier<String> principal) {
-        return new Login(Optional.empty(), new State.Known(principal, "", Optional.empty(), false));
+        return new Login(Optional.empty(), new State.Known(principal, Set.of(), "", Optional.empty(), false));
+    }
+
+    /** The login of a user whom an HTTP listener or another node has authenticated. */
+    public static Login known(Identity user) {
+        return new Login(
+                Optional.empty(), new State.Known(user::principal, user.groups(), "", Optional.empty(), false));
     }
 
     /** The login of a connection whose client has to authenticate. */
@@ -110,6 +123,12 @@ public final class Login {
     /** The principal, such as {@code User:anna}. */
     public String principal() {
         return state instanceof State.Known known ? known.principal().get() : ListenerTls.ANONYMOUS;
+    }
+
+    public Identity identity() {
+        return state instanceof State.Known known
+                ? new Identity(known.principal().get(), known.groups())
+                : Identity.ANONYMOUS;
     }
 
     /** The principal, if the client has proven it by credentials of its own: not anonymous, and not by a delegation token. */
@@ -199,6 +218,7 @@ public final class Login {
         Duration session = session(proving.server());
         state = new State.Known(
                 () -> principal,
+                Tokens.groupsOf(proving.server()),
                 proving.mechanism(),
                 session.isZero() ? Optional.empty() : Optional.of(System.nanoTime() + session.toNanos()),
                 delegated);

@@ -47,6 +47,14 @@ public final class LoginAudit {
                 who + " from " + remote.getAddress().getHostAddress() + refused);
     }
 
+    /** Logs a refused token or single sign-on. The reason must not have words that the client has chosen. */
+    public static void refused(InetSocketAddress remote, String reason) {
+        LOG.refused(
+                "logins refused: " + reason,
+                remote,
+                "login from " + remote.getAddress().getHostAddress() + " refused: " + reason);
+    }
+
     /** Returns the cause for operators, if one is known to have no secrets. Others may quote what the client has sent. */
     private static String explanation(LoginFailedException reason) {
         for (Throwable cause = reason; cause != null; cause = cause.getCause()) {

@@ -26,6 +26,7 @@ import io.barnabas.net.feature.copy.link.status.LinkSurvey;
 import io.barnabas.net.feature.copy.link.status.NodeLinkReports;
 import io.barnabas.net.feature.copy.link.status.rules.LinkStatus;
 import io.barnabas.net.feature.copy.mirror.rules.TopicSelection;
+import io.barnabas.tasks.RunningTask;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -44,6 +45,7 @@ public final class LinkFeature implements Feature {
     private final AtomicBoolean hasSeenLink = new AtomicBoolean();
     private MetadataQuorum.@Nullable Subscription subscription;
     private @Nullable LinkParts parts;
+    private @Nullable RunningTask events;
     private boolean isClosed;
 
     public LinkFeature(Broker broker) {
@@ -77,6 +79,7 @@ public final class LinkFeature implements Feature {
         }
         if (parts == null) {
             parts = new LinkParts(broker, reporters);
+            events = broker.tasks().start(LinkEvents.task(broker), "link-events");
         }
         return parts;
     }
@@ -170,6 +173,9 @@ public final class LinkFeature implements Feature {
         if (subscription != null) {
             subscription.close();
             subscription = null;
+        }
+        if (events != null) {
+            events.interrupt();
         }
         if (parts != null) {
             parts.close();

@@ -71,7 +71,7 @@ public final class DeadLettersPage implements Page {
         if (topic.isEmpty()) {
             return json(name, List.of(), Optional.empty());
         }
-        Access access = control.of(request.principal(), request.remote());
+        Access access = request.access(control);
         if (!access.allowsTopic(Operation.READ, name.get())) {
             throw new RefusedException(403, request.principal() + " may not read topic '" + name.get() + "'");
         }

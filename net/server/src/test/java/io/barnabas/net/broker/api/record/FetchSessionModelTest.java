@@ -15,6 +15,7 @@ import io.barnabas.net.broker.connection.testing.FakeBroker;
 import io.barnabas.net.broker.connection.testing.FakeReplica;
 import io.barnabas.net.broker.connection.testing.Requests;
 import io.barnabas.net.common.security.access.AccessControl;
+import io.barnabas.net.common.security.login.Identity;
 import io.barnabas.seeds.Seeds;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -116,7 +117,7 @@ class FetchSessionModelTest {
                 default -> changeReplica();
             }
         }
-        consumer.access = control.of("User:reader", new InetSocketAddress("127.0.0.1", 1));
+        consumer.access = control.of(Identity.of("User:reader"), new InetSocketAddress("127.0.0.1", 1));
         CompletableFuture<FetchResponseData> answer = consumer.send(waits);
         consumer.runTasks();
         if (!answer.isDone() && random.nextInt(20) == 0) {

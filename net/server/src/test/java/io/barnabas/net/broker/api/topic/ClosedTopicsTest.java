@@ -13,6 +13,7 @@ import io.barnabas.net.broker.api.group.ConsumerGroupHeartbeatHandler;
 import io.barnabas.net.broker.connection.testing.FakeBroker;
 import io.barnabas.net.common.kafkaclient.TopicIds;
 import io.barnabas.net.common.security.access.AccessControl;
+import io.barnabas.net.common.security.login.Identity;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
@@ -42,7 +43,7 @@ class ClosedTopicsTest {
             ben.mayOnly(new AccessControl(
                             new AccessControl.Settings(true, Set.of(), false),
                             () -> broker.quorum().image().security().rules())
-                    .of("User:ben", new InetSocketAddress("127.0.0.1", 1)));
+                    .of(Identity.of("User:ben"), new InetSocketAddress("127.0.0.1", 1)));
 
             var joined = ben.call(
                     new ConsumerGroupHeartbeatHandler(broker),

@@ -1,0 +1,47 @@
+package io.barnabas.net.broker.events;
+
+import io.barnabas.net.broker.events.rules.Event;
+import io.barnabas.net.broker.events.rules.Timeline;
+import io.barnabas.net.broker.gossip.rules.SharedEntries;
+import java.util.HexFormat;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.LongSupplier;
+
+/** The events that this node knows, its own and those of other nodes. For any thread; recording never waits for a disk or a node. */
+public final class EventLog {
+
+    /** The number of events that are kept of each kind. */
+    public static final int MOST_OF_A_KIND = 1_000;
+
+    private final SharedEntries<Event> entries = new SharedEntries<>(MOST_OF_A_KIND);
+    private final String idPrefix;
+    private final LongSupplier clockMs;
+    private long recorded;
+
+    /** The events of the last moment, which are joined before they take room in the history. */
+    private Timeline recent = new Timeline();
+
+    public EventLog(int nodeId, LongSupplier clockMs) {
+        this.idPrefix =
+                nodeId + "-" + Long.toHexString(ThreadLocalRandom.current().nextLong()) + "-";
+        this.clockMs = clockMs;
+    }
+
+    public synchronized void record(Event event) {
+        // Ids decide the order within a millisecond, so they all have one length.
+        recent.add(event.recorded(idPrefix + HexFormat.of().toHexDigits(++recorded, 10), clockMs.getAsLong()));
+        if (recent.size() >= MOST_OF_A_KIND) {
+            publish();
+        }
+    }
+
+    /** Adds the recorded events to the {@link #entries}. */
+    public synchronized void publish() {
+        recent.events().forEach(entries::add);
+        recent = new Timeline();
+    }
+
+    public SharedEntries<Event> entries() {
+        return entries;
+    }
+}

@@ -1,0 +1,198 @@
+package io.barnabas.net.broker.http;
+
+import io.barnabas.net.Causes;
+import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.http.rules.Session;
+import io.barnabas.net.common.security.login.HttpSignIn;
+import io.barnabas.net.common.security.login.Identity;
+import io.barnabas.net.common.security.login.Login;
+import io.barnabas.net.common.security.login.LoginAudit;
+import io.barnabas.net.common.security.login.LoginFailedException;
+import io.barnabas.net.common.security.login.Mechanisms;
+import io.barnabas.net.common.security.login.Tokens;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
+import java.io.FilterOutputStream;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+
+/** Authenticates HTTP requests: by a password (Basic), by a bearer token, or by the cookie of a session. */
+public final class HttpLogins {
+
+    private static final String BASIC = "Basic ";
+    private static final String BEARER = "Bearer ";
+    private static final long REMEMBERED_NS = TimeUnit.MINUTES.toNanos(1);
+    private static final int MOST_REMEMBERED = 1_000;
+    private static final int MOST_COOKIES = 3;
+
+    private final Mechanisms passwords;
+    private final HttpSignIn settings;
+    private final Sessions sessions;
+    private final Cookies cookies;
+    private final Optional<Tokens> tokens;
+    private final Optional<SingleSignOn> signOn;
+
+    /** A hash of the settings that decide who a user of the provider is, so that a correction of them ends the sessions. */
+    private final String providerHash;
+
+    /** Recent successful logins by their header, since checking a password takes milliseconds. */
+    private final Map<String, Checked> remembered = new ConcurrentHashMap<>();
+
+    /** @param password the {@link #passwordOf} the user at the time of the check */
+    private record Checked(Identity user, String password, long atNs) {}
+
+    public HttpLogins(Broker broker, Mechanisms passwords, HttpSignIn settings, Sessions sessions) {
+        this.passwords = passwords;
+        this.settings = settings;
+        this.sessions = sessions;
+        this.cookies = new Cookies(broker);
+        this.providerHash = Sessions.hash(settings.tokens()
+                        .map(issuer -> issuer.issuer() + " " + issuer.subjectClaim() + " "
+                                + issuer.groupsClaim().orElse(""))
+                        .orElse("")
+                + " " + settings.client().map(HttpSignIn.Client::id).orElse(""));
+        this.tokens = settings.tokens().map(issuer -> new Tokens(issuer, broker.clock()::loginMs));
+        this.signOn = settings.client()
+                .map(client ->
+                        new SingleSignOn(settings.tokens().orElseThrow().issuer(), client, tokens.orElseThrow()));
+    }
+
+    static boolean hasToken(HttpHeaders headers) {
+        return credentials(headers, BEARER).isPresent();
+    }
+
+    private static Optional<String> credentials(HttpHeaders headers, String scheme) {
+        String given = headers.get(HttpHeaderNames.AUTHORIZATION, "");
+        return given.regionMatches(true, 0, scheme, 0, scheme.length())
+                ? Optional.of(given.substring(scheme.length()).strip())
+                : Optional.empty();
+    }
+
+    /**
+     * Returns the user of a request, who is anonymous without credentials. A session comes first: a proxy in front of the console may
+     * add credentials of its own, and a browser keeps sending a password that it was once given.
+     */
+    Identity userOf(HttpHeaders headers, InetSocketAddress remote) throws RefusedException {
+        Optional<Session> session = sessionOf(headers);
+        if (session.isPresent()) {
+            return new Identity(
+                    session.get().principal(), Set.copyOf(session.get().groups()));
+        }
+        Optional<String> token = credentials(headers, BEARER);
+        if (token.isPresent() && tokens.isPresent()) {
+            return ofToken(token.get(), remote);
+        }
+        Optional<String> basic = credentials(headers, BASIC);
+        return basic.isPresent() ? ofBasic(basic.get(), remote) : Identity.ANONYMOUS;
+    }
+
+    Optional<Session> sessionOf(HttpHeaders headers) {
+        return cookies.read(headers, Cookies.SESSION).stream()
+                .flatMap(secret -> sessions.find(secret).stream())
+                .filter(session -> session.password().equals(providerHash)
+                        || session.password()
+                                .equals(passwordOf(
+                                        Identity.of(session.principal()).name())))
+                .findFirst();
+    }
+
+    /** Returns a stream that ends with the session of its request, if that has one. */
+    Reply whileSignedIn(HttpHeaders headers, Reply reply) {
+        if (!(reply instanceof Reply.Stream stream) || sessionOf(headers).isEmpty()) {
+            return reply;
+        }
+        return new Reply.Stream(
+                stream.type(),
+                client -> stream.writer().write(new FilterOutputStream(client) {
+                    @Override
+                    public void write(byte[] bytes, int offset, int length) throws IOException {
+                        if (sessionOf(headers).isEmpty()) {
+                            throw new IOException("the session has ended");
+                        }
+                        out.write(bytes, offset, length);
+                    }
+                }));
+    }
+
+    private Identity ofToken(String token, InetSocketAddress remote) throws RefusedException {
+        try {
+            return tokens.orElseThrow().ofAccessToken(token);
+        } catch (LoginFailedException e) {
+            LoginAudit.refused(remote, Causes.message(e));
+            throw new RefusedException(401, Causes.message(e));
+        }
+    }
+
+    private Identity ofBasic(String encoded, InetSocketAddress remote) throws RefusedException {
+        Checked known = remembered.get(encoded);
+        if (known != null
+                && System.nanoTime() - known.atNs() < REMEMBERED_NS
+                && known.password().equals(passwordOf(known.user().name()))) {
+            return known.user();
+        }
+        String pair = new String(Base64.getDecoder().decode(encoded), StandardCharsets.UTF_8);
+        int colon = pair.indexOf(':');
+        Checked checked = check(pair.substring(0, Math.max(0, colon)), pair.substring(colon + 1), remote);
+        if (remembered.size() >= MOST_REMEMBERED) {
+            remembered.clear();
+        }
+        remembered.put(encoded, checked);
+        return checked.user();
+    }
+
+    private Checked check(String name, String password, InetSocketAddress remote) throws RefusedException {
+        // Before the check, so that a password that is replaced in the meantime does not pass for the new one.
+        String stored = passwordOf(name);
+        Login login = Login.by(passwords);
+        try {
+            login.choose(Mechanisms.PLAIN, false);
+            login.goOn(("\0" + name + "\0" + password).getBytes(StandardCharsets.UTF_8));
+            return new Checked(login.identity(), stored, System.nanoTime());
+        } catch (LoginFailedException e) {
+            LoginAudit.refused(login, remote, e);
+            throw new RefusedException(401, "the user is not known, or the password is wrong");
+        }
+    }
+
+    /** Returns a hash that changes when the user gets a new password, or is removed. */
+    private String passwordOf(String name) {
+        return Sessions.hash(new TreeMap<>(passwords.proofs(name)).toString());
+    }
+
+    /** Returns the secret of a new session. */
+    String signIn(String name, String password, InetSocketAddress remote)
+            throws RefusedException, InterruptedException {
+        Checked checked = check(name, password, remote);
+        return sessions.begin(checked.user(), checked.password(), settings.sessionTimeout());
+    }
+
+    /** The same for a user whom the provider has authenticated. */
+    String signIn(Identity user) throws InterruptedException {
+        return sessions.begin(user, providerHash, settings.sessionTimeout());
+    }
+
+    void signOut(HttpHeaders headers) throws InterruptedException {
+        for (String secret : cookies.read(headers, Cookies.SESSION).stream()
+                .limit(MOST_COOKIES)
+                .toList()) {
+            sessions.end(secret, settings.sessionTimeout());
+        }
+    }
+
+    Duration sessionTimeout() {
+        return settings.sessionTimeout();
+    }
+
+    Optional<SingleSignOn> signOn() {
+        return signOn;
+    }
+}

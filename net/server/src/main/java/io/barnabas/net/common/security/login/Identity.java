@@ -1,0 +1,29 @@
+package io.barnabas.net.common.security.login;
+
+import io.barnabas.net.tls.ListenerTls;
+import java.util.Set;
+
+/**
+ * An authenticated user.
+ *
+ * @param principal such as {@code User:anna}
+ * @param groups the principals of the groups in the user's token, such as {@code Group:ops}
+ */
+public record Identity(String principal, Set<String> groups) {
+
+    public static final Identity ANONYMOUS = of(ListenerTls.ANONYMOUS);
+
+    public Identity {
+        groups = Set.copyOf(groups);
+    }
+
+    /** Returns a user without groups. */
+    public static Identity of(String principal) {
+        return new Identity(principal, Set.of());
+    }
+
+    /** Returns the principal without its type. */
+    public String name() {
+        return principal.substring(principal.indexOf(':') + 1);
+    }
+}

@@ -1,0 +1,108 @@
+package io.barnabas.net.feature.events;
+
+import io.barnabas.log.directory.LogDirectoryStatus;
+import io.barnabas.log.metrics.LeaderChange;
+import io.barnabas.log.rules.SpaceStage;
+import io.barnabas.metadata.QuorumStatus;
+import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.events.Conditions;
+import io.barnabas.net.broker.events.EventLog;
+import io.barnabas.net.broker.events.rules.Event;
+import io.barnabas.net.broker.events.rules.Event.Kind;
+import io.barnabas.net.common.text.Words;
+import io.barnabas.net.feature.events.rules.MetadataEvents;
+import java.util.List;
+
+/** Looks regularly at this node and at the metadata, and records what has changed. */
+final class EventWatch {
+
+    private static final String STARTED = "Nodes started";
+    private static final String SHUT_DOWN = "Nodes were shut down";
+
+    private final Broker broker;
+    private final EventLog log;
+    private final String self;
+    private final Conditions contact;
+    private final Conditions disks;
+    private MetadataImage image;
+    private long ledTerm = -1;
+
+    EventWatch(Broker broker) {
+        this.broker = broker;
+        this.log = broker.events();
+        this.self = "node " + broker.nodeId();
+        this.contact = new Conditions(log, Kind.NODE);
+        this.disks = new Conditions(log, Kind.DISK);
+        this.image = broker.quorum().image();
+    }
+
+    void started() {
+        log.record(Event.of(Kind.NODE, STARTED, List.of(self), ""));
+    }
+
+    void stopping(String cause) {
+        log.record(Event.of(Kind.NODE, SHUT_DOWN, List.of(self), cause));
+    }
+
+    void lookAtCluster() {
+        for (LeaderChange change : broker.partitions().metrics().takeLeaderChanges()) {
+            String cause = "node " + change.from()
+                    + change.failure()
+                            .map(failure -> " led them, and " + failure.description())
+                            .orElse(" handed them over");
+            // Replicas name their partition as Kafka does.
+            String example = change.example().replaceFirst("-(\\d+)$", ":$1");
+            log.record(Event.of(Kind.ELECTION, "Partitions elected new leaders", List.of(example), cause)
+                    .withCount(change.partitions()));
+        }
+        String subject = "Node " + broker.nodeId();
+        if (broker.isCutOff()) {
+            contact.troubled(
+                    subject,
+                    "lost contact with the metadata quorum",
+                    "a majority of the voters is down or unreachable");
+        } else {
+            contact.well(subject, "is in contact with the metadata quorum again");
+        }
+        MetadataImage before = image;
+        image = broker.quorum().image();
+        QuorumStatus quorum = broker.quorum().status();
+        if (quorum.leader() == broker.nodeId()) {
+            if (quorum.term() != ledTerm) {
+                ledTerm = quorum.term();
+                log.record(Event.of(
+                        Kind.ELECTION,
+                        subject + " became the leader of the metadata quorum",
+                        List.of(),
+                        "the quorum had no leader, or its leader resigned"));
+            }
+            MetadataEvents.between(before, image, this::wasShutDown).forEach(log::record);
+        }
+    }
+
+    private boolean wasShutDown(int node) {
+        return log.entries().all().reversed().stream()
+                .filter(event -> event.kind() == Kind.NODE && event.names().contains("node " + node))
+                .findFirst()
+                .filter(event -> event.text().equals(SHUT_DOWN))
+                .isPresent();
+    }
+
+    /** May wait for a disk that hangs. */
+    void lookAtDisks() {
+        for (LogDirectoryStatus disk : broker.partitions().directories()) {
+            String subject = "The disk of " + disk.path() + " on " + self;
+            String room = disk.lacksFiles()
+                    ? "it has too few free inodes, or a quota is exhausted"
+                    : Words.size(disk.usableBytes()) + " of " + Words.size(disk.totalBytes()) + " are free";
+            if (disk.offline().isPresent()) {
+                disks.troubled(subject, "is offline", disk.offline().get());
+            } else if (disk.stage() == SpaceStage.AMPLE) {
+                disks.well(subject, "has enough room again");
+            } else {
+                disks.troubled(subject, disk.stage().isFull() ? "is full" : "is nearly full", room);
+            }
+        }
+    }
+}

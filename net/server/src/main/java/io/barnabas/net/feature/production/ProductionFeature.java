@@ -1,0 +1,178 @@
+package io.barnabas.net.feature.production;
+
+import com.sun.management.HotSpotDiagnosticMXBean;
+import io.barnabas.metadata.QuorumStatus;
+import io.barnabas.metadata.rules.access.Operation;
+import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.metadata.rules.image.PartitionInfo;
+import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.metadata.rules.image.TopicNames;
+import io.barnabas.net.admin.AdminApis;
+import io.barnabas.net.admin.field.ReportJson;
+import io.barnabas.net.admin.message.Nothing;
+import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.admin.AdminHandler;
+import io.barnabas.net.broker.extension.Extensions;
+import io.barnabas.net.broker.extension.Feature;
+import io.barnabas.net.broker.health.HealthCheck;
+import io.barnabas.net.broker.health.rules.Finding;
+import io.barnabas.net.broker.health.rules.Severity;
+import io.barnabas.net.broker.health.rules.Verdict;
+import io.barnabas.net.broker.http.RefusedException;
+import io.barnabas.net.broker.http.Reply;
+import io.barnabas.net.common.config.NodeKeys;
+import io.barnabas.net.common.config.NodeSettings;
+import io.barnabas.net.common.config.TopicConfigs;
+import io.barnabas.net.common.security.access.Access;
+import io.barnabas.net.common.security.access.AccessControl;
+import io.barnabas.net.feature.production.rules.NodeSetup;
+import io.barnabas.net.feature.production.rules.ProductionReport;
+import io.barnabas.net.feature.production.rules.ProductionReport.Objection;
+import io.barnabas.net.feature.production.rules.ProductionRule;
+import io.barnabas.net.tls.Certificates;
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Asks all nodes for their setup, and applies {@link ProductionRule}. */
+public final class ProductionFeature implements Feature {
+
+    private static final String PATH = "/api/v1/production";
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    private final Broker broker;
+    private final AccessControl control;
+    private final HealthCheck health;
+    private final Certificates certificates;
+    private final Site site;
+
+    /** The parts of a {@link NodeSetup} that are known when the node starts. */
+    public record Site(Optional<String> fileLimit, List<String> openListeners) {}
+
+    public ProductionFeature(
+            Broker broker, AccessControl control, HealthCheck health, Certificates certificates, Site site) {
+        this.broker = broker;
+        this.control = control;
+        this.health = health;
+        this.certificates = certificates;
+        this.site = site;
+    }
+
+    @Override
+    public void register(Extensions node) {
+        node.admin().serve(AdminApis.NODE_SETUP, AdminHandler.blocking(_ -> ownSetup()));
+        node.admin().serve(AdminApis.PRODUCTION_CHECK, AdminHandler.blocking(_ -> check()));
+        node.addPage(PATH, request -> {
+            if (!request.access(control).allowsCluster(Operation.DESCRIBE)) {
+                throw new RefusedException(403, request.principal() + " may not describe the cluster");
+            }
+            return Reply.json(ReportJson.write(check()));
+        });
+    }
+
+    private NodeSetup ownSetup() {
+        NodeSettings settings = broker.nodeSettings();
+        Map<String, String> inForce = settings.inForce();
+        Instant soon = Instant.ofEpochMilli(broker.nowMs()).plus(Certificates.NOTICE);
+        return new NodeSetup(
+                // The maximum of the runtime leaves out a survivor space, and would be below what the operator has set.
+                Long.parseLong(ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
+                        .getVMOption("MaxHeapSize")
+                        .getValue()),
+                site.fileLimit().orElse(""),
+                site.openListeners(),
+                certificates.all().stream()
+                        .filter(one -> one.getNotAfter().toInstant().isBefore(soon))
+                        .map(one -> "the certificate " + one.getSubjectX500Principal() + " is valid only until "
+                                + LocalDate.ofInstant(one.getNotAfter().toInstant(), ZoneOffset.UTC))
+                        .toList(),
+                broker.network().timings().entrySet().stream()
+                        .collect(Collectors.toMap(
+                                Map.Entry::getKey, timing -> timing.getValue().clockAheadMs())),
+                new NodeSetup.Defaults(
+                        settings.defaultReplicationFactor(),
+                        TopicConfigs.MIN_INSYNC_REPLICAS.in(Map.of(), inForce),
+                        NodeKeys.LOG_FLUSH.in(inForce).equals("sync")));
+    }
+
+    private ProductionReport check() {
+        MetadataImage image = broker.quorum().image();
+        CompletableFuture<Verdict> verdict = health.verdict(Access.OPEN);
+        Map<Integer, CompletableFuture<NodeSetup>> asked = new TreeMap<>();
+        image.nodes()
+                .forEach((id, node) -> asked.put(
+                        id,
+                        broker.peers()
+                                .ask(node, AdminApis.NODE_SETUP, Nothing.INSTANCE, TIMEOUT)
+                                .orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)));
+        Map<Integer, NodeSetup> setups = new TreeMap<>();
+        asked.forEach((id, answer) -> answer.thenAccept(setup -> setups.put(id, setup))
+                .exceptionally(_ -> null)
+                .join());
+        return ProductionRule.check(cluster(image, verdict.join()), setups);
+    }
+
+    private ProductionRule.Cluster cluster(MetadataImage image, Verdict verdict) {
+        Set<Integer> voters = broker.quorum().status().voters().stream()
+                .map(QuorumStatus.Member::nodeId)
+                .collect(Collectors.toSet());
+        Map<String, String> defaults = broker.nodeSettings().inForce();
+        return new ProductionRule.Cluster(
+                image.nodes().values().stream()
+                        .map(node -> new ProductionRule.Node(
+                                node.id(),
+                                node.partitionAddress().replaceFirst(":\\d+$", ""),
+                                node.rack(),
+                                voters.contains(node.id())))
+                        .toList(),
+                image.topics().values().stream()
+                        .map(topic -> topic(topic, defaults))
+                        .toList(),
+                storage(verdict),
+                verdict.hasQuorum());
+    }
+
+    private static ProductionRule.Topic topic(TopicInfo topic, Map<String, String> defaults) {
+        // The backup of the metadata has the schemas.
+        boolean isBackedUp = topic.name().equals(TopicNames.SCHEMAS)
+                || (TopicConfigs.REMOTE_STORAGE_ENABLE.in(topic.configs(), defaults)
+                        && !TopicConfigs.REMOTE_COPY_DISABLE.in(topic.configs(), defaults));
+        return new ProductionRule.Topic(
+                topic.name(),
+                topic.partitions().stream().map(PartitionInfo::wanted).toList(),
+                TopicConfigs.MIN_INSYNC_REPLICAS
+                        .find(topic.configs())
+                        .map(OptionalInt::of)
+                        .orElse(OptionalInt.empty()),
+                isBackedUp);
+    }
+
+    /** A backup counts only when it has been written. */
+    private static @Nullable List<Objection> storage(Verdict verdict) {
+        Verdict.Storage storage = verdict.storage();
+        if (storage == null) {
+            return null;
+        }
+        List<Objection> found = new ArrayList<>();
+        verdict.findings().stream()
+                .filter(finding -> finding.kind() == Finding.Kind.REMOTE_STORAGE && finding.severity() != Severity.OK)
+                .forEach(finding -> found.add(new Objection(finding.text(), finding.advice())));
+        if (storage.backupMs() == null || storage.backupMs() == 0) {
+            found.add(new Objection("The metadata leader has not written a backup yet.", "Check again in a minute"));
+        }
+        return found;
+    }
+}

@@ -1,0 +1,25 @@
+package io.barnabas.net.feature.production.rules;
+
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The facts about its setup that only a node itself knows.
+ *
+ * @param fileLimit why the limit of open files is too low, with the fix; empty when it is high enough
+ * @param openListeners a clause for each port that other machines can use without authentication or encryption
+ * @param certificates a sentence for each certificate that must be renewed
+ * @param clockAheadMs by how much the clocks of other nodes are ahead, as far as they were measured
+ * @param defaults the values in force of the settings that the check needs
+ */
+public record NodeSetup(
+        long heapBytes,
+        String fileLimit,
+        List<String> openListeners,
+        List<String> certificates,
+        Map<Integer, Long> clockAheadMs,
+        Defaults defaults) {
+
+    /** @param syncs whether {@code log.flush} is {@code sync} */
+    public record Defaults(int replicationFactor, int minInsyncReplicas, boolean syncs) {}
+}

@@ -1,0 +1,290 @@
+package io.barnabas.net.feature.production.rules;
+
+import io.barnabas.net.common.text.Words;
+import io.barnabas.net.feature.production.rules.ProductionReport.Check;
+import io.barnabas.net.feature.production.rules.ProductionReport.Objection;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Lists what an experienced operator would object to in the setup of a cluster. */
+public final class ProductionRule {
+
+    private static final int REDUNDANT = 3;
+    private static final long LEAST_HEAP = 1L << 30;
+    private static final long MOST_CLOCK_DIFFERENCE_MS = 1_000;
+    private static final String RESTART = ", and restart the nodes one at a time";
+
+    private final Cluster cluster;
+    private final SortedMap<Integer, NodeSetup> setups;
+
+    /** @param machine the host of the node's Raft address */
+    public record Node(int id, String machine, Optional<String> rack, boolean isVoter) {}
+
+    /** @param replicas the nodes of each partition */
+    public record Topic(String name, List<List<Integer>> replicas, OptionalInt minInsyncReplicas, boolean isBackedUp) {
+
+        private int replicationFactor() {
+            return replicas.stream().mapToInt(List::size).min().orElse(0);
+        }
+    }
+
+    /** @param storage the findings about the remote storage and the backups; null if the cluster has no {@code storage.url} */
+    public record Cluster(
+            List<Node> nodes, List<Topic> topics, @Nullable List<Objection> storage, boolean hasQuorum) {}
+
+    private ProductionRule(Cluster cluster, Map<Integer, NodeSetup> setups) {
+        this.cluster = cluster;
+        this.setups = new TreeMap<>(setups);
+    }
+
+    /** @param setups those of the nodes that have answered */
+    public static ProductionReport check(Cluster cluster, Map<Integer, NodeSetup> setups) {
+        ProductionRule rule = new ProductionRule(cluster, setups);
+        List<Check> checks = List.of(
+                check("nodes", "Three or more machines vote, and every node was checked", rule.nodes()),
+                check("durability", "Every acknowledged record is on at least two disks", rule.durability()),
+                check("racks", "No rack holds a majority of the voters or of a partition", rule.racks()),
+                check("backups", "The metadata and the records of all topics are backed up", rule.backups()),
+                check(
+                        "listeners",
+                        "Other machines must use TLS and authenticate",
+                        rule.ofNodes(
+                                NodeSetup::openListeners,
+                                (nodes, listener) -> new Objection(
+                                        "On " + nodes + ", " + listener + ".",
+                                        "Follow docs/operate/secure-an-existing-cluster.md, and remove the settings that open the cluster"))),
+                check(
+                        "certificates",
+                        "No certificate expires within 30 days",
+                        rule.ofNodes(
+                                NodeSetup::certificates,
+                                (nodes, complaint) -> new Objection(
+                                        "On " + nodes + ", " + complaint + ".",
+                                        "Renew it with 'barnabas quorum renew-certificate', or see docs/operate/replace-a-certificate.md"))),
+                check(
+                        "heap",
+                        "Every node has a heap of at least 1 GB",
+                        rule.ofNodes(
+                                setup -> setup.heapBytes() < LEAST_HEAP
+                                        ? List.of(Words.size(setup.heapBytes()))
+                                        : List.of(),
+                                (nodes, heap) -> new Objection(
+                                        "The heap of " + nodes + " is " + heap
+                                                + ", which limits the number of partitions, groups and producers.",
+                                        "Set BARNABAS_JAVA_OPTS=-Xmx2g for the nodes" + RESTART))),
+                check(
+                        "file_limit",
+                        "Every node may open enough files",
+                        rule.ofNodes(
+                                setup -> setup.fileLimit().isEmpty() ? List.of() : List.of(setup.fileLimit()),
+                                (nodes, warning) -> new Objection(
+                                        "On " + nodes + ", " + warning + ".",
+                                        "Set LimitNOFILE=1000000 in the systemd unit, or raise 'ulimit -n'"
+                                                + RESTART))),
+                check("clocks", "The clocks of the nodes differ by less than a second", rule.clocks()));
+        return new ProductionReport(
+                checks.stream().allMatch(check -> check.objections().isEmpty()), checks);
+    }
+
+    private static Check check(String name, String title, List<Objection> objections) {
+        return new Check(name, title, objections);
+    }
+
+    /** Returns one objection for all nodes that have the same problem. */
+    private List<Objection> ofNodes(
+            Function<NodeSetup, List<String>> problems, BiFunction<String, String, Objection> objection) {
+        Map<String, List<Integer>> nodes = new LinkedHashMap<>();
+        setups.forEach((node, setup) -> problems.apply(setup)
+                .forEach(problem ->
+                        nodes.computeIfAbsent(problem, _ -> new ArrayList<>()).add(node)));
+        return nodes.entrySet().stream()
+                .map(problem -> objection.apply(named(problem.getValue()), problem.getKey()))
+                .toList();
+    }
+
+    private static String named(List<Integer> nodes) {
+        return Words.thing(nodes.size(), "node") + " "
+                + Words.some(nodes.stream().map(String::valueOf).toList());
+    }
+
+    private List<Node> voters() {
+        return cluster.nodes().stream().filter(Node::isVoter).toList();
+    }
+
+    private List<Objection> nodes() {
+        List<Objection> found = new ArrayList<>();
+        List<Integer> silent = cluster.nodes().stream()
+                .map(Node::id)
+                .filter(id -> !setups.containsKey(id))
+                .toList();
+        if (!silent.isEmpty()) {
+            found.add(new Objection(
+                    "The other checks do not cover " + named(silent) + ": no answer, or an earlier release.",
+                    "Run 'barnabas status', start or upgrade the nodes, and check again"));
+        }
+        if (!cluster.hasQuorum()) {
+            found.add(new Objection(
+                    "The metadata quorum has no leader, so this check may be out of date.", "Run 'barnabas status'"));
+        } else if (cluster.nodes().size() < REDUNDANT) {
+            found.add(new Objection(
+                    "The cluster has " + Words.count(cluster.nodes().size(), "node") + ", so it stops when one fails.",
+                    "Add nodes on other machines; see docs/operate/add-a-node.md"));
+        } else if (voters().size() < REDUNDANT) {
+            found.add(new Objection(
+                    "The metadata quorum has " + Words.count(voters().size(), "voter")
+                            + ", so it stops when one fails.",
+                    "Add voters with 'barnabas quorum add-voter'"));
+        } else {
+            majority(voters().stream().map(Node::machine))
+                    .ifPresent(machine -> found.add(new Objection(
+                            "The machine " + machine
+                                    + " runs a majority of the voters, so the cluster stops when it fails.",
+                            "Run each node on a machine of its own; see docs/operate/install.md")));
+        }
+        return found;
+    }
+
+    /** Returns a place whose loss leaves no majority. */
+    private static Optional<String> majority(Stream<String> places) {
+        List<String> all = places.toList();
+        return all.stream()
+                .filter(place -> 2 * Collections.frequency(all, place) >= all.size())
+                .findFirst();
+    }
+
+    private List<Objection> durability() {
+        List<Objection> found = new ArrayList<>();
+        // Each leader applies the default of its own node.
+        int usual = setups.values().stream()
+                .mapToInt(setup -> setup.defaults().minInsyncReplicas())
+                .min()
+                .orElse(1);
+        ofTopics(
+                        topic -> topic.replicationFactor() < REDUNDANT,
+                        "fewer than three replicas, so one failed node stops them, or leaves their records on one disk",
+                        name -> "Run 'barnabas topic alter " + name + " --replication-factor 3' for each")
+                .ifPresent(found::add);
+        if (usual < 2) {
+            found.add(new Objection(
+                    "With min.insync.replicas=1, records are acknowledged from one disk while the other replicas are down or lag.",
+                    "Run 'barnabas config set nodes min.insync.replicas=2'"));
+        }
+        ofTopics(
+                        topic -> topic.minInsyncReplicas().orElse(2) < 2,
+                        "min.insync.replicas=1 as a setting of their own, so their records can be on one disk",
+                        name -> "Run 'barnabas config set topic:" + name + " min.insync.replicas=2' for each")
+                .ifPresent(found::add);
+        if (setups.values().stream().anyMatch(setup -> setup.defaults().replicationFactor() < REDUNDANT)) {
+            found.add(new Objection(
+                    "New topics get fewer than three replicas.",
+                    "With three or more nodes, run 'barnabas config set nodes default.replication.factor=3'"));
+        }
+        found.addAll(ofNodes(
+                setup -> setup.defaults().syncs() ? List.of() : List.of("log.flush=async"),
+                (nodes, setting) -> new Objection(
+                        "With " + setting + " on " + nodes + ", a power cut can lose acknowledged records.",
+                        "Set log.flush=sync where it is set to async")));
+        return found;
+    }
+
+    private Optional<Objection> ofTopics(
+            Predicate<Topic> isAffected, String problem, UnaryOperator<String> fixForFirst) {
+        List<String> names =
+                cluster.topics().stream().filter(isAffected).map(Topic::name).toList();
+        return names.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Objection(
+                        "These topics have " + problem + ": " + Words.some(names) + ".",
+                        fixForFirst.apply(names.getFirst())));
+    }
+
+    private List<Objection> racks() {
+        List<Integer> without = cluster.nodes().stream()
+                .filter(node -> node.rack().isEmpty())
+                .map(Node::id)
+                .toList();
+        if (!without.isEmpty()) {
+            return List.of(new Objection(
+                    "No rack is set for " + named(without)
+                            + ", so all replicas of a partition may share a power supply or a zone.",
+                    "Set broker.rack to each node's rack or zone in node.properties" + RESTART));
+        }
+        Map<Integer, String> racks = cluster.nodes().stream()
+                .collect(Collectors.toMap(Node::id, node -> node.rack().orElseThrow()));
+        Function<List<Integer>, Optional<String>> crowded = nodes -> nodes.size() < REDUNDANT
+                ? Optional.empty()
+                : majority(nodes.stream().map(id -> racks.getOrDefault(id, "node " + id)));
+        List<Objection> found = new ArrayList<>();
+        crowded.apply(voters().stream().map(Node::id).toList())
+                .ifPresent(rack -> found.add(new Objection(
+                        "The loss of rack " + rack + " stops the metadata quorum.",
+                        "Run the voters in three racks; see docs/operate/change-voters.md")));
+        ofTopics(
+                        topic -> topic.replicas().stream()
+                                .anyMatch(nodes -> crowded.apply(nodes).isPresent()),
+                        "partitions that the loss of one rack stops",
+                        _ -> "Run nodes in three racks, and then run 'barnabas balance --apply'")
+                .ifPresent(found::add);
+        return found;
+    }
+
+    private List<Objection> backups() {
+        List<Objection> storage = cluster.storage();
+        if (storage == null) {
+            return List.of(new Objection(
+                    "The cluster has no backup, so a deleted topic or a lost site cannot be restored.",
+                    "Run 'barnabas config set nodes storage.url=URL'; see docs/operate/back-up.md"));
+        }
+        return Stream.concat(
+                        storage.stream(),
+                        ofTopics(
+                                topic -> !topic.isBackedUp(),
+                                "no backup of their records",
+                                name -> "Run 'barnabas config set topic:" + name
+                                        + " remote.storage.enable=true' for each")
+                                .stream())
+                .toList();
+    }
+
+    private List<Objection> clocks() {
+        record Difference(int node, int other, long aheadMs) {}
+        List<Difference> all = setups.entrySet().stream()
+                .flatMap(setup -> setup.getValue().clockAheadMs().entrySet().stream()
+                        .map(other -> new Difference(setup.getKey(), other.getKey(), other.getValue())))
+                .toList();
+        List<Integer> unmeasured = setups.keySet().stream()
+                .filter(node -> all.stream().noneMatch(one -> one.node() == node || one.other() == node))
+                .toList();
+        if (setups.size() > 1 && !unmeasured.isEmpty()) {
+            return List.of(new Objection(
+                    "The clock of " + named(unmeasured) + " has not been compared with another yet.",
+                    "Check again in a few seconds"));
+        }
+        return all.stream()
+                .max(Comparator.comparingLong(one -> Math.abs(one.aheadMs())))
+                .filter(one -> Math.abs(one.aheadMs()) >= MOST_CLOCK_DIFFERENCE_MS)
+                .map(one -> new Objection(
+                        "The clock of node " + one.other() + " is "
+                                + Words.duration(Duration.ofMillis(Math.abs(one.aheadMs())))
+                                + (one.aheadMs() > 0 ? " ahead of" : " behind") + " that of node " + one.node() + ".",
+                        "Synchronize the clocks of all machines, for example with chrony"))
+                .stream()
+                .toList();
+    }
+}
