@@ -50,6 +50,8 @@ class ArchitectureTest {
                       | feature.balance       |
                       | feature.tier          |
                       | feature.telemetry     |
+                      | feature.events        |
+                      | feature.production    |
             handlers  | broker.extension      | broker.api broker.http broker.metrics broker.health broker.admin
                       | broker.api            | broker.health broker.admin
                       | broker.http           | broker.metrics broker.health
@@ -58,8 +60,10 @@ class ArchitectureTest {
                       | broker.admin          |
                       | broker.transaction    |
                       | broker.recordio       |
-            broker    | broker.connection     | broker
-                      | broker                | broker.offsets broker.network broker.clock
+            broker    | broker.connection     | broker broker.events
+                      | broker                | broker.offsets broker.network broker.clock broker.events
+                      | broker.events         | broker.gossip
+                      | broker.gossip         |
                       | broker.objectstore    |
                       | broker.offsets        |
                       | broker.network        |
@@ -72,7 +76,7 @@ class ArchitectureTest {
             common    | common.config         | common.security.login common.text
                       | common.kafkaclient    |
                       | common.record         | common.text
-                      | common.security.access | common.text
+                      | common.security.access | common.security.login common.text
                       | common.security.login | common.text
                       | common.security.quota | common.text
                       | common.text           |

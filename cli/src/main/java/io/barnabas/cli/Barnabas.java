@@ -1,53 +1,24 @@
 package io.barnabas.cli;
 
-import io.barnabas.cli.access.AccessCommand;
-import io.barnabas.cli.access.AclCommand;
-import io.barnabas.cli.access.QuotaCommand;
-import io.barnabas.cli.access.UserCommand;
-import io.barnabas.cli.apply.ApplyCommand;
-import io.barnabas.cli.apply.ExportCommand;
-import io.barnabas.cli.aside.SetAsideCommand;
-import io.barnabas.cli.balance.BalanceCommand;
-import io.barnabas.cli.config.ConfigCommand;
 import io.barnabas.cli.container.ContainerStart;
-import io.barnabas.cli.delayed.DelayedCommand;
-import io.barnabas.cli.demo.DemoCommand;
-import io.barnabas.cli.follow.FollowCommand;
-import io.barnabas.cli.group.GroupCommand;
-import io.barnabas.cli.link.LinkCommands;
-import io.barnabas.cli.log.LogCommand;
-import io.barnabas.cli.node.NodeCommand;
 import io.barnabas.cli.node.NodeStartCommand;
-import io.barnabas.cli.partition.PartitionCommand;
-import io.barnabas.cli.partition.PartitionTailCommand;
-import io.barnabas.cli.quorum.QuorumCommand;
-import io.barnabas.cli.records.ConsumeCommand;
-import io.barnabas.cli.records.FindCommand;
-import io.barnabas.cli.records.GetCommand;
-import io.barnabas.cli.records.ProduceCommand;
-import io.barnabas.cli.records.TakeCommand;
-import io.barnabas.cli.restore.RestoreCommand;
-import io.barnabas.cli.schema.SchemaCommand;
+import io.barnabas.cli.shared.DashedValues;
 import io.barnabas.cli.shared.DecimalConverter;
 import io.barnabas.cli.shared.Failures;
 import io.barnabas.cli.shared.OutputException;
 import io.barnabas.cli.shared.RepeatedKeys;
 import io.barnabas.cli.shared.Shutdown;
 import io.barnabas.cli.shared.StandardOutput;
-import io.barnabas.cli.start.StartCommand;
-import io.barnabas.cli.top.StatusCommand;
-import io.barnabas.cli.top.TopCommand;
-import io.barnabas.cli.topic.TopicCommand;
-import io.barnabas.cli.transaction.TransactionCommand;
-import io.barnabas.cli.upgrade.UpgradeCommand;
 import io.barnabas.net.Causes;
 import io.barnabas.net.common.text.Controls;
+import io.barnabas.net.common.text.Spelling;
 import java.io.PrintWriter;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -59,6 +30,7 @@ import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
@@ -73,56 +45,11 @@ import picocli.CommandLine.UnmatchedArgumentException;
         versionProvider = Barnabas.Version.class,
         description = "Barnabas is a Kafka-compatible distributed log that needs no other services.",
         synopsisSubcommandLabel = "COMMAND",
-        footer = {
-            "",
-            "Examples:",
-            "  barnabas demo",
-            "  barnabas quorum bootstrap --local 3 --dir my-cluster",
-            "  barnabas topic create orders --partitions 6 --replication-factor 3",
-            "  barnabas partition tail orders:0 --from beginning"
-        })
+        footer = {"", "Examples:", "  barnabas topic create --help", "  barnabas --help --verbose"})
 public final class Barnabas implements Callable<Integer> {
 
-    private static final List<Class<?>> COMMANDS = List.of(
-            DemoCommand.class,
-            StartCommand.class,
-            StatusCommand.class,
-            TopCommand.class,
-            BundleCommand.class,
-            QuorumCommand.class,
-            UpgradeCommand.class,
-            NodeCommand.class,
-            BalanceCommand.class,
-            TopicCommand.class,
-            ConfigCommand.class,
-            ExportCommand.class,
-            ApplyCommand.class,
-            ProduceCommand.class,
-            PartitionTailCommand.class,
-            ConsumeCommand.class,
-            TakeCommand.class,
-            FindCommand.class,
-            GetCommand.class,
-            DelayedCommand.class,
-            SchemaCommand.class,
-            GroupCommand.class,
-            TransactionCommand.class,
-            PartitionCommand.class,
-            UserCommand.class,
-            AclCommand.class,
-            QuotaCommand.class,
-            AccessCommand.class,
-            LogCommand.class,
-            FollowCommand.class,
-            LinkCommands.class,
-            RestoreCommand.class,
-            SetAsideCommand.class,
-            ModuleGroup.Bench.class,
-            ModuleGroup.Chaos.class,
-            ManualCommand.class,
-            CompletionCommand.class);
-
     private static final int MIN_CARRIER_THREADS = 16;
+    private static final String OVERVIEW = "overview";
 
     @Spec
     private CommandSpec spec;
@@ -135,6 +62,9 @@ public final class Barnabas implements Callable<Integer> {
 
     /** Runs one command and ends the process with its exit code. */
     public static void main(String[] arguments) {
+        if (Overview.answer(arguments)) {
+            return;
+        }
         // Java does not preempt virtual threads. With one carrier for each core, two long computations would stop a
         // node's heartbeats.
         System.getProperties()
@@ -168,19 +98,13 @@ public final class Barnabas implements Callable<Integer> {
         }
     }
 
-    /**
-     * Creates the command line with only the command that the arguments begin with, if there is one: creating all of them
-     * takes as long as a node's start.
-     */
+    /** Creates the command line with the commands that these arguments need; with all of them if there are no arguments. */
     public static CommandLine commandLine(String... arguments) {
         Barnabas root = new Barnabas();
         CommandLine commandLine = new CommandLine(root);
-        List<Class<?>> named = COMMANDS.stream()
-                .filter(command -> arguments.length > 0
-                        && command.getAnnotation(Command.class).name().equals(arguments[0]))
-                .toList();
-        (named.isEmpty() ? COMMANDS : named).forEach(commandLine::addSubcommand);
+        Commands.neededFor(arguments).forEach(commandLine::addSubcommand);
         ModuleGroup.addCommands(commandLine);
+        DashedValues.acceptIn(commandLine);
         commandLine.registerConverter(double.class, new DecimalConverter());
         commandLine.registerConverter(Double.class, new DecimalConverter());
         commandLine.setCaseInsensitiveEnumValuesAllowed(true);
@@ -190,12 +114,17 @@ public final class Barnabas implements Callable<Integer> {
         Map<String, IHelpSectionRenderer> sections = new HashMap<>(commandLine.getHelpSectionMap());
         sections.put(UsageMessageSpec.SECTION_KEY_FOOTER, Barnabas::footer);
         commandLine.setHelpSectionMap(sections);
+        commandLine
+                .getCommandSpec()
+                .usageMessage()
+                .sectionKeys(List.of(OVERVIEW))
+                .sectionMap(Map.of(OVERVIEW, root::overview));
         commandLine.setParameterExceptionHandler((failure, given) -> {
             CommandLine command = failure.getCommandLine();
             command.getErr()
                     .println(
                             command.getColorScheme().errorText("barnabas: " + Controls.shown(Causes.message(failure))));
-            UnmatchedArgumentException.printSuggestions(failure, command.getErr());
+            suggestion(failure).ifPresent(meant -> command.getErr().println("Did you mean " + meant + "?"));
             command.getErr().println("See '" + command.getCommandSpec().qualifiedName() + " --help'.");
             return CommandLine.ExitCode.USAGE;
         });
@@ -217,6 +146,29 @@ public final class Barnabas implements Callable<Integer> {
             return command.getCommandSpec().exitCodeOnExecutionException();
         });
         return commandLine;
+    }
+
+    private String overview(CommandLine.Help help) {
+        return Overview.HELP
+                + (verbose ? "\nOptions:\n" + help.optionList() + "\nAll commands:\n" + help.commandList() : "");
+    }
+
+    /** Returns the command or the option that an unknown word is close to, or else the only one that begins with it. */
+    private static Optional<String> suggestion(ParameterException failure) {
+        if (!(failure instanceof UnmatchedArgumentException unknown)
+                || unknown.getUnmatched().isEmpty()) {
+            return Optional.empty();
+        }
+        String word = unknown.getUnmatched().getFirst().split("=", 2)[0];
+        CommandSpec command = failure.getCommandLine().getCommandSpec();
+        Set<String> names = word.startsWith("-")
+                ? command.optionsMap().keySet()
+                : command.subcommands().keySet();
+        List<String> longer = names.stream()
+                .filter(name -> name.startsWith(word) && !name.equals(word))
+                .toList();
+        return Spelling.meant(word, names)
+                .or(() -> longer.size() == 1 ? Optional.of(longer.getFirst()) : Optional.empty());
     }
 
     private static String footer(CommandLine.Help help) {
@@ -249,12 +201,11 @@ public final class Barnabas implements Callable<Integer> {
         return CommandLine.ExitCode.USAGE;
     }
 
-    /** The version of the jar that this class came in. */
+    /** Gives picocli the version. */
     static final class Version implements IVersionProvider {
         @Override
         public String[] getVersion() {
-            String version = Barnabas.class.getPackage().getImplementationVersion();
-            return new String[] {"barnabas " + (version == null ? "(not packaged)" : version)};
+            return new String[] {Overview.version()};
         }
     }
 }

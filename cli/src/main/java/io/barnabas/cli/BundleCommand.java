@@ -50,6 +50,8 @@ final class BundleCommand implements Runnable {
 
     private static final List<String> QUESTIONS = List.of(
             "status",
+            "status --production",
+            "events --since 7d",
             "top --once",
             "quorum status",
             "node list",
@@ -120,7 +122,7 @@ final class BundleCommand implements Runnable {
     private String answer(String question) {
         List<String> arguments = new ArrayList<>(List.of(question.split(" ")));
         ParseResult given = spec.commandLine().getParseResult();
-        for (String option : List.of("--bootstrap-server", "--client-config")) {
+        for (String option : List.of("--bootstrap-server", "--client-config", "--profile")) {
             if (given.hasMatchedOption(option)) {
                 arguments.add(option);
                 arguments.add(given.matchedOption(option).originalStringValues().getLast());

@@ -3,6 +3,11 @@ package io.barnabas.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.cli.local.ReservedPorts;
+import io.barnabas.cli.shared.Confirmation;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -134,7 +139,11 @@ class BarnabasTest {
                 "follow old:9092",
                 "follow old:9092 --topic ^(",
                 "partition trim orders --before some",
-                "consume t",
+                "consume t --group g -p 1",
+                "consume t --group g --where a>1",
+                "consume t --instance i",
+                "profile use",
+                "events --since someday",
                 "consume t --group g --from 5"
             })
     void wrongUseIsOneLineAndPointsToTheHelp(String line) {
@@ -211,5 +220,47 @@ class BarnabasTest {
         assertThat(run.exit()).isZero();
         assertThat(run.out()).contains("bootstrap", "add-partitions", "--replication-factor", "complete -F");
         assertThat(run.out()).as("values as the manual has them").doesNotContainPattern("option_args=\\(\"[A-Z]");
+    }
+
+    @Test
+    void theHelpFitsATerminalAndNamesEveryCommand() {
+        String help = Run.of("--help").out();
+
+        assertThat(help).isEqualTo(Overview.HELP);
+        assertThat(help.lines()).hasSizeLessThan(24).allMatch(line -> line.length() <= 80);
+        assertThat(help.split("[\\s,]+")).containsAll(ALL.getSubcommands().keySet());
+        assertThat(Run.of("--help", "--verbose").out()).contains("Write a support bundle");
+    }
+
+    @Test
+    void aCommandIsSuggestedOnlyIfItIsClose() {
+        assertThat(Run.of("topic", "lsit").err()).contains("Did you mean list?");
+        assertThat(Run.of("topic", "list", "--bootstrap").err()).contains("Did you mean --bootstrap-server?");
+        assertThat(Run.of("zookeeper").err()).doesNotContain("Did you mean");
+    }
+
+    @Test
+    void aShortOptionDoesNotTakeTheValueOfALongOne() {
+        var consume = Barnabas.commandLine("consume")
+                .parseArgs("consume", "t", "--group", "-gold", "-n", "5")
+                .subcommand();
+
+        assertThat(consume.matchedOption("--group").stringValues()).containsExactly("-gold");
+        assertThat(consume.matchedOption("--max").stringValues()).containsExactly("5");
+    }
+
+    @Test
+    void aDestructiveCommandNamesAClusterThatIsNotOnItsLine(@TempDir Path directory) throws IOException {
+        String address = "127.0.0.1:" + CLOSED_PORT.first();
+        Path file = Files.writeString(directory.resolve("client.properties"), "bootstrap.servers=" + address);
+        StringWriter err = new StringWriter();
+        CommandLine root = Barnabas.commandLine("topic").setErr(new PrintWriter(err, true));
+        root.parseArgs("topic", "delete", "a", "--yes", "--client-config", file.toString());
+
+        root.getSubcommands().get("topic").getSubcommands().get("delete").getMixins().values().stream()
+                .filter(Confirmation.class::isInstance)
+                .forEach(mixin -> ((Confirmation) mixin).ask(List::of));
+
+        assertThat(err.toString().lines()).containsExactly("Cluster: " + address);
     }
 }

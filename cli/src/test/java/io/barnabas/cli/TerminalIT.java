@@ -74,6 +74,7 @@ class TerminalIT {
         assertThat(screen)
                 .containsSubsequence(
                         "This deletes topic kept with 1 partition and up to 2 records",
+                        "Cluster: " + CLUSTER.bootstrapServers(),
                         "Continue? [y/N]",
                         "nothing was changed",
                         "exit 1",

@@ -41,6 +41,10 @@ final class CommandTable {
     private static final String TABLE = """
             SHOWS    | status                 |                                          | "status"
             STREAMS  | top                    | --once                                   | "recordsPerSecond"
+            SHOWS    | events                 |                                          | Created topics
+            SHOWS    | cluster info           |                                          | "leader":1
+            SHOWS    | profile list           |                                          | []
+            STREAMS  | consume                | orders -p 0 -n 1                         | "offset":0
             SHOWS    | topic list             |                                          | "orders"
             SHOWS    | topic list             | --under-replicated                       | []
             SHOWS    | topic describe         | orders                                   | "partition":1
@@ -145,6 +149,7 @@ final class CommandTable {
 
             OTHER    | demo, start, bundle, manual, completion, produce, topic produce, topic create, topic add-partitions
             OTHER    | schema register, schema import, user add, user passwd, acl add, quota set, quota unset
+            OTHER    | profile add, profile use, profile remove
             OTHER    | link pause, link resume, link clear-gaps
             OTHER    | quorum stop, quorum format, quorum renew-certificate
             OTHER    | quorum add-voter, quorum transfer, node start, node drain

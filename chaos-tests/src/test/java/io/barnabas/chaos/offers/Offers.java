@@ -11,6 +11,7 @@ import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.BrokerSettings;
 import io.barnabas.net.broker.RecordMemory;
 import io.barnabas.net.broker.connection.Api;
+import io.barnabas.net.broker.events.EventLog;
 import io.barnabas.net.common.config.GroupConfigs;
 import io.barnabas.net.common.config.NodeKeys;
 import io.barnabas.net.common.config.Setting;
@@ -223,7 +224,9 @@ final class Offers {
         Broker broker = (Broker) Proxy.newProxyInstance(
                 Offers.class.getClassLoader(),
                 new Class<?>[] {Broker.class},
-                (proxy, method, arguments) -> answers.get(method.getReturnType()));
+                (proxy, method, arguments) -> method.getReturnType() == EventLog.class
+                        ? new EventLog(1, () -> 0)
+                        : answers.get(method.getReturnType()));
         Offers offers = new Offers();
         for (Api<?, ?> api : KafkaApis.of(broker, Runnable::run).served()) {
             for (int version = api.minVersion(); version <= api.maxVersion(); version++) {

@@ -6,13 +6,18 @@ import io.barnabas.cli.shared.Program;
 import io.barnabas.cli.shared.Schedules;
 import io.barnabas.net.common.security.access.AccessQuestion;
 import io.barnabas.net.common.text.HostText;
+import io.barnabas.net.common.text.PrincipalText;
+import io.barnabas.net.common.text.Words;
 import java.io.PrintWriter;
 import java.net.InetAddress;
+import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.acl.AccessControlEntryFilter;
+import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.PatternType;
@@ -77,6 +82,9 @@ final class AccessExplainCommand implements Runnable {
     /** The target whose rules decide. */
     private String governing = "";
 
+    /** The ACLs for groups that concern the target. The cluster does not know their members. */
+    private List<String> ofGroups = List.of();
+
     @Override
     public void run() {
         PrintWriter out = spec.commandLine().getOut();
@@ -104,6 +112,12 @@ final class AccessExplainCommand implements Runnable {
             out.println("  barnabas acl add " + Program.quoted(user) + " " + Rules.show(operation) + " "
                     + Program.quoted(governing));
         }
+        if (!isSuperUser && !ofGroups.isEmpty()) {
+            output.messages()
+                    .println(
+                            "This answer ignores the groups in the user's token. These ACLs for groups may also apply: "
+                                    + Words.some(ofGroups));
+        }
     }
 
     private AccessQuestion.Answer ask() {
@@ -117,8 +131,14 @@ final class AccessExplainCommand implements Runnable {
             AclBindingFilter about = new AclBindingFilter(
                     new ResourcePatternFilter(pattern.resourceType(), name, PatternType.MATCH),
                     AccessControlEntryFilter.ANY);
+            Collection<AclBinding> rules = cluster.get(admin.describeAcls(about).values());
+            ofGroups = rules.stream()
+                    .filter(rule -> rule.entry().principal().startsWith(PrincipalText.GROUP))
+                    .map(Rules::show)
+                    .sorted()
+                    .toList();
             return new AccessQuestion(user.principal(), address(), operation, pattern.resourceType(), name)
-                    .judge(cluster.get(admin.describeAcls(about).values()));
+                    .judge(rules);
         }
     }
 

@@ -24,6 +24,7 @@ import picocli.CommandLine.Spec;
             "",
             "Examples:",
             "  barnabas acl add anna read topic:orders",
+            "  barnabas acl add Group:support read topic:orders",
             "  barnabas acl add anna write 'topic:orders-*' --from 10.0.0.0/8"
         })
 final class AclAddCommand implements Runnable {
@@ -42,6 +43,9 @@ final class AclAddCommand implements Runnable {
         AclBinding rule = options.rule();
         try (Admin admin = cluster.admin()) {
             check(rule, new Schedules(cluster, admin), spec.commandLine());
+            Rules.groupError(rule, cluster, admin).ifPresent(reason -> {
+                throw new ParameterException(spec.commandLine(), reason);
+            });
             cluster.get(admin.createAcls(List.of(rule)).all());
             spec.commandLine().getOut().println(Rules.show(rule));
         }

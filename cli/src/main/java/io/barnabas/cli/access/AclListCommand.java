@@ -59,6 +59,7 @@ final class AclListCommand implements Runnable {
                     rules.stream().map(AclListCommand::row).toList());
             for (AclBinding rule : rules) {
                 AclBindings.validationErrorAsNew(rule, new Schedules(cluster, admin)::contains)
+                        .or(() -> Rules.groupError(rule, cluster, admin))
                         .ifPresent(reason -> spec.commandLine()
                                 .getErr()
                                 .println(Controls.shown("warning: " + Rules.show(rule) + ": " + reason)));

@@ -9,7 +9,6 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
-import picocli.CommandLine.TypeConversionException;
 
 /** The options that describe an access rule, the same to add it and to remove it. */
 final class RuleOptions {
@@ -17,7 +16,11 @@ final class RuleOptions {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
 
-    @Parameters(index = "0", paramLabel = "USER", description = "The user's name, or '*' (in quotes) for all users.")
+    @Parameters(
+            index = "0",
+            paramLabel = "USER",
+            description =
+                    "The user's name, '*' (in quotes) for all users, or Group:NAME for the members of a group in their tokens.")
     private String user;
 
     @Parameters(
@@ -49,13 +52,13 @@ final class RuleOptions {
 
     AclBinding rule() {
         try {
-            return Rules.rule(UserName.parse(user).principal(), operation, target, host, !deny);
-        } catch (TypeConversionException e) {
+            return Rules.rule(PrincipalText.principal(user), operation, target, host, !deny);
+        } catch (IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), e.getMessage(), e);
         }
     }
 
-    /** Returns the rule with USER as a principal of another type, such as {@code Group:ops}, which other tools can store. */
+    /** Returns the rule with USER as a principal of another type, such as {@code Role:ops}, which other tools can store. */
     Optional<AclBinding> ruleOfOtherType() {
         return user.contains(":") && !user.startsWith(PrincipalText.USER)
                 ? Optional.of(Rules.rule(user, operation, target, host, !deny))

@@ -1,9 +1,12 @@
 package io.barnabas.cli.access;
 
+import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.net.common.security.access.AclBindings;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AccessControlEntryFilter;
 import org.apache.kafka.common.acl.AclBinding;
@@ -27,6 +30,14 @@ public final class Rules {
                 .flatMap(names -> Stream.of(names.split(";")))
                 .map(String::strip)
                 .anyMatch(user.principal()::equals);
+    }
+
+    /** Returns why an ACL for a group can never match in this cluster. A user who may not see the nodes' settings gets no objection. */
+    public static Optional<String> groupError(AclBinding rule, ClusterClient cluster, Admin admin) {
+        return AclBindings.groupError(
+                rule,
+                () -> cluster.nodeSetting(admin, AclBindings.GROUPS_CLAIM).isPresent()
+                        || cluster.nodeSetting(admin, "node.id").isEmpty());
     }
 
     static AclBinding rule(String principal, AclOperation operation, Target target, String host, boolean allows) {

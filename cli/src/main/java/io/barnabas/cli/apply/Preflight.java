@@ -3,6 +3,7 @@ package io.barnabas.cli.apply;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.barnabas.cli.access.Rules;
 import io.barnabas.cli.apply.rules.Action;
 import io.barnabas.cli.apply.rules.ApplyPlan;
 import io.barnabas.cli.apply.rules.Change;
@@ -81,8 +82,17 @@ final class Preflight {
         checkRegistry(plan.changes());
         if (plan.changes().stream().anyMatch(change -> change.resource().section() == Section.ACLS)) {
             checkAcls(plan.changes(), acls);
+            checkGroups(plan.changes());
         }
         return mistakes;
+    }
+
+    private void checkGroups(List<Change> changes) {
+        for (Change change : changes) {
+            if (change.action() instanceof Action.AddAcl(AclBinding acl)) {
+                Rules.groupError(acl, cluster, admin).ifPresent(reason -> refuse(change.resource(), "", reason));
+            }
+        }
     }
 
     private void refuse(Resource resource, String property, String reason) {
@@ -146,7 +156,7 @@ final class Preflight {
         refuse(
                 change.resource(),
                 change.property(),
-                reason + (needsSuggestion ? "; did you mean " + Spelling.closest(change.property(), known) + "?" : ""));
+                reason + (needsSuggestion ? Spelling.suggestion(change.property(), known) : ""));
     }
 
     /** Kafka stores any key for its brokers, since a plugin may read it, and then hides its value as a secret. */
@@ -170,10 +180,8 @@ final class Preflight {
                         .toList();
         doubtful.stream()
                 .filter(key -> !known.contains(key))
-                .forEach(key -> refuse(
-                        Resource.NODES,
-                        key,
-                        "unknown setting '" + key + "'; did you mean " + Spelling.closest(key, known) + "?"));
+                .forEach(key ->
+                        refuse(Resource.NODES, key, "unknown setting '" + key + "'" + Spelling.suggestion(key, known)));
     }
 
     private void checkReplicas(List<Change> changes) {

@@ -19,7 +19,8 @@ import picocli.CommandLine.Model.OptionSpec;
 record Cursor(NameKind kind, String prefix, List<String> connection) {
 
     static final String BOOTSTRAP_SERVER = "--bootstrap-server";
-    private static final Set<String> CONNECTION = Set.of(BOOTSTRAP_SERVER, "--client-config", "--schema-registry");
+    private static final Set<String> CONNECTION =
+            Set.of(BOOTSTRAP_SERVER, "--brokers", "--client-config", "--profile", "--schema-registry");
 
     /** Returns the argument at the cursor; empty when it takes no names. */
     static Optional<Cursor> find(CommandLine root, TypedLine line) {

@@ -3,6 +3,7 @@ package io.barnabas.cli.group;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Output;
+import io.barnabas.cli.shared.UnknownNames;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -66,8 +67,7 @@ final class GroupDescribeCommand implements Runnable {
             GroupListing listing = cluster.get(admin.listGroups().all()).stream()
                     .filter(listed -> listed.groupId().equals(group))
                     .findFirst()
-                    .orElseThrow(() -> new CommandFailedException(
-                            "there is no group '" + group + "'; 'barnabas group list' lists the groups"));
+                    .orElseThrow(() -> new CommandFailedException(UnknownNames.group(cluster, admin, group)));
             if (listing.type().equals(Optional.of(GroupType.SHARE))) {
                 describeShare(admin);
                 return;

@@ -5,6 +5,7 @@ import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.LogStarts;
 import io.barnabas.cli.shared.PartitionRef;
+import io.barnabas.cli.shared.UnknownNames;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -145,7 +146,7 @@ final class GroupOffsetsClient {
     }
 
     private CommandFailedException unknown() {
-        return new CommandFailedException("there is no group '" + group + "'; 'barnabas group list' lists the groups");
+        return new CommandFailedException(UnknownNames.group(cluster, admin, group));
     }
 
     /** Sets the group's committed offsets, or a share group's start offsets. This creates a group that does not exist. */

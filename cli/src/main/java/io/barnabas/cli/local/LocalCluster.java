@@ -6,6 +6,7 @@ import io.barnabas.cli.secure.NodeSecurity;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Failures;
 import io.barnabas.cli.shared.KnownClusters;
+import io.barnabas.cli.shared.Profiles;
 import io.barnabas.cli.shared.Program;
 import io.barnabas.cli.shared.ProgressWait;
 import io.barnabas.net.common.config.HostPort;
@@ -281,10 +282,12 @@ public record LocalCluster(Path directory, List<LocalNode> nodes) {
     }
 
     /**
-     * Returns command lines for a person to copy, with one first that names the cluster where its address is not the usual one.
+     * Returns command lines for a person to copy, with one first that names the cluster where its address is not the usual one,
+     * or a profile would send them to another cluster.
      */
     public List<String> commands(String... lines) {
-        boolean isUsual = nodes.getFirst().address().equals(new HostPort(HOST, USUAL_PORT));
+        boolean isUsual = nodes.getFirst().address().equals(new HostPort(HOST, USUAL_PORT))
+                && new Profiles().nameInUse().isEmpty();
         return Stream.concat(
                         isUsual ? Stream.of() : Stream.of("export BARNABAS_BOOTSTRAP=" + bootstrap()),
                         Stream.of(lines).map(Program::line))

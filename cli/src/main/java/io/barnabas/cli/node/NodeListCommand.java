@@ -55,14 +55,20 @@ final class NodeListCommand implements Runnable {
         }
     }
 
-    private static Map<String, Object> row(
-            Node node, Collection<TopicPartitionInfo> partitions, Optional<BalanceReport> report) {
+    /** Returns the first columns of a node's row. */
+    static Map<String, Object> address(Node node) {
         Map<String, Object> row = new LinkedHashMap<>();
         row.put("id", node.id());
         row.put("host", node.host());
         row.put("port", node.port());
         row.put("rack", node.rack());
         row.put("state", node.isFenced() ? "fenced" : "live");
+        return row;
+    }
+
+    private static Map<String, Object> row(
+            Node node, Collection<TopicPartitionInfo> partitions, Optional<BalanceReport> report) {
+        Map<String, Object> row = address(node);
         row.put(
                 "leads",
                 partitions.stream()

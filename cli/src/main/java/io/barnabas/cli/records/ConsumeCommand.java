@@ -3,7 +3,9 @@ package io.barnabas.cli.records;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.From;
+import io.barnabas.cli.shared.PartitionRef;
 import io.barnabas.cli.shared.StandardOutput;
+import io.barnabas.cli.shared.UnknownNames;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Collection;
@@ -11,6 +13,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalInt;
+import java.util.function.BooleanSupplier;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
@@ -28,18 +32,20 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Prints records as a member of a consumer group, and commits the offsets of printed records. */
+/** Prints the records of a topic: alone, or as a member of a consumer group that commits the offsets of printed records. */
 @Command(
         name = "consume",
         description = {
-            "Consume a topic as a member of a consumer group, print the records, and commit their offsets.",
-            "Consumers in the same group share the partitions. To read without a group, use 'partition"
-                    + " tail'. To read from a queue, use 'take'."
+            "Print the records of a topic from its beginning, and wait for new ones.",
+            "With --group, the command is a member of a consumer group: it shares the partitions with the other members, continues where the"
+                    + " group has stopped, and commits the offsets of the printed records. For the newest records, use 'tail'. To read from a queue, use 'take'."
         },
         mixinStandardHelpOptions = true,
         footer = {
             "",
             "Examples:",
+            "  barnabas consume orders",
+            "  barnabas consume flights -n 10 --where 'delay>120'",
             "  barnabas consume orders --group billing",
             "  barnabas consume orders --group billing --max 100 --output json",
             "  barnabas consume orders --group audit --protocol consumer --idle-end 5s"
@@ -87,15 +93,28 @@ public final class ConsumeCommand implements Runnable {
     @Parameters(paramLabel = "TOPIC", description = "The topic.")
     private String topic;
 
-    @Option(names = "--group", paramLabel = "GROUP", required = true, description = "The group's id.")
-    private String group;
+    @Option(
+            names = {"-g", "--group"},
+            paramLabel = "GROUP",
+            description = "The consumer group to join (default: none, and no offsets are committed).")
+    private @Nullable String group;
+
+    @Option(
+            names = {"-p", "--partition"},
+            paramLabel = "P",
+            description = "Read only this partition. Cannot be combined with --group.")
+    private @Nullable Integer partition;
+
+    @Mixin
+    private RecordFilter filter;
 
     @Option(
             names = "--from",
             defaultValue = "beginning",
             converter = From.Converter.class,
-            description = "Where to start if the group has no committed offset: beginning or end (default:"
-                    + " ${DEFAULT-VALUE}).")
+            description =
+                    "Where to start: " + From.FORMS
+                            + ". A group accepts only beginning or end, and uses it where it has no committed offset (default: ${DEFAULT-VALUE}).")
     private From from;
 
     @Option(
@@ -118,13 +137,70 @@ public final class ConsumeCommand implements Runnable {
 
     @Override
     public void run() {
+        if (group == null) {
+            refuse("needs --group", "--protocol", "--instance");
+            readAlone();
+        } else {
+            // A group must not commit the offsets of records that nobody has seen.
+            refuse("cannot be combined with --group", "--partition", "--contains", "--where");
+            readAsMember(group);
+        }
+    }
+
+    private void refuse(String reason, String... options) {
+        for (String option : options) {
+            if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
+                throw new ParameterException(spec.commandLine(), option + " " + reason);
+            }
+        }
+    }
+
+    private void readAlone() {
+        if (partition != null && partition < 0) {
+            throw new ParameterException(spec.commandLine(), "--partition must not be negative");
+        }
+        PrintWriter out = spec.commandLine().getOut();
+        PartitionRef wanted =
+                new PartitionRef(topic, partition == null ? OptionalInt.empty() : OptionalInt.of(partition));
+        try (Decoder decoder = decoding.open(cluster, spec.commandLine());
+                RemoteWait remote = new RemoteWait(cluster, spec.commandLine().getErr());
+                Tail tail = new Tail(cluster.consumer(), List.of(wanted), remote)) {
+            printing.nameTopics(tail.hasSeveralTopics());
+            tail.seek(from);
+            Silence silence = new Silence(spec, "waiting for records; press Ctrl-C to exit");
+            long[] lastNanos = {System.nanoTime()};
+            BooleanSupplier proceeds = () -> {
+                silence.check(printed);
+                StandardOutput.requireReader(out);
+                return !ending.isReached(printed, lastNanos[0]);
+            };
+            tail.run(true, proceeds, record -> {
+                if (filter.test(record, () -> decoder.searched(record.topic(), record))) {
+                    printing.print(out, record, decoder);
+                    out.flush();
+                    printed++;
+                }
+                lastNanos[0] = System.nanoTime();
+                return printed < ending.max();
+            });
+            if (printed < ending.max()) {
+                tail.requireReadable();
+            }
+        }
+    }
+
+    private void readAsMember(String group) {
         try (Interruption interruption = new Interruption(spec.commandLine().getErr());
                 Decoder decoder = decoding.open(cluster, spec.commandLine());
                 RemoteWait remote = new RemoteWait(cluster, spec.commandLine().getErr());
-                Consumer<byte[], byte[]> consumer = cluster.consumer(config())) {
+                Consumer<byte[], byte[]> consumer = cluster.consumer(config(group))) {
             boolean isMissing = isMissing(consumer);
             if (isMissing) {
-                spec.commandLine().getErr().println("topic '" + topic + "' does not exist; waiting for it");
+                spec.commandLine()
+                        .getErr()
+                        .println("topic '" + topic + "' does not exist; waiting for it"
+                                + UnknownNames.suggestion(
+                                        topic, () -> consumer.listTopics().keySet(), ""));
             }
             Silence silence = new Silence(
                     spec, "waiting for records that group " + group + " has not read; press Ctrl-C to exit");
@@ -204,7 +280,7 @@ public final class ConsumeCommand implements Runnable {
         }
     }
 
-    private Map<String, Object> config() {
+    private Map<String, Object> config(String group) {
         Map<String, Object> config = new HashMap<>();
         config.put(ConsumerConfig.GROUP_ID_CONFIG, group);
         config.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, reset());
@@ -222,7 +298,7 @@ public final class ConsumeCommand implements Runnable {
             default ->
                 throw new ParameterException(
                         spec.commandLine(),
-                        "--from must be beginning or end; to start elsewhere, use 'partition tail'");
+                        "--from must be beginning or end for a group; to start elsewhere, use 'barnabas group reset-offsets', or leave out --group");
         };
     }
 

@@ -8,7 +8,10 @@ import picocli.CommandLine.Option;
 /** The options that end a member of a group which prints records. */
 final class Ending {
 
-    @Option(names = "--max", paramLabel = "N", description = "Exit after N records.")
+    @Option(
+            names = {"-n", "-c", "--max"},
+            paramLabel = "N",
+            description = "Exit after N records.")
     private long max = Long.MAX_VALUE;
 
     @Option(

@@ -9,6 +9,7 @@ import io.barnabas.cli.shared.Program;
 import io.barnabas.cli.shared.Schedules;
 import io.barnabas.cli.shared.StandardOutput;
 import io.barnabas.net.common.config.ScheduleNames;
+import io.barnabas.net.common.text.Spelling;
 import io.barnabas.net.common.text.TimePattern;
 import java.io.Console;
 import java.io.IOException;
@@ -147,7 +148,7 @@ public final class ProduceCommand implements Runnable {
     private List<Header> headers = List.of();
 
     @Option(
-            names = "--partition",
+            names = {"-p", "--partition"},
             paramLabel = "P",
             description = "Send all records to this partition, regardless of their keys.")
     private Optional<Integer> partition = Optional.empty();
@@ -334,14 +335,20 @@ public final class ProduceCommand implements Runnable {
     /** Creates the topic as the first record would, but tells the user: the name may be misspelt. */
     private void make() {
         try (Admin admin = cluster.admin()) {
+            Optional<String> meant =
+                    Spelling.meant(topic, cluster.get(admin.listTopics().names()));
             if (cluster.nodeSetting(admin, "auto.create.topics.enable").equals(Optional.of("false"))) {
-                throw new CommandFailedException(
-                        "topic '" + topic + "' does not exist; create it with 'barnabas topic create " + topic + "'");
+                throw new CommandFailedException("topic '" + topic + "' does not exist; "
+                        + meant.map(name -> "did you mean " + name + "? Otherwise ")
+                                .orElse("") + "create it with 'barnabas topic create " + topic + "'");
             }
             CreateTopicsResult made =
                     admin.createTopics(List.of(new NewTopic(topic, Optional.empty(), Optional.empty())));
             int partitions = cluster.get(made.numPartitions(topic));
             spec.commandLine().getOut().println("Created topic " + topic + ": " + Counts.of(partitions, "partition"));
+            meant.ifPresent(name -> spec.commandLine()
+                    .getErr()
+                    .println("warning: topic '" + topic + "' did not exist; did you mean " + name + "?"));
         } catch (CommandFailedException e) {
             // Another client may have created it just now.
             if (!e.isCausedBy(TopicExistsException.class)) {

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.From;
 import io.barnabas.cli.shared.PartitionRef;
+import io.barnabas.cli.shared.UnknownNames;
 import io.barnabas.net.common.record.RecordSearch;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -64,7 +65,9 @@ public final class Tail implements AutoCloseable {
         }
         List<PartitionInfo> known = consumer.partitionsFor(wanted.topic());
         if (known == null || known.isEmpty()) {
-            throw new CommandFailedException("topic '" + wanted.topic() + "' does not exist");
+            throw new CommandFailedException("topic '" + wanted.topic() + "' does not exist"
+                    + UnknownNames.suggestion(
+                            wanted.topic(), () -> consumer.listTopics().keySet(), ""));
         }
         if (wanted.partition().isEmpty()) {
             return known.stream()
@@ -152,6 +155,11 @@ public final class Tail implements AutoCloseable {
         } catch (OffsetOutOfRangeException e) {
             throw outOfRange(e.offsetOutOfRangePartitions());
         }
+    }
+
+    /** Fails if records have not arrived because the remote storage cannot be read. */
+    void requireReadable() {
+        remote.checkNow(consumer);
     }
 
     /** Returns the newest records that match, in the order of time. The tail goes on at the end. */

@@ -23,6 +23,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.ClientDnsLookup;
 import org.apache.kafka.clients.ClientUtils;
 import org.apache.kafka.clients.CommonClientConfigs;
@@ -74,10 +75,10 @@ public final class ClusterClient implements ClusterAccess {
             List.of("PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512", "OAUTHBEARER", "GSSAPI");
 
     @Option(
-            names = "--bootstrap-server",
+            names = {"--brokers", "--bootstrap-server"},
             paramLabel = "HOST[:PORT][,HOST[:PORT]...]",
             description = "The nodes to connect to first (default: the nodes in --client-config, otherwise"
-                    + " $BARNABAS_BOOTSTRAP, otherwise 127.0.0.1:9092).")
+                    + " $BARNABAS_BOOTSTRAP, otherwise the profile in use, otherwise 127.0.0.1:9092).")
     private @Nullable String bootstrap;
 
     @Option(
@@ -87,6 +88,15 @@ public final class ClusterClient implements ClusterAccess {
                     + " (default: the file that was written when the cluster was secured on this machine, if"
                     + " there is one).")
     private @Nullable Path clientConfig;
+
+    @Option(
+            names = "--profile",
+            paramLabel = "PROFILE",
+            description = "Connect with this profile instead of the one in use. See 'barnabas profile'.")
+    private @Nullable String profile;
+
+    /** Chosen once, so that a command stays with its cluster when another terminal changes the profile in use. */
+    private @Nullable ChosenCluster chosen;
 
     /** Whether the cluster should be up, so that a closed port is an answer. */
     private final boolean expectedUp;
@@ -140,12 +150,31 @@ public final class ClusterClient implements ClusterAccess {
     }
 
     private Optional<String> givenServers() {
-        return Optional.ofNullable(bootstrap)
-                .or(() -> Optional.ofNullable(clientConfig)
-                        .map(file -> read(file).get(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG))
-                        .map(Object::toString))
-                .or(() ->
-                        Optional.ofNullable(System.getenv("BARNABAS_BOOTSTRAP")).filter(set -> !set.isEmpty()));
+        return chosen().servers();
+    }
+
+    private synchronized ChosenCluster chosen() {
+        if (chosen == null) {
+            chosen = ChosenCluster.of(
+                    new ChosenCluster.Given(bootstrap, clientConfig, profile), System.getenv(), new Profiles());
+        }
+        return chosen;
+    }
+
+    /** The profile that this client connects with. */
+    public Optional<Profile> profile() {
+        return chosen().profile();
+    }
+
+    /** Names the cluster for people: its addresses, and its profile if it has one. */
+    public String name() {
+        return bootstrap()
+                + profile().map(used -> " (profile " + used.name() + ")").orElse("");
+    }
+
+    /** Whether the command line itself has the cluster's address. */
+    boolean isAddressGiven() {
+        return bootstrap != null;
     }
 
     /** Returns the login settings; none for a cluster without authentication. */
@@ -155,7 +184,7 @@ public final class ClusterClient implements ClusterAccess {
 
     /** Returns the file with the login: the one that was given, or the one that is known for the address. */
     public Optional<Path> loginFile() {
-        return Optional.ofNullable(clientConfig).or(() -> KnownClusters.find(bootstrap()));
+        return chosen().loginFile().or(() -> KnownClusters.find(bootstrap()));
     }
 
     /** Refuses a misspelt mechanism, which Kafka's clients would try until their timeout. */
@@ -310,6 +339,16 @@ public final class ClusterClient implements ClusterAccess {
                 .collect(Collectors.joining(","));
     }
 
+    /** Returns the bootstrap servers that may be up, for requests that need no metadata. Their ids are not known. */
+    public List<Node> bootstrapNodes() {
+        return create(
+                common(),
+                config -> Stream.of(String.valueOf(config.get(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG))
+                                .split(","))
+                        .map(server -> new Node(-1, Utils.getHost(server), Utils.getPort(server)))
+                        .toList());
+    }
+
     private List<InetSocketAddress> addresses() {
         return ClientUtils.parseAndValidateAddresses(
                 List.of(bootstrap().split(",")), ClientDnsLookup.USE_ALL_DNS_IPS.toString());
@@ -436,7 +475,7 @@ public final class ClusterClient implements ClusterAccess {
         } catch (CommandFailedException e) {
             if (e.isCausedBy(UnknownTopicOrPartitionException.class)) {
                 throw new CommandFailedException(
-                        "there is no topic '" + name + "'; 'barnabas topic list' lists the topics", e);
+                        UnknownNames.topic(name, () -> get(admin.listTopics().names())), e);
             }
             throw e;
         }
@@ -543,11 +582,9 @@ public final class ClusterClient implements ClusterAccess {
                     cause);
         }
         return new CommandFailedException(
-                "no cluster answers at " + bootstrap()
+                "no cluster answers at " + name()
                         + "; check that its nodes have started, or specify another address with --bootstrap-server"
-                        + (givenServers().isPresent()
-                                ? ""
-                                : ". To create a local cluster, run 'barnabas quorum bootstrap --local 3 --dir DIR'"),
+                        + (givenServers().isPresent() ? "" : ". To start a node on this machine, run 'barnabas start'"),
                 cause);
     }
 }

@@ -48,6 +48,8 @@ public final class Confirmation {
     private final List<Supplier<?>> watched = new ArrayList<>();
     private @Nullable List<String> shownLosses;
 
+    private boolean hasNamedCluster;
+
     /**
      * Names a state that the user's answer depends on. It is read before and after the question, which may stay open for hours,
      * and the command fails when the two differ. Without a question it is never read.
@@ -101,6 +103,7 @@ public final class Confirmation {
             ask(losses);
             return true;
         }
+        nameClusterUnlessTyped();
         PrintWriter messages = Output.messages(command);
         List<String> sentences = losses.get();
         shownLosses = sentences;
@@ -154,11 +157,9 @@ public final class Confirmation {
      */
     public void ask(Supplier<List<String>> losses) {
         Optional<PrintWriter> screen = yes || dryRun ? Optional.empty() : screen();
-        if (screen.isEmpty()) {
-            return;
-        }
-        List<String> sentences = losses.get();
+        List<String> sentences = screen.isEmpty() ? List.of() : losses.get();
         if (sentences.isEmpty()) {
+            nameClusterUnlessTyped();
             return;
         }
         List<?> states = watchedStates();
@@ -190,6 +191,7 @@ public final class Confirmation {
             ask(losses);
             return;
         }
+        nameClusterUnlessTyped();
         List<String> sentences = losses.get();
         if (!sentences.isEmpty()) {
             if (printsLosses) {
@@ -213,6 +215,7 @@ public final class Confirmation {
     /** The same for a command that shows its losses only with the question. */
     public void requireWord(String word, List<String> losses) {
         if (yes) {
+            nameClusterUnlessTyped();
             return;
         }
         PrintWriter messages = Output.messages(command);
@@ -220,6 +223,29 @@ public final class Confirmation {
         losses.forEach(messages::println);
         if (!answer(messages, "Type " + word + " to go on: ").equals(word)) {
             throw declined();
+        }
+    }
+
+    /** The command's cluster; empty for a command that works on the files of this machine. */
+    private Optional<ClusterClient> cluster() {
+        return command.mixins().values().stream()
+                .map(CommandSpec::userObject)
+                .filter(ClusterClient.class::isInstance)
+                .map(ClusterClient.class::cast)
+                .findFirst();
+    }
+
+    private static String line(ClusterClient cluster) {
+        return "Cluster: " + Controls.shown(cluster.name());
+    }
+
+    /** A profile, a variable or a file may have chosen another cluster than the user has in mind, also with {@code --yes}. */
+    private void nameClusterUnlessTyped() {
+        if (!hasNamedCluster) {
+            hasNamedCluster = true;
+            cluster()
+                    .filter(cluster -> !cluster.isAddressGiven())
+                    .ifPresent(cluster -> command.commandLine().getErr().println(line(cluster)));
         }
     }
 
@@ -234,7 +260,8 @@ public final class Confirmation {
                 : Optional.of(out).filter(StandardOutput::isTerminal);
     }
 
-    private static String answer(PrintWriter screen, String question) {
+    private String answer(PrintWriter screen, String question) {
+        cluster().ifPresent(cluster -> screen.println(line(cluster)));
         screen.print(question);
         screen.flush();
         // Byte by byte, since a reader would also take the lines that were typed ahead for the shell.

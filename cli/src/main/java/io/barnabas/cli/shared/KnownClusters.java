@@ -16,12 +16,17 @@ public final class KnownClusters {
 
     private KnownClusters() {}
 
-    private static Path directory() {
+    /** Returns {@code ~/.config/barnabas}. */
+    static Path configDirectory() {
         Path config = Optional.ofNullable(System.getenv("XDG_CONFIG_HOME"))
                 .filter(home -> !home.isEmpty())
                 .map(Path::of)
                 .orElseGet(() -> Path.of(System.getProperty("user.home"), ".config"));
-        return config.resolve("barnabas").resolve("clusters");
+        return config.resolve("barnabas");
+    }
+
+    private static Path directory() {
+        return configDirectory().resolve("clusters");
     }
 
     private static List<Path> files(String bootstrap) {

@@ -3,16 +3,20 @@ package io.barnabas.cli.top;
 import io.barnabas.cli.balance.BalanceText;
 import io.barnabas.cli.balance.BalancerClient;
 import io.barnabas.cli.secure.ShownCertificates;
+import io.barnabas.cli.shared.AdminApiClient;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.Counts;
 import io.barnabas.cli.shared.Output;
 import io.barnabas.cli.shared.Verdicts;
+import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.field.ReportJson;
+import io.barnabas.net.admin.message.Nothing;
 import io.barnabas.net.broker.health.rules.Finding;
 import io.barnabas.net.broker.health.rules.HealthRule;
 import io.barnabas.net.broker.health.rules.Severity;
 import io.barnabas.net.broker.health.rules.Verdict;
 import io.barnabas.net.feature.balance.rules.BalanceReport;
+import io.barnabas.net.feature.production.rules.ProductionReport;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,6 +31,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** Shows the nodes' verdict on the health of the cluster, and the problems that only a client can see. */
@@ -39,7 +44,13 @@ import picocli.CommandLine.Spec;
                     + " setup, such as a single voter, does not change the exit code."
         },
         mixinStandardHelpOptions = true,
-        footer = {"", "Examples:", "  barnabas status", "  barnabas status --output json"})
+        footer = {
+            "",
+            "Examples:",
+            "  barnabas status",
+            "  barnabas status --production",
+            "  barnabas status --output json"
+        })
 public final class StatusCommand implements Callable<Integer> {
 
     private static final Duration BALANCER_TIMEOUT = Duration.ofSeconds(5);
@@ -53,9 +64,18 @@ public final class StatusCommand implements Callable<Integer> {
     @Mixin
     private Output output;
 
+    @Option(
+            names = "--production",
+            description =
+                    "Check instead whether the cluster is set up for production: replicas, racks, backups, listeners, certificates, heap, file limits and clocks. The exit code is 1 if there is an objection.")
+    private boolean production;
+
     @Override
     public Integer call() {
         PrintWriter out = spec.commandLine().getOut();
+        if (production) {
+            return checkProduction(out);
+        }
         Verdict verdict;
         Optional<BalanceReport> balance;
         try (Admin admin = cluster.admin()) {
@@ -72,6 +92,30 @@ public final class StatusCommand implements Callable<Integer> {
             balance.map(BalanceText::statusLines).orElse(List.of()).forEach(out::println);
         }
         return verdict.status().isWorking() ? ExitCode.OK : ExitCode.SOFTWARE;
+    }
+
+    private int checkProduction(PrintWriter out) {
+        ProductionReport report = AdminApiClient.ask(cluster, AdminApis.PRODUCTION_CHECK, Nothing.INSTANCE);
+        if (output.isJson()) {
+            output.one(out, ReportJson.fields(report));
+        } else {
+            for (ProductionReport.Check check : report.checks()) {
+                out.println((check.objections().isEmpty() ? "ok    " : "FAIL  ") + check.title());
+                check.objections().forEach(objection -> {
+                    out.println("        " + objection.text());
+                    out.println("        Fix: " + objection.fix());
+                });
+            }
+            long failed = report.checks().stream()
+                    .filter(check -> !check.objections().isEmpty())
+                    .count();
+            out.println(
+                    report.ready()
+                            ? "The cluster is ready for production"
+                            : "The cluster is not ready for production: " + failed + " of "
+                                    + report.checks().size() + " checks failed");
+        }
+        return report.ready() ? ExitCode.OK : ExitCode.SOFTWARE;
     }
 
     private Verdict verdict(Admin admin) {

@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
             "",
             "Examples:",
             "  barnabas topic create orders --partitions 6 --replication-factor 3",
-            "  barnabas topic create big --partitions 1 --config segment.bytes=256MiB"
+            "  barnabas topic create payments -p 3 -r 3 -c retention.ms=1d"
         })
 final class TopicCreateCommand implements Runnable {
 
@@ -42,19 +42,22 @@ final class TopicCreateCommand implements Runnable {
     private String name;
 
     @Option(
-            names = "--partitions",
+            names = {"-p", "--partitions"},
             paramLabel = "N",
             description = "The number of partitions (default: the cluster's num.partitions).")
     private @Nullable Integer partitions;
 
     @Option(
-            names = "--replication-factor",
+            names = {"-r", "--replicas", "--replication-factor"},
             paramLabel = "N",
             description = "The number of replicas of each partition (default: the cluster's"
                     + " default.replication.factor).")
     private @Nullable Short replicationFactor;
 
-    @Option(names = "--config", paramLabel = "KEY=VALUE", description = "Set a topic setting. May be repeated.")
+    @Option(
+            names = {"-c", "--config"},
+            paramLabel = "KEY=VALUE",
+            description = "Set a topic setting. May be repeated.")
     private Map<String, String> configs = Map.of();
 
     @Override

@@ -33,7 +33,9 @@ class SecurityPagesIT {
             site.machine(name)
                     .write(
                             Machine.SETTINGS,
-                            settings.replace("node.id=1", "node.id=" + id).replace("//node1:", "//" + name + ":"));
+                            settings.replace("node.id=1", "node.id=" + id)
+                                    .replace("//node1:", "//" + name + ":")
+                                    .replace("zone-1", "zone-" + id));
         }
         page.next("--secure").on("node1");
         page.next("join-token").on("node1");
@@ -41,6 +43,8 @@ class SecurityPagesIT {
         page.next("node start").inBackgroundOn("node1", "node2", "node3");
         page.next("admin.properties").on("node1");
         page.next("status").repeated().on("node1");
+        page.next("profile add").on("node1");
+        page.next("--production").repeated().on("node1");
 
         Walk certificates = site.open("operate/replace-a-certificate.md");
         renewCertificates(site, certificates);

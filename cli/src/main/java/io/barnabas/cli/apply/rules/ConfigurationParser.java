@@ -126,7 +126,7 @@ public final class ConfigurationParser {
                 });
                 yield payer.toString();
             }
-            case ACLS -> PrincipalText.USER + PrincipalText.login(key);
+            case ACLS -> PrincipalText.principal(key);
             case SCHEMAS -> Subject.parse(key).toString();
             default -> key;
         };
@@ -188,8 +188,8 @@ public final class ConfigurationParser {
         }
         String key = Limits.shown(written);
         if (!QUOTA_KEYS.contains(key)) {
-            throw new IllegalArgumentException(
-                    "unknown quota '" + written + "'; did you mean " + Spelling.closest(key, QUOTA_KEYS) + "?");
+            throw new IllegalArgumentException("unknown quota '" + written + "'"
+                    + Spelling.suggestion(key, QUOTA_KEYS, "; expected " + String.join(", ", QUOTA_KEYS)));
         }
         return key;
     }

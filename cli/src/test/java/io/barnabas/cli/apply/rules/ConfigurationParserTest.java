@@ -209,7 +209,7 @@ class ConfigurationParserTest {
             acls: {a: [{resource: cluster, deny: all, from: localhost}]}   | not an IP address
             acls: {a: [{resource: cluster, deny: all, from: 10.0.0.0/33}]} | not a network
             acls: {a: [{resource: 'group:g', deny: write}]}                | has no operation WRITE
-            acls: {'Group:ops': [{resource: cluster, deny: all}]}          | refers to a group
+            acls: {'Group:*': [{resource: cluster, deny: all}]}            | no wildcard
             quotas: {'address:10.0.0.0/8': {connections: 1}}               | not an IP address
             """)
     void aRuleThatCanNeverMatchIsAMistake(String yaml, String reason) {
@@ -232,7 +232,7 @@ class ConfigurationParserTest {
                 .acls()
                 .add(new AclBinding(
                         new ResourcePattern(ResourceType.TOPIC, "a", PatternType.LITERAL),
-                        new AccessControlEntry("Group:ops", "*", AclOperation.READ, AclPermissionType.DENY)));
+                        new AccessControlEntry("Role:ops", "*", AclOperation.READ, AclPermissionType.DENY)));
 
         Export export = Export.of(cluster.configuration());
 

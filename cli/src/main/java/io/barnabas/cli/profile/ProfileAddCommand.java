@@ -1,0 +1,66 @@
+package io.barnabas.cli.profile;
+
+import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.CommandFailedException;
+import io.barnabas.cli.shared.Profile;
+import io.barnabas.cli.shared.Profiles;
+import io.barnabas.cli.shared.Program;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import org.apache.kafka.clients.admin.Admin;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Stores the connection options under a name, after they have worked once. */
+@Command(
+        name = "add",
+        description =
+                "Check that a cluster answers, and save its addresses and the path of its login file as a profile.",
+        mixinStandardHelpOptions = true,
+        footer = {
+            "",
+            "Examples:",
+            "  barnabas profile add local --bootstrap-server 127.0.0.1:9092",
+            "  barnabas profile add prod --client-config admin.properties --use"
+        })
+final class ProfileAddCommand implements Runnable {
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private ClusterClient cluster;
+
+    @Parameters(paramLabel = "NAME", description = "The profile's name.")
+    private String name;
+
+    @Option(names = "--use", description = "Also use the profile from now on.")
+    private boolean use;
+
+    @Override
+    public void run() {
+        Profile profile = new Profile(name, cluster.bootstrap(), cluster.loginFile());
+        profile.clientConfig()
+                .filter(file -> Files.exists(file) && !Files.isRegularFile(file))
+                .ifPresent(file -> {
+                    throw new CommandFailedException(
+                            file + " is not a regular file, so later commands could not read it");
+                });
+        String id;
+        try (Admin admin = cluster.admin()) {
+            id = cluster.get(admin.describeCluster().clusterId());
+        }
+        new Profiles().add(profile);
+        PrintWriter out = spec.commandLine().getOut();
+        out.println("Added profile " + name + " for cluster " + id + " at " + profile.bootstrap());
+        if (use) {
+            ProfileUseCommand.use(profile, spec.commandLine());
+        } else {
+            out.println("To use it, run '" + Program.line("barnabas profile use " + name) + "'");
+        }
+    }
+}

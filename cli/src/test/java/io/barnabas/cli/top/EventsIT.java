@@ -1,0 +1,67 @@
+package io.barnabas.cli.top;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.cli.Run;
+import io.barnabas.cli.testing.BarnabasExtension;
+import java.time.Duration;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** The history of three real nodes, across the loss of one and then of the majority. */
+@Tag("cluster")
+class EventsIT {
+
+    @RegisterExtension
+    static final BarnabasExtension NODES = BarnabasExtension.ofNodes(3);
+
+    private static Run run(String line) {
+        return Run.of((line + " --bootstrap-server " + NODES.bootstrapServers()).split(" "));
+    }
+
+    private static void awaitEvents(String... patterns) {
+        Awaitility.await().atMost(Duration.ofMinutes(1)).pollInSameThread().untilAsserted(() -> {
+            String shown = run("events").out();
+            Stream.of(patterns).forEach(pattern -> assertThat(shown).containsPattern(pattern));
+        });
+    }
+
+    @Test
+    void theLastNodeKnowsWhatTheOthersHaveRecorded() throws Exception {
+        assertThat(run("topic create orders -p 30 -r 3 -c retention.ms=1d").exit())
+                .isZero();
+        assertThat(run("topic create rejected -r 9").exit()).isOne();
+        assertThat(run("config set topic:orders retention.ms=1h --dry-run").exit())
+                .isZero();
+        assertThat(run("config set topic:orders retention.ms=2d").exit()).isZero();
+        assertThat(run("topic describe ordrs").err()).contains("did you mean orders?");
+        assertThat(run("status --production"))
+                .satisfies(check -> assertThat(check.exit()).isOne())
+                .extracting(Run::out)
+                .asString()
+                .contains("runs a majority of the voters", "The cluster has no backup");
+
+        assertThat(Run.with("a\nb\n", "produce", "orders", "-p", "0", "--bootstrap-server", NODES.bootstrapServers())
+                        .exit())
+                .isZero();
+        assertThat(run("partition trim orders:0 --before 1").exit()).isZero();
+        awaitEvents("Trimmed partitions: orders:0 before offset 1", "Created topics", "Changed settings");
+
+        NODES.stop(1);
+        awaitEvents("Partitions elected new leaders: orders:.*Cause: node 1 ");
+        NODES.stop(2);
+
+        awaitEvents(
+                "Created topics: orders. By User:ANONYMOUS",
+                "Changed settings of topic:orders: retention.ms=172800000",
+                "Node 3 lost contact");
+        Run last = run("events --kind topic,setting");
+        assertThat(last.out().lines())
+                .hasSize(3)
+                .noneMatch(line -> line.contains("rejected") || line.contains("3600000"));
+        assertThat(last.err()).contains("Node 3 is cut off");
+    }
+}
