@@ -131,6 +131,16 @@ async function lockOut(open, admin) {
   await self.page.close()
 }
 
+async function inOneStep({ page, visit, button, see }) {
+  await visit('topics/reports/access')
+  await page.getByLabel('User or Group:NAME').fill('carl')
+  await page.getByRole('form', { name: 'Give access' }).locator('select').selectOption('both')
+  await button('Give access').click()
+  await see('carl may now read and write reports')
+  assert.deepEqual(await rules('carl'), ['may read group:carl* *', 'may read topic:reports *', 'may write topic:reports *'])
+  await page.getByRole('button', { name: 'Delete: carl may write topic:reports' }).waitFor()
+}
+
 inBrowser('access', async open => {
   const admin = await open({ username: 'admin', password: ADMIN_PASSWORD })
   await admin.visit('users')
@@ -149,4 +159,8 @@ inBrowser('access', async open => {
   await admin.button(`Delete user ${USER}`).click()
   await bash(await admin.command())
   await eventually(async () => assert(!(await userNames()).includes(USER)))
+
+  await barnabas(['topic', 'create', 'reports'])
+  await inOneStep(admin)
+  await barnabas(['topic', 'delete', 'reports'])
 })

@@ -2,6 +2,7 @@
 const { execFileSync } = require('child_process')
 const { randomBytes } = require('crypto')
 const { chromium } = require('playwright-core')
+const { beginSession } = require('./browser')
 
 const { ADMIN_PASSWORD, BARNABAS, CONSOLE, PASSWORD, SHOTS } = process.env
 const PARTITIONS = 12
@@ -14,7 +15,8 @@ function expect(what, is, wanted) {
 
 /** Opens the page as a user. Errors of its scripts are added to `faults`. */
 async function open(browser, faults, username, password) {
-  const context = await browser.newContext({ ignoreHTTPSErrors: true, httpCredentials: { username, password }, viewport: { width: 1280, height: 900 } })
+  const context = await browser.newContext({ ignoreHTTPSErrors: true, viewport: { width: 1280, height: 900 } })
+  await beginSession(context, CONSOLE, { username, password })
   const page = await context.newPage()
   page.setDefaultTimeout(60000)
   page.on('pageerror', error => faults.push(error.message))

@@ -4,7 +4,7 @@ const { execFile } = require('child_process')
 const axe = require('axe-core')
 const { chromium } = require('playwright-core')
 
-const { CONSOLE, SHOTS } = process.env
+const { CONSOLE, ISSUER, SHOTS } = process.env
 const TIMEOUT_MS = 60000
 const WIDE = { width: 1280, height: 900 }
 const PHONE = { width: 390, height: 844 }
@@ -37,6 +37,12 @@ async function eventually(check) {
   }
 }
 
+/** Begins a session for all tabs of a browser context, as the sign-in page does. */
+async function beginSession(context, url, { username, password }) {
+  const response = await context.request.post(`${url}/session`, { data: { user: username, password }, ignoreHTTPSErrors: true })
+  assert(response.ok(), await response.text())
+}
+
 /** A tab of one user. */
 function tabOf(page, script) {
   const dialog = page.getByRole('dialog')
@@ -54,6 +60,13 @@ function tabOf(page, script) {
     button,
     /** Loads a page anew, such as `topics/orders`. */
     visit: at => page.goto('about:blank').then(() => page.goto(`${CONSOLE}/#/${at}`)),
+    /** Fills in the sign-in page, and waits for a text. */
+    signIn: async ({ username, password }, outcome = 'Sign out') => {
+      await page.getByLabel('User', { exact: true }).fill(username)
+      await page.getByLabel('Password').fill(password)
+      await button('Sign in').click()
+      await page.getByText(outcome).waitFor()
+    },
     go: name => page.getByRole('link', { name, exact: true }).first().click(),
     see: (text, within = page) => within.getByText(text).first().waitFor(),
     /** The command that the open dialog shows, or the last one within another element. */
@@ -101,13 +114,14 @@ async function inBrowser(script, steps) {
   const browser = await chromium.launch({ executablePath: '/usr/bin/chromium', args: ['--no-sandbox', '--no-proxy-server'] })
   const faults = []
   const tabs = []
-  const open = async httpCredentials => {
-    const page = await browser.newPage({ ignoreHTTPSErrors: true, httpCredentials, viewport: WIDE })
+  const open = async login => {
+    const page = await browser.newPage({ ignoreHTTPSErrors: true, viewport: WIDE })
+    if (login) await beginSession(page.context(), CONSOLE, login)
     page.setDefaultTimeout(TIMEOUT_MS)
     page.on('pageerror', error => faults.push(error.message))
     // Refused requests are part of the tests, which check what the page says of them.
-    page.on('console', message => message.type() === 'error' && !/status of (4\d\d|503)/.test(message.text()) && faults.push(message.text()))
-    page.on('request', request => request.url().startsWith(CONSOLE) || faults.push(`asks ${request.url()}`))
+    page.on('console', message => message.type() === 'error' && !/status of (4\d\d|50[23])/.test(message.text()) && faults.push(message.text()))
+    page.on('request', request => [CONSOLE, ISSUER].some(url => url && request.url().startsWith(url)) || faults.push(`asks ${request.url()}`))
     tabs.push(tabOf(page, script))
     return tabs.at(-1)
   }
@@ -127,4 +141,4 @@ async function inBrowser(script, steps) {
   }
 }
 
-module.exports = { barnabas, bash, eventually, inBrowser, json }
+module.exports = { barnabas, bash, beginSession, eventually, inBrowser, json }

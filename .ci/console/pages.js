@@ -1,7 +1,7 @@
 // Checks what holds for the whole console: accessibility, the keyboard, the themes, and requests from other sites.
 const assert = require('assert')
 const http = require('http')
-const { inBrowser, json } = require('./browser')
+const { barnabas, inBrowser, json } = require('./browser')
 
 const { CONSOLE } = process.env
 
@@ -9,7 +9,8 @@ const { CONSOLE } = process.env
 const PAGES = {
   '': 'billing', topics: 'orders', schemas: 'payments-value', 'schemas/payments-value': 'Every client has full access', groups: 'billing',
   'groups/packing': 'a consumer rejected it', transactions: 'orders-writer', nodes: 'free of', balancing: 'Planned at', users: 'There are no quotas',
-  tour: 'Install'
+  tour: 'Install', events: 'Created topics', production: 'No rack is set', 'topics/orders/groups': /\d+ (second|minute)/,
+  'topics/orders/access': 'ACLs are not enforced'
 }
 
 async function keyboard({ page, dialog, visit, see }) {
@@ -49,6 +50,35 @@ async function keyboard({ page, dialog, visit, see }) {
   await tabTo('Close')
   await page.keyboard.press('Enter')
   await page.waitForFunction(() => document.activeElement.textContent === 'Add a quota')
+}
+
+/** Creates a topic with its retention, and finds its settings and records. */
+async function topicPages({ page, visit, see, button }) {
+  await visit('topics')
+  await see('payments')
+  assert.equal(await page.getByRole('link', { name: '_schemas' }).count(), 0)
+  await button('Show 1 internal topic').click()
+  await see('_schemas')
+  await button('Create a topic').click()
+  await page.getByLabel('Name', { exact: true }).fill('kept')
+  await page.getByLabel('Cleanup').selectOption('compact,delete')
+  await page.getByLabel('Retention').fill('7')
+  await button('Create').click()
+  await see('The retention needs a unit')
+  await page.getByLabel('Retention').fill('48h')
+  await button('Create').click()
+  await page.getByRole('link', { name: 'Settings' }).click()
+  assert.equal(await page.getByRole('region', { name: 'Changed for this topic' }).getByLabel('retention.ms', { exact: true }).inputValue(), '2 days')
+  await page.getByLabel('Find a setting').fill('min.insync')
+  await page.getByRole('region', { name: 'Changed for this topic' }).waitFor({ state: 'detached' })
+  assert.deepEqual((await json(['topic', 'describe', 'kept'])).configs, { 'cleanup.policy': 'compact,delete', 'retention.ms': '172800000' })
+  await barnabas(['topic', 'delete', 'kept'])
+
+  await visit('topics/orders?where=order>1997')
+  await see('2 shown')
+  await page.locator('.record').first().click()
+  await button('Fold the value').click()
+  await see('{ … }')
 }
 
 async function themes({ page }) {
@@ -92,8 +122,9 @@ inBrowser('pages', async open => {
   for (const [at, text] of Object.entries(PAGES)) {
     await tab.visit(at)
     await tab.see(text, tab.page.locator('main'))
-    await tab.audit(at.replace('/', '-') || 'overview')
+    await tab.audit(at.replaceAll('/', '-') || 'overview')
   }
+  await topicPages(tab)
   await keyboard(tab)
   await themes(tab)
   await otherSite(tab.page.context().browser())

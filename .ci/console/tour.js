@@ -136,10 +136,11 @@ async function main() {
   // One after the other: they share the clipboard.
   await addresses(browser)
   await handling(browser)
-  const login = { ignoreHTTPSErrors: true, httpCredentials: { username: TOUR_USER, password: TOUR_PASSWORD } }
+  const signedIn = await newcomer(browser, { ignoreHTTPSErrors: true })
+  assert((await signedIn.request.post(new URL('session', SECURE).href, { data: { user: TOUR_USER, password: TOUR_PASSWORD } })).ok())
   const languages = ['barnabas', 'Java', 'Python', 'JavaScript', 'kcat', ...ALL ? ['Go'] : []]
   // All tabs are opened while the clusters are empty, so each has to keep its tour when topics appear.
-  const clusters = [['open', OPEN, await newcomer(browser)], ['secure', SECURE, await newcomer(browser, login)]]
+  const clusters = [['open', OPEN, await newcomer(browser)], ['secure', SECURE, signedIn]]
   const tours = await Promise.all(clusters.flatMap(([name, url, context]) => languages.map(async language => {
     const page = await visit(context, url)
     await page.locator('.steps').waitFor()

@@ -7,9 +7,9 @@ import { Answer, confirmAction, Field, Form, NoCommand, operands, option, Paged 
 const OPERATIONS = { 2: 'all', 3: 'read', 4: 'write', 5: 'create', 6: 'delete', 7: 'alter', 8: 'describe', 9: 'cluster-action',
   10: 'describe-configs', 11: 'alter-configs', 12: 'idempotent-write', 13: 'create-tokens', 14: 'describe-tokens', 15: 'two-phase-commit' }
 const KINDS = { 2: 'topic', 3: 'group', 4: 'cluster', 5: 'transaction', 6: 'token', 7: 'user' }
-const [CLUSTER, USER] = [4, 7]
+const [TOPIC, CLUSTER, USER] = [2, 4, 7]
 const [LITERAL, PREFIXED] = [3, 4]
-const [DENY, ALLOW] = [2, 3]
+export const [DENY, ALLOW] = [2, 3]
 const SECURITY_DISABLED = 54
 
 // A filter that is left out is the empty text, which matches no rule.
@@ -27,7 +27,15 @@ export const deleteRulesOf = user => kafka('DELETE_ACLS', { filters: [{ ...ALL_R
 /** A user's name as commands read it, which take `User:` and `Group:` for a type. */
 export const userWord = name => /^(user|group):/i.test(name) ? `User:${name}` : name
 
-const userOf = rule => rule.principal.replace(/^User:/, '')
+/** Resolves to the principal of a typed user, or of a group of users. */
+export const principalOf = async typed => /^group:./i.test(typed) ? `Group:${typed.slice('Group:'.length)}` : `User:${await typedValue({ user: typed })}`
+
+/** A rule's user or group, as commands and the form read it. */
+const userOf = rule => rule.principal.startsWith('User:') ? userWord(rule.principal.slice('User:'.length)) : rule.principal
+
+export const appliesToTopic = (rule, topic) => rule.resourceType === TOPIC &&
+  (rule.patternType === PREFIXED ? topic.startsWith(rule.resourceName) : [topic, '*'].includes(rule.resourceName))
+
 const nameOf = rule => rule.resourceName + (rule.patternType === PREFIXED ? '*' : '')
 const targetOf = rule => rule.resourceType === CLUSTER ? 'cluster' : `${KINDS[rule.resourceType]}:${nameOf(rule)}`
 
@@ -37,7 +45,7 @@ const sentence = rule => `${userOf(rule)} ${rule.permissionType === ALLOW ? 'may
 const draftOf = rule => ({ ...rule, user: userOf(rule), name: rule.resourceType === CLUSTER ? '' : nameOf(rule) })
 
 /** Reads a form as the commands read their arguments: a name that ends with a star is a prefix. */
-function ruleOf({ user, name, host, ...draft }) {
+export function ruleOf({ user, name, host, ...draft }) {
   const resourceType = Number(draft.resourceType)
   const whole = resourceType === CLUSTER ? 'kafka-cluster' : resourceType === USER && name !== '*' && !name.startsWith('User:') ? `User:${name}` : name
   const isPrefix = whole.endsWith('*') && whole !== '*'
@@ -45,7 +53,7 @@ function ruleOf({ user, name, host, ...draft }) {
     resourceType,
     resourceName: isPrefix ? whole.slice(0, -1) : whole,
     patternType: isPrefix ? PREFIXED : LITERAL,
-    principal: `User:${user}`,
+    principal: /^(User|Group):/.test(user) ? user : `User:${user}`,
     host: host.trim() || '*',
     operation: Number(draft.operation),
     permissionType: Number(draft.permissionType)
@@ -55,9 +63,9 @@ function ruleOf({ user, name, host, ...draft }) {
 const isSame = (rule, other) => Object.keys(rule).every(field => rule[field] === other[field])
 
 /** Kafka's own tools can write rules that neither the form nor the commands can name, such as one for the literal name `a*`. */
-const isNameable = rule => userOf(rule) !== '' && isSame(ruleOf(draftOf(rule)), rule)
+const isNameable = rule => /^(User|Group):./.test(rule.principal) && isSame(ruleOf(draftOf(rule)), rule)
 
-const wordsOf = (verb, rule, user = userWord(userOf(rule))) => ['acl', verb, ...operands(user, OPERATIONS[rule.operation], targetOf(rule)),
+export const wordsOf = (verb, rule, user = userOf(rule)) => ['acl', verb, ...operands(user, OPERATIONS[rule.operation], targetOf(rule)),
   ...rule.permissionType === DENY ? ['--deny'] : [], ...rule.host === '*' ? [] : option('--from', rule.host)]
 
 const commandsOf = (added, removed, typedUser) => [added && wordsOf('add', added, typedUser), removed && wordsOf('remove', removed)].filter(Boolean)
@@ -97,18 +105,18 @@ async function change(added, removed) {
 
 const NEW_RULE = { user: '', permissionType: ALLOW, operation: 3, resourceType: 2, name: '', host: '' }
 
-function RuleForm({ old, close }) {
-  const [draft, setDraft] = useState(old ? { ...draftOf(old), user: userWord(userOf(old)) } : NEW_RULE)
+function RuleForm({ old, topic = '', close }) {
+  const [draft, setDraft] = useState(old ? draftOf(old) : { ...NEW_RULE, name: topic })
   const field = name => ({ value: draft[name], onType: value => setDraft(before => ({ ...before, [name]: value })) })
   const choices = names => Object.entries(names).map(([code, name]) => html`<option value=${code}>${name}</option>`)
   const rule = ruleOf(draft)
-  const isUnchanged = old && isSame({ ...rule, principal: old.principal }, old) && [old.principal, userWord(userOf(old))].includes(draft.user)
+  const isUnchanged = old && isSame({ ...rule, principal: old.principal }, old) && [old.principal, userOf(old)].includes(draft.user)
   const submit = async () => {
-    const added = ruleOf({ ...draft, user: await typedValue({ user: draft.user }) })
+    const added = ruleOf({ ...draft, user: await principalOf(draft.user) })
     return old && isSame(added, old) || change(added, old)
   }
   return html`<${Form} label="Save the ACL" close=${close} words=${draft.user && rule.resourceName && !isUnchanged && commandsOf(rule, old, draft.user)}
-    help="The user * matches all users. A resource name that ends with * is a prefix." submit=${submit}>
+    help="The user * matches all users, and Group:NAME the members of a group in their tokens. A resource name that ends with * is a prefix." submit=${submit}>
     <${Field} label="User" required ...${field('user')} />
     <${Field} of="select" label="Permission" ...${field('permissionType')}><option value=${ALLOW}>may</option><option value=${DENY}>may not</option></>
     <${Field} of="select" label="Operation" ...${field('operation')}>${choices(OPERATIONS)}</>
@@ -117,11 +125,18 @@ function RuleForm({ old, close }) {
     <${Field} key="host" label="From address" placeholder="anywhere" ...${field('host')} /></>`
 }
 
-export function Acls({ state, refresh }) {
+export const NotEnforced = () => html`<div class="state warn"><div>ACLs are not enforced, so every client has full access.${' '}
+  <span class="help">See <a href="manual/operate/secure-a-cluster.html">Set up a secure cluster</a> for a new cluster,
+    ${' '}or <a href="manual/operate/secure-an-existing-cluster.html">Secure an existing cluster</a> for this one.</span></div></div>`
+
+/** @param topic the resource of a new ACL, unless the user changes it */
+export function Acls({ state, refresh, topic }) {
   const [form, setForm] = useState()
   const close = () => { setForm(undefined); refresh() }
   const remove = rule => () => change(undefined, rule).catch(error => confirmAction({ title: 'Delete this ACL?', refusal: error.message })).then(refresh)
   return html`<section class="card" aria-label="ACLs"><h2>ACLs</h2><${Answer} state=${state} what="the ACLs">${({ rules, isOpen }) => html`
+    ${form ? html`<${RuleForm} key=${JSON.stringify(form)} old=${form.old} topic=${topic} close=${close} />`
+      : !isOpen && html`<div class="row beside-heading"><button onClick=${() => setForm({})}>Add an ACL</button></div>`}
     <${Paged} what="ACLs" empty="There are no ACLs." rows=${rules} text=${sentence} id=${JSON.stringify} columns=${[
       { name: 'User', show: rule => html`<span class="name long">${userOf(rule)}</span>` },
       { name: 'Permission', show: rule => rule.permissionType === ALLOW ? 'may' : html`<span class="bad-text">may not</span>` },
@@ -131,7 +146,5 @@ export function Acls({ state, refresh }) {
       { name: '', right: true, show: rule => html`<div class="actions">
         ${isNameable(rule) && html`<button aria-label=${`Change: ${sentence(rule)}`} onClick=${() => setForm({ old: rule })}>Change</button>`}
         <button class="danger" aria-label=${`Delete: ${sentence(rule)}`} onClick=${remove(rule)}>Delete</button></div>` }
-    ]} />
-    ${form ? html`<${RuleForm} key=${JSON.stringify(form)} old=${form.old} close=${close} />`
-      : !isOpen && html`<div class="row"><button onClick=${() => setForm({})}>Add an ACL</button></div>`}`}</></section>`
+    ]} />`}</></section>`
 }

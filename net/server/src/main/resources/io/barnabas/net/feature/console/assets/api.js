@@ -1,9 +1,13 @@
 // Asks the node; what Kafka's clients can ask goes by the same messages as JSON.
 
-async function ask(path, options) {
-  const response = await fetch(path, options).catch(error => {
+/** With this header, a node does not make the browser ask for a password itself. */
+const OF_CONSOLE = { 'X-Requested-With': 'console' }
+
+export async function ask(path, options = {}) {
+  const response = await fetch(path, { ...options, headers: { ...OF_CONSOLE, ...options.headers } }).catch(error => {
     throw error.name === 'AbortError' ? error : new Error('The node that serves this page is not responding.')
   })
+  if (response.status === 401 && path.startsWith('api/')) dispatchEvent(new Event('unauthenticated'))
   if (!response.ok) throw Object.assign(new Error(await reasonOf(response) || response.statusText), { status: response.status })
   return response
 }
@@ -95,6 +99,9 @@ export const storage = topic => get(`api/v1/storage${topic === undefined ? '' : 
   .then(report => report.url ? report : undefined, error => {
     if (!(error.status < 500)) throw error
   })
+
+/** Topics that Barnabas or Kafka's tools keep for themselves. */
+export const isInternal = topic => topic.startsWith('_')
 
 /** Whether a group takes records as from a queue (KIP-932). */
 export const isQueue = group => group.groupType === 'share'

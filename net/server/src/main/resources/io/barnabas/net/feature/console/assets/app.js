@@ -1,21 +1,24 @@
 import { html, render, useEffect, useLayoutEffect, useRef, useState } from './vendor/preact-htm.js'
 import { kafka } from './api.js'
-import { Field, useAnswer } from './parts.js'
+import { Failure, Field, useAnswer } from './parts.js'
 import { Balancing } from './balancing.js'
+import { Events } from './events.js'
 import { keepFocusIn } from './focus.js'
 import { Group, Groups } from './groups.js'
 import { Links } from './links.js'
 import { Node } from './node.js'
 import { Nodes } from './nodes.js'
 import { Overview } from './overview.js'
+import { Production } from './production.js'
 import { Schemas, Subject } from './schemas.js'
+import { Account, SignIn, useSession } from './sign-in.js'
 import { Topic, Topics } from './topics.js'
 import { TourPage } from './tour.js'
 import { Transactions } from './transactions.js'
 import { Users } from './users.js'
 
 const PAGES = [['', 'Overview'], ['topics', 'Topics'], ['schemas', 'Schemas'], ['groups', 'Groups'], ['transactions', 'Transactions'],
-  ['nodes', 'Nodes'], ['balancing', 'Balancing'], ['links', 'Links'], ['users', 'Users']]
+  ['nodes', 'Nodes'], ['balancing', 'Balancing'], ['links', 'Links'], ['users', 'Users'], ['events', 'Events'], ['production', 'Production']]
 
 function decoded(part) {
   try {
@@ -41,6 +44,8 @@ function page({ path: [room, name, view], query }) {
     case 'balancing': return html`<${Balancing} />`
     case 'links': return html`<${Links} />`
     case 'users': return html`<${Users} />`
+    case 'events': return html`<${Events} />`
+    case 'production': return html`<${Production} />`
     case 'tour': return html`<h1 class="unseen">Tour</h1><${TourPage} />`
     default: return html`<h1>There is no page “${room}”</h1><p><a href="#/">Go to the overview</a></p>`
   }
@@ -52,6 +57,12 @@ const Theme = () => html`<${Field} of="select" aria-label="Theme" value=${docume
   <option value="system">System theme</option><option value="light">Light theme</option><option value="dark">Dark theme</option></>`
 
 function App() {
+  const state = useSession()
+  if (!state.session) return state.error && html`<main><${Failure} error=${state.error} isAgain /></main>`
+  return state.isAllowed ? html`<${Console} key=${state.session.user} session=${state.session} />` : html`<${SignIn} ...${state} />`
+}
+
+function Console({ session }) {
   const [at, setAt] = useState(place())
   useEffect(() => {
     const moved = () => setAt(place())
@@ -68,17 +79,23 @@ function App() {
     if (!isFirst.current) (main.current.querySelector('[autofocus]') || main.current).focus({ preventScroll: true })
     isFirst.current = false
   }, [room, name])
+  // On a phone the menu is one line that slides.
+  const menu = useRef()
+  useLayoutEffect(() => {
+    const current = menu.current.querySelector('[aria-current]')
+    if (current) menu.current.scrollLeft = current.offsetLeft - menu.current.clientWidth / 2 + current.clientWidth / 2
+  }, [room])
   const { answer } = useAnswer(() => kafka('DESCRIBE_CLUSTER'))
   return html`
     <header>
       <button class="skip" onClick=${() => main.current.focus()}>Skip to the content</button>
       <a class="brand" href="#/"><img src="icon.svg" alt="" />Barnabas</a>
-      <nav>${PAGES.map(([id, label]) => html`<a href=${`#/${id}`} aria-current=${room === id ? 'page' : undefined}>${label}</a>`)}</nav>
+      <nav ref=${menu}>${PAGES.map(([id, label]) => html`<a href=${`#/${id}`} aria-current=${room === id ? 'page' : undefined}>${label}</a>`)}</nav>
       <span class="where"><a href="#/tour">Tour</a> · <a href="manual/index.html">Manual</a></span>
-      <${Theme} />
+      ${session.user && html`<${Account} session=${session} />`}
     </header>
     <main key=${`${room}/${name || ''}`} ref=${main} tabindex="-1">${page(at)}</main>
-    <footer>${answer && `Cluster ${answer.clusterId}`}</footer>`
+    <footer><span>${answer && `Cluster ${answer.clusterId}`}</span><${Theme} /></footer>`
 }
 
 const root = document.getElementById('app')

@@ -92,11 +92,11 @@ function Report({ status, isAvailable, turn, refresh }) {
     ${isMoving(status) && html`<div class="card"><${Progress} run=${status.progress} /></div>`}
     <${Obstacles} obstacles=${status.obstacles} />
     ${status.advice.map(text => html`<div class="state"><div class="long help">${text}.</div></div>`)}
-    <${Loads} nodes=${(plan.answer || status).nodes} />
-    ${status.moving.count > 0 && html`<div class="card"><h2>Moves in progress</h2><p>${summary(status.moving)}.</p><${Moves} moves=${status.moving} /></div>`}
     <div class="card"><h2>Plan</h2>
-      <${Answer} state=${plan} what="the plan">${answer => html`<${Plan} plan=${answer} status=${status} />`}</>
-      <${Orders} status=${status} isAvailable=${isAvailable} refresh=${refresh} /></div>
+      <${Orders} status=${status} isAvailable=${isAvailable} refresh=${refresh} />
+      <${Answer} state=${plan} what="the plan">${answer => html`<${Plan} plan=${answer} status=${status} />`}</></div>
+    ${status.moving.count > 0 && html`<div class="card"><h2>Moves in progress</h2><p>${summary(status.moving)}.</p><${Moves} moves=${status.moving} /></div>`}
+    <${Loads} nodes=${(plan.answer || status).nodes} />
     ${isAvailable && html`<${Mode} key=${status.mode} mode=${status.mode} refresh=${refresh} />`}
     <${History} moves=${status.history} />`
 }

@@ -1,6 +1,7 @@
 import { html, useRef, useState } from './vendor/preact-htm.js'
 import { cluster, everywhere, get, group as groupNamed, groups, isQueue, kafka, post } from './api.js'
-import { Answer, Chart, Command, confirmAction, count, Failure, Field, number, operands, option, Paged, Silent, Table, useAnswer } from './parts.js'
+import { LagTime } from './lag-time.js'
+import { Answer, Chart, Command, confirmAction, count, Failure, Field, number, operands, option, Paged, Silent, Table, Title, useAnswer } from './parts.js'
 import { ChangePositions, deleteGroup, placeOf } from './positions.js'
 
 /** How much a group has to read. What is not in the sum is said. */
@@ -11,17 +12,24 @@ export const Lag = ({ of }) => html`<span class=${of.lag > 1000 ? 'warn-text' : 
 export const Skipped = ({ groups }) => groups > 0 && html`<p class="soft" role="status">
   The lag of ${count(groups, 'group')} was not read, because there are too many groups. A group's own page shows its lag.</p>`
 
+export const GroupLink = ({ name }) => html`<a class="name long" href=${`#/groups/${encodeURIComponent(name)}`}>${name}</a>`
+
+export const LAG_COLUMNS = [
+  { name: 'Lag', right: true, show: group => html`<${Lag} of=${group} />` },
+  { name: 'Behind by', right: true, show: group => html`<${LagTime} partitions=${group.partitions} />` }
+]
+
 export function Groups() {
   const state = useAnswer(() => cluster().then(groups), [], 5000)
   return html`<h1>Consumer groups</h1>
     <div class="card"><${Answer} state=${state} what="the groups' coordinators">${({ groups, silent, skipped }) => html`
       <${Silent} nodes=${silent} lacks="some groups" /><${Skipped} groups=${skipped} />
       <${Paged} what="groups" empty="There are no consumer groups." rows=${groups} text=${group => group.groupId} id=${group => group.groupId} columns=${[
-        { name: 'Group', show: group => html`<a class="name long" href=${`#/groups/${encodeURIComponent(group.groupId)}`}>${group.groupId}</a>` },
+        { name: 'Group', show: group => html`<${GroupLink} name=${group.groupId} />` },
         { name: 'State', show: group => group.groupState },
-        { name: 'Type', show: group => group.groupType },
-        { name: 'Coordinator', show: group => `node ${group.coordinator}` },
-        { name: 'Lag', right: true, show: group => html`<${Lag} of=${group} />` }
+        { name: 'Type', isDetail: true, show: group => group.groupType },
+        { name: 'Coordinator', isDetail: true, show: group => `node ${group.coordinator}` },
+        ...LAG_COLUMNS
       ]} />`}</></div><${Command} words=${['group', 'list']} />`
 }
 
@@ -60,14 +68,17 @@ export function Group({ name }) {
   const [turn, setTurn] = useState(0)
   const state = useAnswer(() => describe(name), [name, turn], 3000)
   const { at, lag } = useLags(name, state.answer)
-  return html`<h1 class="name">${name}</h1><${Answer} state=${state} what="the node that coordinates the group">${group => html`
+  return html`<${Title} text=${name}>${state.answer && html`<button class="danger" onClick=${() => deleteGroup(state.answer)}>Delete the group</button>`}</>
+    <${Answer} state=${state} what="the node that coordinates the group">${group => html`
     <div class="tiles">
       <div class="tile"><b>${number(group.lag)}</b><span>records of lag</span></div>
+      <div class="tile"><b><${LagTime} partitions=${group.partitions} /></b><span>behind</span></div>
       <div class="tile"><b>${group.members.length}</b><span>members</span></div>
       <div class="tile"><b>${group.groupState}</b><span>state</span></div>
     </div>
     ${group.uncounted > 0 && html`<p class="soft">${count(group.uncounted, 'partition is', 'partitions are')} not included in the lag:
       a partition is counted only if it has a leader and a committed offset.</p>`}
+    <${ChangePositions} group=${group} refresh=${() => setTurn(before => before + 1)} />
     <div class="card"><h2>Lag in the last hour</h2>
       <${Chart} at=${at} height=${120} series=${[{ name: 'lag', values: lag, show: number }]} /></div>
     ${group.failure ? html`<${Failure} error=${group.failure} isAgain />` : isQueue(group) ? html`<${Queue} group=${group} />` : html`
@@ -78,10 +89,10 @@ export function Group({ name }) {
       { name: 'Committed', right: true, show: one => one.committed === undefined ? html`<span class="soft">none</span>` : number(one.committed) },
       { name: 'End offset', right: true, show: one => number(one.end) },
       { name: 'Lag', right: true, show: one => html`<span class=${one.lag > 1000 ? 'warn-text' : ''}>${number(one.lag)}</span>` },
+      { name: 'Behind by', right: true, show: one => html`<${LagTime} partitions=${[one]} />` },
       ...group.partitions.some(one => one.deleted > 0)
         ? [{ name: 'Deleted unread', right: true, show: one => html`<span class=${one.deleted > 0 ? 'warn-text' : ''}>${number(one.deleted)}</span>` }] : []
     ]} /></div>`}
-    <${ChangePositions} group=${group} refresh=${() => setTurn(before => before + 1)} />
     <div class="card"><h2>Members</h2><${Table} empty="The group has no members." rows=${group.members} id=${member => member.memberId} columns=${[
       { name: 'Client', show: member => member.clientId },
       { name: 'Reported problem', show: member => member.report
@@ -95,7 +106,6 @@ export function Group({ name }) {
       { name: 'Member', show: member => html`<span class="mono soft">${member.memberId}</span>` }
     ]} /></div>
     ${group.topology && html`<${Topology} parts=${group.topology.subtopologies} />`}
-    <div class="row"><button class="danger" onClick=${() => deleteGroup(group)}>Delete the group</button></div>
     <${Command} words=${['group', isQueue(group) ? 'describe' : 'lag', ...operands(name)]} />`}</>`
 }
 

@@ -3,7 +3,8 @@ import { cluster, groups, storage } from './api.js'
 import { Summary, useVerdict } from './verdict.js'
 import { Answer, number, Silent, Table, useAnswer } from './parts.js'
 import { BalancingSummary } from './balancing.js'
-import { Lag, Skipped } from './groups.js'
+import { LatestEvents } from './events.js'
+import { GroupLink, LAG_COLUMNS, Skipped } from './groups.js'
 import { StorageCard } from './storage.js'
 import { TourIfNew } from './tour.js'
 import { TrafficCharts, usage } from './traffic.js'
@@ -39,9 +40,10 @@ export function Overview() {
       <${Answer} state=${all} what="the groups' coordinators">${({ groups, silent, skipped }) => html`
         <${Silent} nodes=${silent} lacks="some groups" /><${Skipped} groups=${skipped} />
         <${Table} empty="There are no consumer groups." rows=${groups.slice(0, 5)} id=${group => group.groupId} columns=${[
-          { name: 'Group', show: group => html`<a href=${`#/groups/${encodeURIComponent(group.groupId)}`}>${group.groupId}</a>` },
+          { name: 'Group', show: group => html`<${GroupLink} name=${group.groupId} />` },
           { name: 'State', show: group => group.groupState },
-          { name: 'Lag', right: true, show: group => html`<${Lag} of=${group} />` }
+          ...LAG_COLUMNS
         ]} />`}</>
-    </div>`
+    </div>
+    <${LatestEvents} />`
 }

@@ -74,6 +74,13 @@ export const Answer = ({ state: { answer, error }, what, children }) => html`<di
 export const Failure = ({ error, isAgain }) => error
   ? html`<div class="error" role="alert">${error.message}${isAgain && !(error.status < 500) ? `${/[.!?]$/.test(error.message) ? '' : '.'} Retrying …` : ''}</div>` : null
 
+/** A page's heading, with its main actions beside it. */
+export const Title = ({ text, children }) => html`<div class="title"><h1 class="name">${text}</h1>${children}</div>`
+
+/** A sentence of a node, whose commands are in single quotes and whose pages of the manual are paths. */
+export const Advice = ({ text }) => text.split(/('barnabas [^']*'|docs\/[\w/-]+\.md)/).map((part, i) => i % 2 === 0 ? part
+  : part.startsWith('docs/') ? html`<a href=${part.replace('docs/', 'manual/').replace(/md$/, 'html')}>the manual</a>` : html`<code>${part.slice(1, -1)}</code>`)
+
 /** Says what a page lacks while nodes do not answer. */
 export const Silent = ({ nodes, lacks }) => nodes.length > 0 && html`<div class="state warn" role="status">
   ${nodes.length > 1 ? 'Nodes' : 'Node'} ${nodes.join(', ')} ${nodes.length > 1 ? 'are' : 'is'} not responding, so ${lacks} may be missing here. Retrying …</div>`
@@ -243,8 +250,8 @@ function Confirmation({ title, loses, details, words, label, typed, refusal, att
 }
 
 /**
- * On a narrow screen each row becomes a list of its own. The `id` of a row keeps the selection and the focus in it. A column
- * without a `name` has the heading `unseen` for screen readers.
+ * On a narrow screen the cells of a row follow each other like words, and a column that `isDetail` is left out. The `id` of a row
+ * keeps the selection and the focus in it. A column without a `name` has the heading `unseen` for screen readers.
  */
 export const Table = ({ columns, rows, id, empty = 'None' }) => rows.length === 0
   ? html`<p class="soft">${empty}</p>`
@@ -252,10 +259,10 @@ export const Table = ({ columns, rows, id, empty = 'None' }) => rows.length === 
       <thead><tr>${columns.map(column => html`<th class=${column.right ? 'right' : ''}>
         ${column.name || html`<span class="unseen">${column.unseen || 'Actions'}</span>`}</th>`)}</tr></thead>
       <tbody>${rows.map(row => html`<tr key=${id(row)}>
-        ${columns.map(column => html`<td class=${column.right ? 'right' : ''} data-name=${column.name}><div>${column.show(row)}</div></td>`)}</tr>`)}</tbody>
+        ${columns.map(column => html`<td class=${column.right ? 'right' : ''} data-name=${column.name} data-detail=${column.isDetail}><div>${column.show(row)}</div></td>`)}</tr>`)}</tbody>
     </table></div>`
 
-const PAGE_SIZE = 50
+export const PAGE_SIZE = 50
 
 /** The buttons to the previous and the next rows of a long list. */
 export function Pager({ skip, total, onMove }) {

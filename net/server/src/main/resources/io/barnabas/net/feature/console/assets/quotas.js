@@ -82,13 +82,13 @@ export function Quotas({ state, refresh }) {
   const close = () => { setForm(undefined); refresh() }
   const payer = quota => payerOf(quota.entity)
   return html`<section class="card" aria-label="Quotas"><h2>Quotas</h2><${Answer} state=${state} what="the quotas">${all => html`
+    ${form ? html`<${QuotaForm} key=${JSON.stringify(form)} old=${form.old} close=${close} />`
+      : html`<div class="row beside-heading"><button onClick=${() => setForm({})}>Add a quota</button></div>`}
     <${Paged} what="quotas" empty="There are no quotas." rows=${all} text=${payer} id=${quota => JSON.stringify(quota.entity)} columns=${[
       { name: 'Applies to', show: quota => html`<span class="name long">${payer(quota)}</span>` },
       { name: 'Limits on each node', show: limitsOf },
       { name: '', right: true, show: quota => html`<div class="actions">
         <button aria-label=${`Change the quota of ${payer(quota)}`} onClick=${() => setForm({ old: quota })}>Change</button>
         <button class="danger" aria-label=${`Delete the quota of ${payer(quota)}`} onClick=${() => remove(quota).then(refresh)}>Delete</button></div>` }
-    ]} />
-    ${form ? html`<${QuotaForm} key=${JSON.stringify(form)} old=${form.old} close=${close} />`
-      : html`<div class="row"><button onClick=${() => setForm({})}>Add a quota</button></div>`}`}</></section>`
+    ]} />`}</></section>`
 }

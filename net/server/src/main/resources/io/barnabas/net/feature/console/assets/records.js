@@ -1,7 +1,8 @@
 import { html, useEffect, useRef, useState } from './vendor/preact-htm.js'
 import { cluster, kafka, offsets, records } from './api.js'
 import { FindCommand, FindFields, FindProblems, findQuery, FindSummary } from './find.js'
-import { Command, count, duration, Failure, Field, number, operands, option, pretty, time, TimeField, useAnswer } from './parts.js'
+import { JsonLine, JsonTree } from './json.js'
+import { Command, count, duration, Failure, Field, number, operands, option, time, TimeField, useAnswer } from './parts.js'
 import { SchemaLink, useSubjects } from './schemas.js'
 import { headersOf, misfitOf, Send, SendAll } from './send.js'
 
@@ -88,6 +89,8 @@ export function Records({ topic, query, at, refresh }) {
   // One stop for the Tab key; the arrows go on from there.
   const tabStop = found.some(record => idOf(record) === focused) ? focused : found[0] && idOf(found[0])
   return html`
+    <div class="row main-action"><${Send} topic=${topic} label="Send a record" onSent=${showSent} />
+      ${found.length > 0 && !criteria.follow && html`<${SendAll} records=${criteria.from === 'newest' || isFind ? [...found].reverse() : found} />`}</div>
     <div class="fields">
       <${Field} of="select" label="Read mode" value=${isOffset ? 'offset' : isTime ? 'time' : criteria.from}
         onSet=${where => go({
@@ -106,7 +109,7 @@ export function Records({ topic, query, at, refresh }) {
       ${isTime && html`<${TimeField} label="Time (UTC)" value=${Number(criteria.from.slice(5))} onSet=${ms => go({ from: `time:${ms}` })} />`}
       ${isFind ? html`<${FindFields} criteria=${criteria} go=${go} />` : html`
         ${field('contains', 'Contains text', 'anywhere')}
-        ${field('where', 'JSON field', 'city=Rome')}
+        ${field('where', 'JSON field', 'delay>120')}
         ${field('columns', 'Fields as columns', 'city,order')}
         ${field('partition', 'Partition', 'all', 'number')}`}
       ${!criteria.follow && html`<${Field} of="select" label="Limit" value=${criteria.limit} onSet=${limit => go({ limit })}>
@@ -130,8 +133,6 @@ export function Records({ topic, query, at, refresh }) {
       ${isFind ? html`<${FindSummary} shown=${found.length} summary=${state.summary} go=${go} />` : html`<p class="soft">${number(found.length)} shown, ${number(state.scanned)} scanned${state.running ? ' so far' : ''}
         ${!criteria.follow && html` · <a download=${`${topic}.jsonl`} href=${all(topic, criteria)}>Export all, for “barnabas produce --records”</a>`}</p>`}
     </div>
-    <div class="row"><${Send} topic=${topic} label="Send a record" onSent=${showSent} />
-      ${found.length > 0 && !criteria.follow && html`<${SendAll} records=${criteria.from === 'newest' || isFind ? [...found].reverse() : found} />`}</div>
     ${isFind ? search && html`<${FindCommand} query=${search} />`
       : html`<${Command} words=${['partition', 'tail', ...operands(criteria.partition ? `${topic}:${criteria.partition}` : topic), ...inWords(criteria)]} />`}`
 }
@@ -173,8 +174,10 @@ function Row({ topic, subjects, record, columns, isOpen, isTabStop, toggle, focu
       <td class="right mono" data-name="Offset"><div>${number(record.offset)}</div></td>
       <td class="mono key" data-name="Key"><div><${Encoding} schema=${record.keySchema} misfit=${keyMisfit} />${record.key === null ? html`<span class="soft">–</span>` : visible(record.keyJson ?? record.key)}</div></td>
       ${columns.map(name => html`<td class="mono" data-name=${name}><div>${Object.hasOwn(record.columns ?? {}, name) ? visible(record.columns[name]) : ''}</div></td>`)}
-      <td class="mono value" data-name="Value"><div><${Encoding} schema=${record.valueSchema} misfit=${valueMisfit} />${record.error || (record.value === null ? html`<span class="soft">null (tombstone)</span>` : visible(value))}</div></td></tr>
-    ${isOpen && html`<tr class="opened"><td colspan=${5 + columns.length}><pre tabindex="0">${record.error || (record.value === null ? 'null (tombstone)' : visible(pretty(value)))}</pre>
+      <td class="mono value" data-name="Value"><div><${Encoding} schema=${record.valueSchema} misfit=${valueMisfit} />${record.error || (record.value === null ? html`<span class="soft">null (tombstone)</span>`
+        : html`<${JsonLine} text=${value} shown=${visible} />`)}</div></td></tr>
+    ${isOpen && html`<tr class="opened"><td colspan=${5 + columns.length}>${record.error || record.value === null
+      ? html`<pre tabindex="0">${record.error || 'null (tombstone)'}</pre>` : html`<${JsonTree} text=${value} shown=${visible} />`}
       ${typeof record.key === 'string' && html`<p class="mono long"><span class="soft">Key </span><span class="name">${visible(record.keyJson ?? record.key)}</span></p>`}
       ${[keyMisfit, valueMisfit].map(misfit => misfit && html`<p class="warn-text long">${visible(misfit.reason)}</p>`)}
       ${schemas.map(([side, { subject, version, type, id }]) => html`<p class="soft">${side} decoded with <${SchemaLink} subject=${subject} version=${version} /> (${type}, id ${id})</p>`)}

@@ -38,6 +38,7 @@ export function Schemas() {
   const state = useAnswer(() => get(`${REGISTRY}/schemas?${new URLSearchParams({ subjectPrefix: ANY_CONTEXT, latestOnly: true })}`))
   const [wanted, setWanted] = useState('')
   return html`<h1>Schemas</h1>
+    <div class="main-action"><${Register} label="Register a schema" /></div>
     <div class="row"><span class="grow"><${Field} type="search" placeholder="Find a subject" aria-label="Find a subject" autofocus value=${wanted} onType=${setWanted} /></span></div>
     <div class="card"><${Answer} state=${state} what="the subjects">${all => html`<${Table}
       rows=${all.filter(one => one.subject.includes(wanted))} id=${one => one.subject}
@@ -48,7 +49,6 @@ export function Schemas() {
         { name: 'Id', right: true, show: one => one.id },
         { name: 'Changed (UTC)', show: one => time(one.ts) }
       ]} />`}</></div>
-    <${Register} label="Register a schema" />
     <${Command} words=${['schema', 'list']} />`
 }
 

@@ -22,10 +22,10 @@ const Rate = ({ of, records }) => of > 0
 
 /** The columns that topics and partitions share. `of` returns the figures of a row, if they are known. */
 export const usageColumns = of => [
-  { name: 'Records (at most)', right: true, show: row => number(of(row)?.records) },
+  { name: 'Records (at most)', right: true, isDetail: true, show: row => number(of(row)?.records) },
   { name: 'Size per replica', right: true, show: row => size(of(row)?.bytes) },
-  { name: 'Written', right: true, show: row => of(row) ? html`<${Rate} of=${of(row).bytesIn} records=${of(row).recordsIn} />` : '–' },
-  { name: 'Read', right: true, show: row => of(row) ? html`<${Rate} of=${of(row).bytesOut} records=${of(row).recordsOut} />` : '–' }
+  { name: 'Written', right: true, isDetail: true, show: row => of(row) ? html`<${Rate} of=${of(row).bytesIn} records=${of(row).recordsIn} />` : '–' },
+  { name: 'Read', right: true, isDetail: true, show: row => of(row) ? html`<${Rate} of=${of(row).bytesOut} records=${of(row).recordsOut} />` : '–' }
 ]
 
 /** The last hour in bytes and records. Each node remembers only what it has served since its start, so gaps are named. */

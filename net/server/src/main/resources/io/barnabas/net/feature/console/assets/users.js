@@ -1,7 +1,7 @@
 // The page of users, ACLs and quotas, and the changes of users.
 import { html, useState } from './vendor/preact-htm.js'
 import { get, kafka, requireDone, typedValue } from './api.js'
-import { accessRules, Acls, deleteRulesOf } from './acls.js'
+import { accessRules, Acls, deleteRulesOf, NotEnforced } from './acls.js'
 import { Answer, Command, confirmAction, count, Field, Form, operands, Paged, useAnswer } from './parts.js'
 import { Quotas, quotas } from './quotas.js'
 
@@ -38,7 +38,7 @@ async function add(name, password) {
 
 const changePassword = async (name, password) => confirmAction({
   title: `Change the password of ${name}?`,
-  loses: html`${name === await self() && html`<p><b>This is your own password.</b> The browser will ask you to log in again,
+  loses: html`${name === await self() && html`<p><b>This is your own password.</b> You will have to sign in again,
     and files such as client.properties need the new one.</p>`}
     <p>The old password stops working. Existing connections stay open. Clients need the new password when they next authenticate.</p>`,
   words: ['user', 'passwd', ...operands(name)],
@@ -53,7 +53,7 @@ async function remove({ user: name, credentialInfos }, rules) {
   return confirmAction({
     title: `Delete user ${name}?`,
     loses: isSelf
-      ? html`<p><b>You will lock yourself out:</b> you are logged in as this user, and only another administrator can create it again.</p>
+      ? html`<p><b>You will lock yourself out:</b> you are signed in as this user, and only another administrator can create it again.</p>
         ${own > 0 && html`<p>The console cannot delete your ${count(own, 'ACL')} after your user is deleted. The CLI command deletes both.</p>`}`
       : `The user loses the password${own > 0 ? ` and ${count(own, 'ACL')},` : ''} and can no longer authenticate.`,
     words: ['user', 'remove', ...operands(name)],
@@ -92,15 +92,15 @@ function Logins({ state, refresh }) {
   const ask = user => () => accessRules().then(({ rules }) => remove(user, rules))
     .catch(error => confirmAction({ title: `Delete user ${user.user}?`, refusal: error.message })).then(refresh)
   return html`<section class="card" aria-label="Users with a password"><h2>Users with a password</h2><${Answer} state=${state} what="the users">${all => html`
+    ${form ? html`<${UserForm} key=${JSON.stringify(form)} user=${form.user} close=${close} />`
+      : html`<div class="row beside-heading"><button onClick=${() => setForm({})}>Add a user</button></div>`}
     <${Paged} what="users" empty="No user has a password." rows=${all} text=${one => one.user} id=${one => one.user} columns=${[
       { name: 'User', show: one => html`<span class="name long">${one.user}</span>` },
       { name: 'Mechanisms', show: one => one.credentialInfos.map(({ mechanism }) => `SCRAM-${HASHES[mechanism][0]}`).join(', ') },
       { name: '', right: true, show: one => html`<div class="actions">
         <button aria-label=${`Change password of ${one.user}`} onClick=${() => setForm({ user: one.user })}>Change password</button>
         <button class="danger" aria-label=${`Delete user ${one.user}`} onClick=${ask(one)}>Delete</button></div>` }
-    ]} />
-    ${form ? html`<${UserForm} key=${JSON.stringify(form)} user=${form.user} close=${close} />`
-      : html`<div class="row"><button onClick=${() => setForm({})}>Add a user</button></div>`}`}</></section>`
+    ]} />`}</></section>`
 }
 
 export function Users() {
@@ -108,9 +108,7 @@ export function Users() {
   const refresh = () => setTurn(before => before + 1)
   const [logins, access, limits] = [users, accessRules, quotas].map(question => useAnswer(question, [turn], 10000))
   return html`<h1>Users</h1>
-    ${access.answer && access.answer.isOpen && html`<div class="state warn"><div>ACLs are not enforced, so every client has full access.${' '}
-      <span class="help">See <a href="manual/operate/secure-a-cluster.html">Set up a secure cluster</a> for a new cluster,
-        ${' '}or <a href="manual/operate/secure-an-existing-cluster.html">Secure an existing cluster</a> for this one.</span></div></div>`}
+    ${access.answer && access.answer.isOpen && html`<${NotEnforced} />`}
     <${Logins} state=${logins} refresh=${refresh} />
     <${Acls} state=${access} refresh=${refresh} />
     <${Quotas} state=${limits} refresh=${refresh} />
