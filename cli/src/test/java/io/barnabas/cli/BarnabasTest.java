@@ -263,4 +263,12 @@ class BarnabasTest {
 
         assertThat(err.toString().lines()).containsExactly("Cluster: " + address);
     }
+
+    @Test
+    void aNegativeValueDoesNotLetAnotherOptionSwallowTheDryRun() {
+        Run run = Run.of("group", "reset-offsets", "g", "--shift-by", "-5", "--topic", "--dry-run");
+
+        assertThat(run.exit()).isEqualTo(2);
+        assertThat(run.err()).contains("Expected parameter for option '--topic'");
+    }
 }

@@ -28,7 +28,10 @@ public final class DashedValues implements IParameterPreprocessor {
             String[] parts = words.get(at).split("=", 2);
             OptionSpec option = parts[0].startsWith("--") ? command.optionsMap().get(parts[0]) : null;
             String value = parts.length == 2 ? parts[1] : at > 0 ? words.get(at - 1) : "";
-            if (option != null && option.arity().min() > 0 && value.matches("(?s)-[^-hV].*")) {
+            if (option != null
+                    && option.arity().min() > 0
+                    && value.matches("(?s)-[^-hV].*")
+                    && command.posixOptionsMap().containsKey(value.charAt(1))) {
                 command.parser().allowOptionsAsOptionParameters(true);
             }
         }
