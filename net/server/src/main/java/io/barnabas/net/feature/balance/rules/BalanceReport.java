@@ -69,8 +69,8 @@ public record BalanceReport(
      *
      * @param diskPercent the use of its volumes; -1 when it has not reported
      * @param replicas the replicas that it has now, those that are coming or going included
-     * @param load its load when the moves that are under way have ended
-     * @param plannedLoad its load when the planned moves have ended too
+     * @param load its load when the moves that are under way have ended, but with the partitions that it leads now
+     * @param plannedLoad its load when the planned moves have ended too, and the preferred replicas lead
      */
     public record Node(
             int id,

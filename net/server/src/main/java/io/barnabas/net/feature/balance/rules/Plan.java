@@ -55,8 +55,13 @@ public record Plan(
         }
     }
 
-    /** The load of a node. Leaders are counted by their preferred replicas. */
-    public record Load(long replicas, long leaders, long bytes, long bytesPerSecond) {}
+    /** The load of a node. In a plan, leaders are counted by their preferred replicas. */
+    public record Load(long replicas, long leaders, long bytes, long bytesPerSecond) {
+
+        Load withLeaders(long count) {
+            return new Load(replicas, count, bytes, bytesPerSecond);
+        }
+    }
 
     /** Whether a move is under way and not stalled. A stalled one may never end, so nothing may wait for it. */
     boolean advances(Move move) {

@@ -6,6 +6,7 @@ import io.barnabas.metadata.rules.image.Move;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.PartitionIds;
 import io.barnabas.metadata.rules.image.PartitionInfo;
+import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.feature.balance.rules.BalanceReport.Item;
 import io.barnabas.net.feature.balance.rules.BalanceReport.Moves;
 import io.barnabas.net.feature.balance.rules.BalanceReport.Progress;
@@ -112,13 +113,16 @@ public final class Reporter {
     }
 
     private List<BalanceReport.Node> nodes(Plan plan, Set<Integer> voters) {
-        Map<Integer, int[]> present = new HashMap<>();
-        image.nodes().keySet().forEach(node -> present.put(node, new int[1]));
-        image.topics()
-                .values()
-                .forEach(topic -> topic.partitions()
-                        .forEach(partition ->
-                                partition.replicas().forEach(node -> Objects.requireNonNull(present.get(node))[0]++)));
+        Map<Integer, Integer> present = new HashMap<>();
+        Map<Integer, Integer> leaders = new HashMap<>();
+        for (TopicInfo topic : image.topics().values()) {
+            for (PartitionInfo partition : topic.partitions()) {
+                partition.replicas().forEach(node -> present.merge(node, 1, Integer::sum));
+                if (image.isLive(partition.leader())) {
+                    leaders.merge(partition.leader(), 1, Integer::sum);
+                }
+            }
+        }
         return image.nodes().values().stream()
                 .map(node -> new BalanceReport.Node(
                         node.id(),
@@ -126,8 +130,9 @@ public final class Reporter {
                         input.stateOf(node.id()),
                         voters.contains(node.id()),
                         diskPercent(node),
-                        Objects.requireNonNull(present.get(node.id()))[0],
-                        Objects.requireNonNull(plan.before().get(node.id())),
+                        present.getOrDefault(node.id(), 0),
+                        Objects.requireNonNull(plan.before().get(node.id()))
+                                .withLeaders(leaders.getOrDefault(node.id(), 0)),
                         Objects.requireNonNull(plan.after().get(node.id()))))
                 .toList();
     }

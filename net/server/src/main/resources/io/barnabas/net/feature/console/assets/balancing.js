@@ -81,7 +81,7 @@ export function Balancing() {
 
 /** Returns the parts of the status whose change outdates a plan. During a run the replicas change all the time, and are left out. */
 const basisOfPlan = status => JSON.stringify([status.mode,
-  status.nodes.map(node => [node.id, node.state]), status.progress ? null : status.nodes.map(node => [node.replicas, node.load.leaders])])
+  status.nodes.map(node => [node.id, node.state]), status.progress ? null : status.nodes.map(node => [node.replicas, node.load.leaders, node.plannedLoad.leaders])])
 
 function Report({ status, isAvailable, turn, refresh }) {
   // While a run pursues all goals, the status has the whole plan.
@@ -111,7 +111,8 @@ function Loads({ nodes }) {
     return before === after ? before : html`${before} → <b>${after}</b>`
   } })
   return html`<div class="card"><h2>Node load</h2>
-    <p class="soft">An arrow shows the load before and after the plan. Moves in progress are counted as finished.</p>
+    <p class="soft">An arrow shows the load before and after the plan. Moves in progress are counted as finished, except for${' '}
+      leaders: these are the leaders now, and the preferred leaders after the plan.</p>
     <${Table} rows=${nodes} id=${node => node.id} columns=${[
       { name: 'Node', show: node => html`<a href=${`#/nodes/${node.id}`}>node ${node.id}</a>` },
       { name: 'Rack', show: node => node.rack || '–' },
