@@ -136,6 +136,9 @@ class FullDiskIT {
             await().atMost(TIMEOUT)
                     .ignoreExceptions()
                     .until(() -> cluster.command(TIMEOUT, "status"), text -> !text.contains("full"));
+            await().atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(cluster.command(TIMEOUT, "events", "--kind", "disk"))
+                            .containsSubsequence(" is full", " has enough room again"));
         }
     }
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The history of three real nodes, across the loss of one and then of the majority. */
+/** The history of three real nodes, across the loss of one, of the majority and of all. */
 @Tag("cluster")
 class EventsIT {
 
@@ -50,8 +50,11 @@ class EventsIT {
         assertThat(run("partition trim orders:0 --before 1").exit()).isZero();
         awaitEvents("Trimmed partitions: orders:0 before offset 1", "Created topics", "Changed settings");
 
+        assertThat(run("partition move orders:0 --to 2,3 --yes").exit()).isZero();
+        awaitEvents("Moves finished: orders:0 to \\[2, 3]. Cause: a user asked");
+
         NODES.stop(1);
-        awaitEvents("Partitions elected new leaders: orders:.*Cause: node 1 ");
+        awaitEvents("Partitions elected new leaders: orders:.*Cause: node 1 handed them over");
         NODES.stop(2);
 
         awaitEvents(
@@ -63,5 +66,11 @@ class EventsIT {
                 .hasSize(3)
                 .noneMatch(line -> line.contains("rejected") || line.contains("3600000"));
         assertThat(last.err()).contains("Node 3 is cut off");
+
+        // Only node 3 has seen the outage, and it has to read that from its file.
+        NODES.stop(3);
+        NODES.start();
+        awaitEvents("Node 3 lost contact");
+        assertThat(run("events --kind topic,setting").out()).isEqualTo(last.out());
     }
 }

@@ -52,6 +52,7 @@ class StandbyPagesIT {
         Walk page = site.open("operate/fail-over.md");
         page.next("link status").exits(1).repeated().on("lyon-1");
         assertThat(lyon.run("barnabas status")).contains("The cluster works, with warnings", "Link paris has");
+        lyon.await("barnabas events --kind link | grep 'Link paris has problems'");
         page.next("link failover").on("lyon-1");
         NumberedOrders.send(lyon, 2001, 2002);
         assertThat(NumberedOrders.consume(lyon, 2)).containsExactly(1003, 2001);
