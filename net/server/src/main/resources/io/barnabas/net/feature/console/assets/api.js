@@ -66,18 +66,14 @@ const TIMEOUT_MS = 8000
 const late = node => new Promise((resolve, reject) => setTimeout(() => reject(new Error(`Node ${node} is not responding.`)), TIMEOUT_MS))
 
 export async function cluster() {
-  const [nodes, topics] = await Promise.all([
-    kafka('DESCRIBE_CLUSTER', { includeFencedBrokers: true }),
-    kafka('METADATA', { topics: null, allowAutoTopicCreation: false })
-  ])
-  return {
-    id: nodes.clusterId,
-    controller: nodes.controllerId,
-    nodes: nodes.brokers,
-    live: nodes.brokers.filter(node => !node.isFenced),
-    topics: topics.topics.sort((a, b) => a.name.localeCompare(b.name))
-  }
+  const { clusterId, controllerId, brokers } = await kafka('DESCRIBE_CLUSTER', { includeFencedBrokers: true })
+  return { id: clusterId, controller: controllerId, nodes: brokers, live: brokers.filter(node => !node.isFenced) }
 }
+
+/** The metadata of some topics. One that is missing or forbidden has an `errorCode` and no partitions. */
+export const topicsNamed = async names => names.length === 0 ? [] : (await kafka('METADATA', {
+  topics: [...new Set(names)].map(name => ({ topicId: 'AAAAAAAAAAAAAAAAAAAAAA', name })), allowAutoTopicCreation: false
+})).topics
 
 const ASKER = { clientSoftwareName: 'barnabas-console', clientSoftwareVersion: '1' }
 export const FEATURE = 'barnabas.metadata.version'
@@ -119,7 +115,7 @@ const MOST_LAGS = 2000
 export async function groups(known) {
   const { all, silent } = await everywhere(known, node => groupsOf(node))
   all.sort((a, b) => (a.groupState === 'Empty') - (b.groupState === 'Empty') || a.groupId.localeCompare(b.groupId))
-  const found = await withLags(known, all.slice(0, MOST_LAGS))
+  const found = await withLags(all.slice(0, MOST_LAGS))
   const skipped = all.slice(MOST_LAGS).map(one => ({ ...one, partitions: [] }))
   found.sort((a, b) => (b.lag || 0) - (a.lag || 0) || a.groupId.localeCompare(b.groupId))
   return { silent, groups: found.concat(skipped), skipped: skipped.length }
@@ -130,27 +126,29 @@ const groupsOf = node => kafka('LIST_GROUPS', {}, { node })
   .then(answer => answer.groups.map(group => ({ ...group, coordinator: node })))
 
 /** One group, from the node that coordinates it now. */
-export async function group(known, name) {
+export async function group(name) {
   const { coordinators: [found] } = await kafka('FIND_COORDINATOR', { keyType: 0, coordinatorKeys: [name] })
   if (found.errorCode) throw new Error(`Group ${name} currently has no coordinator: ${found.errorMessage || `error ${found.errorCode}`}`)
   const listed = await groupsOf(found.nodeId)
     .catch(() => { throw new Error(`Node ${found.nodeId}, which coordinates the group, is not responding. Another node will take over shortly.`) })
   const one = listed.find(each => each.groupId === name)
   if (!one) throw Object.assign(new Error(`There is no group ${name}.`), { status: 404 })
-  return (await withLags(known, [one]))[0]
+  return (await withLags([one]))[0]
 }
 
 /**
  * Adds the partitions that each group reads, or the `failure` to read its positions. The lag is not known without a position or
  * without a leader.
  */
-async function withLags(known, all) {
-  const answers = await Promise.allSettled(all.map(one => isQueue(one) ? queuePositions(one) : committed(known, one)))
-  const positions = answers.map(answer => answer.value)
+async function withLags(all) {
+  const answers = await Promise.allSettled(all.map(one => isQueue(one) ? queuePositions(one) : committed(one)))
+  const described = await topicsNamed(answers.flatMap(({ value }, i) => value && !isQueue(all[i]) ? value.map(topic => topic.name) : []))
+  const byName = new Map(described.map(topic => [topic.name, topic]))
+  const positions = answers.map(({ value }, i) => isQueue(all[i]) ? value : value?.flatMap(topic => onAllPartitions(topic, byName.get(topic.name))))
   const read = positions.flatMap((of, i) => of && !isQueue(all[i])
     ? of.map(one => ({ name: one.topic, partitions: [{ partitionIndex: one.partition }] })) : [])
   const remote = read.length > 0 ? await storage().catch(() => undefined) : undefined
-  const [starts, ends] = await Promise.all([logStarts(known, read, remote), offsets(known, read, -1)])
+  const [starts, ends] = await Promise.all([logStarts(described, read, remote), offsets(described, read, -1)])
   return all.map((one, i) => {
     const partitions = (positions[i] || []).map(each => {
       if (isQueue(one)) return each
@@ -174,31 +172,38 @@ async function withLags(known, all) {
 /** How far a share group is, and who has which records. */
 const queuePositions = one => get(`api/v1/queue?${new URLSearchParams({ group: one.groupId })}`).then(answer => answer.partitions)
 
-/** All partitions of the topics that a group has committed on, also those on which it has not. */
-async function committed(known, one) {
+/** The topics that a group has committed on, with its offsets. */
+async function committed(one) {
   const answer = await kafka(
     'OFFSET_FETCH',
     { groups: [{ groupId: one.groupId, memberId: null, memberEpoch: -1, topics: null }], requireStable: false },
     { node: one.coordinator, version: 9 }
   ).then(requireDone)
-  return answer.groups[0].topics.flatMap(topic => {
-    const at = new Map(topic.partitions.map(partition => [partition.partitionIndex, partition.committedOffset]))
-    const others = (known.topics.find(each => each.name === topic.name) || { partitions: [] }).partitions.map(each => each.partitionIndex)
-    return [...new Set([...at.keys(), ...others])].sort((a, b) => a - b)
-      .map(partition => ({ topic: topic.name, partition, committed: at.get(partition) }))
-  })
+  return answer.groups[0].topics
+}
+
+/** Returns a row for each partition of a topic, also for those on which the group has not committed. */
+function onAllPartitions(topic, described) {
+  const at = new Map(topic.partitions.map(partition => [partition.partitionIndex, partition.committedOffset]))
+  const others = (described?.partitions ?? []).map(each => each.partitionIndex)
+  return [...new Set([...at.keys(), ...others])].sort((a, b) => a - b)
+    .map(partition => ({ topic: topic.name, partition, committed: at.get(partition) }))
 }
 
 /** The log start offsets, without topics whose leader has not read its manifest: the request would wait for that. */
-export function logStarts(known, topics, remote) {
+function logStarts(described, topics, remote) {
   const tiered = new Map(Object.entries(remote ? remote.topics : {}))
-  return offsets(known, topics.filter(({ name }) => !(tiered.get(name) || {}).unknown), -2)
+  return offsets(described, topics.filter(({ name }) => !(tiered.get(name) || {}).unknown), -2)
 }
 
-/** Offsets by timestamp (-2 the first, -1 the end), as Map of "topic-partition"; -1 where no record is that young. */
-export async function offsets(known, topics, timestamp) {
+/**
+ * Offsets by timestamp (-2 the first, -1 the end), as Map of "topic-partition"; -1 where no record is that young.
+ *
+ * @param described the metadata of the topics, which names the leaders
+ */
+export async function offsets(described, topics, timestamp) {
   const leaders = new Map()
-  known.topics.forEach(topic => topic.partitions.forEach(partition =>
+  described.forEach(topic => topic.partitions.forEach(partition =>
     leaders.set(`${topic.name}-${partition.partitionIndex}`, partition.leaderId)))
   const byLeader = new Map()
   const asked = new Set()

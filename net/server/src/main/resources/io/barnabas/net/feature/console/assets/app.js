@@ -64,7 +64,8 @@ function App() {
 
 function Console({ session }) {
   const [at, setAt] = useState(place())
-  useEffect(() => {
+  // Not useEffect, which runs after the menu is shown and would miss a quick first click.
+  useLayoutEffect(() => {
     const moved = () => setAt(place())
     addEventListener('hashchange', moved)
     return () => removeEventListener('hashchange', moved)

@@ -14,6 +14,10 @@ export const Skipped = ({ groups }) => groups > 0 && html`<p class="soft" role="
 
 export const GroupLink = ({ name }) => html`<a class="name long" href=${`#/groups/${encodeURIComponent(name)}`}>${name}</a>`
 
+const STATE_STYLES = { Empty: 'soft', Dead: 'soft', Stable: '' }
+
+export const STATE_COLUMN = { name: 'State', show: group => html`<span class=${STATE_STYLES[group.groupState] ?? 'warn-text'}>${group.groupState}</span>` }
+
 export const LAG_COLUMNS = [
   { name: 'Lag', right: true, show: group => html`<${Lag} of=${group} />` },
   { name: 'Behind by', right: true, show: group => html`<${LagTime} partitions=${group.partitions} />` }
@@ -26,7 +30,7 @@ export function Groups() {
       <${Silent} nodes=${silent} lacks="some groups" /><${Skipped} groups=${skipped} />
       <${Paged} what="groups" empty="There are no consumer groups." rows=${groups} text=${group => group.groupId} id=${group => group.groupId} columns=${[
         { name: 'Group', show: group => html`<${GroupLink} name=${group.groupId} />` },
-        { name: 'State', show: group => group.groupState },
+        STATE_COLUMN,
         { name: 'Type', isDetail: true, show: group => group.groupType },
         { name: 'Coordinator', isDetail: true, show: group => `node ${group.coordinator}` },
         ...LAG_COLUMNS
@@ -34,8 +38,7 @@ export function Groups() {
 }
 
 async function describe(name) {
-  const known = await cluster()
-  const group = await groupNamed(known, name)
+  const [known, group] = await Promise.all([cluster(), groupNamed(name)])
   const members = isQueue(group)
     ? await kafka('SHARE_GROUP_DESCRIBE', { groupIds: [name] }, { node: group.coordinator })
     : group.groupType === 'consumer' ? await kafka('CONSUMER_GROUP_DESCRIBE', { groupIds: [name] }, { node: group.coordinator })

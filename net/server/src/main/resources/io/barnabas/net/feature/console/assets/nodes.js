@@ -4,11 +4,11 @@ import { Volume } from './node.js'
 import { Answer, bytes, Command, confirmAction, number, Silent, Table, useAnswer } from './parts.js'
 
 async function look() {
-  const known = await cluster()
+  const [known, { topics }] = await Promise.all([cluster(), kafka('METADATA', { topics: null, allowAutoTopicCreation: false })])
   const { all: disks, silent } = await everywhere(known, node => kafka('DESCRIBE_LOG_DIRS', { topics: null }, { node })
     .then(answer => answer.results.map(directory => ({ node, ...directory }))))
   const { all: levels } = await everywhere(known, node => featureLevels(node).then(found => [{ node, ...found }]))
-  return { ...known, disks, silent, levels }
+  return { ...known, topics, disks, silent, levels }
 }
 
 /** Shown while an upgrade is under way or waits to be finished. */

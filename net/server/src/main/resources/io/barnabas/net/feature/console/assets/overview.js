@@ -4,7 +4,7 @@ import { Summary, useVerdict } from './verdict.js'
 import { Answer, number, Silent, Table, useAnswer } from './parts.js'
 import { BalancingSummary } from './balancing.js'
 import { LatestEvents } from './events.js'
-import { GroupLink, LAG_COLUMNS, Skipped } from './groups.js'
+import { GroupLink, LAG_COLUMNS, Skipped, STATE_COLUMN } from './groups.js'
 import { StorageCard } from './storage.js'
 import { TourIfNew } from './tour.js'
 import { TrafficCharts, usage } from './traffic.js'
@@ -29,7 +29,7 @@ export function Overview() {
         <a class="tile" href="#/topics">${total(topics?.reduce((sum, topic) => sum + topic.partitions, 0), 'partition')}</a>
         <a class="tile" href="#/groups">${total(all.answer?.groups.length, 'consumer group')}</a>
       </div>`}</>
-    ${known && html`<${TourIfNew} known=${known} />`}
+    ${known && topics && html`<${TourIfNew} known=${known} topics=${topics} />`}
     <div class="card">
       <h2>Topic traffic in the last hour</h2>
       <${Answer} state=${traffic} what="the traffic">${report => html`<${TrafficCharts} report=${report} />`}</>
@@ -41,7 +41,7 @@ export function Overview() {
         <${Silent} nodes=${silent} lacks="some groups" /><${Skipped} groups=${skipped} />
         <${Table} empty="There are no consumer groups." rows=${groups.slice(0, 5)} id=${group => group.groupId} columns=${[
           { name: 'Group', show: group => html`<${GroupLink} name=${group.groupId} />` },
-          { name: 'State', show: group => group.groupState },
+          STATE_COLUMN,
           ...LAG_COLUMNS
         ]} />`}</>
     </div>

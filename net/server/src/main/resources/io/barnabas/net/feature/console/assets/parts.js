@@ -263,6 +263,7 @@ export const Table = ({ columns, rows, id, empty = 'None' }) => rows.length === 
     </table></div>`
 
 export const PAGE_SIZE = 50
+const SEARCHED_ABOVE = 10
 
 /** The buttons to the previous and the next rows of a long list. */
 export function Pager({ skip, total, onMove }) {
@@ -274,9 +275,9 @@ export function Pager({ skip, total, onMove }) {
 /** A `Table` that gets pages when it is long, and a field to search in the `text` of its rows. */
 export function Paged({ what, rows, text, empty, ...table }) {
   const [{ wanted, from }, setView] = useState({ wanted: '', from: 0 })
-  const found = rows.filter(row => text(row).includes(wanted))
+  const found = rows.filter(row => text(row).toLowerCase().includes(wanted.toLowerCase()))
   const skip = from < found.length ? from : 0
-  return html`<div class="paged">${(rows.length > PAGE_SIZE || wanted) && html`<div class="fields">
+  return html`<div class="paged">${(rows.length > SEARCHED_ABOVE || wanted) && html`<div class="fields">
       <${Field} type="search" label=${`Find ${what}`} value=${wanted} onType=${typed => setView({ wanted: typed, from: 0 })} /></div>`}
     <${Table} ...${table} rows=${found.slice(skip, skip + PAGE_SIZE)} empty=${wanted ? 'Nothing matches the search.' : empty} />
     <${Pager} skip=${skip} total=${found.length} onMove=${to => setView({ wanted, from: to })} /></div>`

@@ -1,6 +1,6 @@
 // Changes of a group: resetting and deleting its offsets, and deleting the group.
 import { html, useState } from './vendor/preact-htm.js'
-import { cluster, group as groupNamed, isQueue, kafka, offsets, positionOf, requireDone, typedValue } from './api.js'
+import { group as groupNamed, isQueue, kafka, offsets, positionOf, requireDone, topicsNamed, typedValue } from './api.js'
 import { Command, confirmAction, count, Failure, Field, number, operands, option, Table } from './parts.js'
 
 const MOST_SHOWN = 50
@@ -27,21 +27,22 @@ function membersRefusal({ members }) {
 }
 
 /** Returns the partitions that the command would choose: those with a position, or all of a topic, or one. */
-async function chosen(known, name, { topic, partition }) {
+async function chosen(name, { topic, partition }) {
   // The page may be seconds old, and a shift counts from the present position.
-  const group = await groupNamed(known, name)
+  const group = await groupNamed(name)
   if (group.failure) throw group.failure
   const positions = new Map(group.partitions.map(one => [placeOf(one), positionOf(one)]))
   const all = topic === '' ? group.partitions.filter(one => positionOf(one) !== undefined)
-    : known.topics.filter(one => one.name === topic).flatMap(one => one.partitions).map(one => ({ topic, partition: one.partitionIndex }))
+    : (await topicsNamed([topic])).flatMap(one => one.partitions).map(one => ({ topic, partition: one.partitionIndex }))
       .filter(one => partition === '' || one.partition === Number(partition)).sort((a, b) => a.partition - b.partition)
   if (all.length === 0) throw new Error(partition === '' ? 'The group has no offsets on the selected partitions.' : `Topic ${topic} has no partition ${partition}.`)
   return all.map(one => ({ topic: one.topic, partition: one.partition, from: positions.get(placeOf(one)) }))
 }
 
 /** Adds the new position to each partition. As with the command, it is never outside of the partition. */
-async function planned(known, partitions, to, value) {
-  const ask = timestamp => offsets(known, byTopic(partitions), timestamp)
+async function planned(partitions, to, value) {
+  const described = await topicsNamed(partitions.map(one => one.topic))
+  const ask = timestamp => offsets(described, byTopic(partitions), timestamp)
   const [starts, ends, atTime] = await Promise.all([ask(-2), ask(-1), to === 'time' ? ask(value) : undefined])
   return partitions.map(one => {
     const id = placeOf(one)
@@ -94,11 +95,11 @@ export function ChangePositions({ group, refresh }) {
   const act = action => event => {
     event.preventDefault()
     setFailure(undefined)
-    cluster().then(action).then(refresh, setFailure)
+    action().then(refresh, setFailure)
   }
-  const reset = async known => {
+  const reset = async () => {
     const value = await parsed(to, text)
-    const plan = await planned(known, await chosen(known, group.groupId, scope), to, value)
+    const plan = await planned(await chosen(group.groupId, scope), to, value)
     const sum = sign => plan.reduce((all, one) => all + Math.max(0, sign * one.change), 0)
     return confirmAction({
       title: `Reset the offsets of group ${group.groupId}?`,
@@ -115,9 +116,9 @@ export function ChangePositions({ group, refresh }) {
       run: () => commit(group, plan)
     })
   }
-  const remove = async known => {
+  const remove = async () => {
     if (!topic) throw new Error('Choose the topic whose offsets you want to delete. To delete the offsets of all topics, delete the group.')
-    const partitions = (await chosen(known, group.groupId, scope)).filter(one => one.from !== undefined)
+    const partitions = (await chosen(group.groupId, scope)).filter(one => one.from !== undefined)
     if (partitions.length === 0) throw new Error('The group has no committed offsets on the selected partitions.')
     return confirmAction({
       title: `Delete offsets of group ${group.groupId}?`,

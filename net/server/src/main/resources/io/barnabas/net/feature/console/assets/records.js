@@ -1,5 +1,5 @@
 import { html, useEffect, useRef, useState } from './vendor/preact-htm.js'
-import { cluster, kafka, offsets, records } from './api.js'
+import { kafka, offsets, records, topicsNamed } from './api.js'
 import { FindCommand, FindFields, FindProblems, findQuery, FindSummary } from './find.js'
 import { JsonLine, JsonTree } from './json.js'
 import { Command, count, duration, Failure, Field, number, operands, option, time, TimeField, useAnswer } from './parts.js'
@@ -203,10 +203,10 @@ function Nothing({ topic, scanned }) {
 
 /** How many records a topic has had, how many are left, and how long it keeps them. */
 async function past(topic) {
-  const known = await cluster()
-  const wanted = known.topics.filter(one => one.name === topic)
+  const wanted = await topicsNamed([topic])
+  if (wanted[0].errorCode) return undefined
   const [starts, ends, configs] = await Promise.all([
-    offsets(known, wanted, -2), offsets(known, wanted, -1), kafka('DESCRIBE_CONFIGS', { resources: [{ resourceType: 2, resourceName: topic }] })])
+    offsets(wanted, wanted, -2), offsets(wanted, wanted, -1), kafka('DESCRIBE_CONFIGS', { resources: [{ resourceType: 2, resourceName: topic }] })])
   if (Math.min(starts.size, ends.size) < wanted[0].partitions.length) return undefined
   const sum = of => [...of.values()].reduce((all, one) => all + one, 0)
   const { configs: settings } = configs.results[0]

@@ -1,6 +1,6 @@
 import { html, useState } from './vendor/preact-htm.js'
 import { get, kafka, post, requireDone } from './api.js'
-import { Answer, Command, Failure, Field, operands, option, pretty, Table, time, useAnswer } from './parts.js'
+import { Answer, Command, Failure, Field, operands, option, Paged, pretty, Table, time, useAnswer } from './parts.js'
 
 const REGISTRY = 'schema-registry'
 const ANY_CONTEXT = ':*:'
@@ -36,13 +36,10 @@ export function TopicSubjects({ topic }) {
 
 export function Schemas() {
   const state = useAnswer(() => get(`${REGISTRY}/schemas?${new URLSearchParams({ subjectPrefix: ANY_CONTEXT, latestOnly: true })}`))
-  const [wanted, setWanted] = useState('')
   return html`<h1>Schemas</h1>
     <div class="main-action"><${Register} label="Register a schema" /></div>
-    <div class="row"><span class="grow"><${Field} type="search" placeholder="Find a subject" aria-label="Find a subject" autofocus value=${wanted} onType=${setWanted} /></span></div>
-    <div class="card"><${Answer} state=${state} what="the subjects">${all => html`<${Table}
-      rows=${all.filter(one => one.subject.includes(wanted))} id=${one => one.subject}
-      empty=${wanted ? 'No subject matches the search.' : 'There are no schemas yet.'} columns=${[
+    <div class="card"><${Answer} state=${state} what="the subjects">${all => html`<${Paged}
+      what="a subject" rows=${all} text=${one => one.subject} id=${one => one.subject} empty="There are no schemas yet." columns=${[
         { name: 'Subject', show: one => html`<${SchemaLink} subject=${one.subject} />` },
         { name: 'Type', show: one => one.schemaType },
         { name: 'Latest version', right: true, show: one => one.version },

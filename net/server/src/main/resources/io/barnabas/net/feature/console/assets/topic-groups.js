@@ -1,7 +1,7 @@
 // A topic's tab with the groups that have offsets on it.
 import { html } from './vendor/preact-htm.js'
 import { cluster, groups } from './api.js'
-import { GroupLink, LAG_COLUMNS, Skipped } from './groups.js'
+import { GroupLink, LAG_COLUMNS, Skipped, STATE_COLUMN } from './groups.js'
 import { Answer, Command, Paged, Silent, useAnswer } from './parts.js'
 
 /** Returns a group with its lag on one topic only. */
@@ -18,7 +18,7 @@ export function TopicGroups({ topic }) {
     <${Paged} what="groups" empty="No group that you are permitted to see has offsets on this topic." text=${group => group.groupId} id=${group => group.groupId}
       rows=${all.map(group => onTopic(group, topic)).filter(group => group.partitions.length > 0)} columns=${[
         { name: 'Group', show: group => html`<${GroupLink} name=${group.groupId} />` },
-        { name: 'State', show: group => group.groupState },
+        STATE_COLUMN,
         ...LAG_COLUMNS
       ]} />`}</></div><${Command} words=${['group', 'list']} />`
 }

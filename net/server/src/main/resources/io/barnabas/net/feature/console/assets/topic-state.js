@@ -1,6 +1,6 @@
 // Questions about one topic, and the sentences that say what a change of it would lose.
 import { html } from './vendor/preact-htm.js'
-import { cluster, groups, kafka, offsets, positionOf, requireDone } from './api.js'
+import { cluster, groups, kafka, offsets, positionOf, requireDone, topicsNamed } from './api.js'
 import { confirmAction, count, number } from './parts.js'
 
 export const TOPIC_RESOURCE = 2
@@ -10,7 +10,7 @@ const MOST_GROUPS = 10
 
 /** A topic's metadata: its id, and its partitions in order. */
 export async function describeTopic(name) {
-  const { topics: [known] } = await kafka('METADATA', { topics: [{ topicId: 'AAAAAAAAAAAAAAAAAAAAAA', name }], allowAutoTopicCreation: false })
+  const [known] = await topicsNamed([name])
   if (known.errorCode === UNKNOWN_TOPIC) throw Object.assign(new Error(`There is no topic ${name}.`), { status: 404 })
   requireDone({ errorCode: known.errorCode })
   known.partitions.sort((a, b) => a.partitionIndex - b.partitionIndex)
@@ -42,7 +42,7 @@ export const sum = (rows, of) => rows.reduce((all, row) => all + of(row), 0)
  */
 export async function bounds(described, timeMs) {
   const [starts, ends, cuts] = await Promise.all([-2, -1, ...timeMs === undefined ? [] : [Math.max(0, timeMs)]]
-    .map(timestamp => offsets({ topics: [described] }, [described], timestamp)))
+    .map(timestamp => offsets([described], [described], timestamp)))
   return described.partitions.map(({ partitionIndex: partition, leaderId: leader }) => {
     const id = `${described.name}-${partition}`
     if (!starts.has(id) || !ends.has(id) || cuts && !cuts.has(id)) throw new Error(`The leader of partition ${partition} is not responding.`)

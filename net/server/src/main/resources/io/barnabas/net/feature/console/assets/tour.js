@@ -1,6 +1,6 @@
 // The tour for a newcomer: make a topic, write and read, with steps that tick themselves off.
 import { html, useState } from './vendor/preact-htm.js'
-import { get, group as groupNamed, kafka, offsets, requireDone } from './api.js'
+import { get, group as groupNamed, isInternal, kafka, offsets, requireDone, topicsNamed } from './api.js'
 import { Answer, Copy, Failure, Field, useAnswer } from './parts.js'
 import { doubt, nearest, serversOf } from './tour-address.js'
 import { codeIn, languages } from './tour-code.js'
@@ -30,10 +30,10 @@ function useStored(store, key, first) {
 }
 
 /** The tour on the overview. It begins on a cluster without topics of users, and stays in this tab until it is closed. */
-export function TourIfNew({ known }) {
+export function TourIfNew({ known, topics }) {
   const [closed, setClosed] = useStored('localStorage', `tour.closed.${known.id}`)
   const [begun, setBegun] = useStored('sessionStorage', `tour.begun.${known.id}`)
-  const isEmpty = known.topics.every(topic => topic.isInternal || topic.name.startsWith('_'))
+  const isEmpty = topics.every(topic => isInternal(topic.name))
   if (closed || !(isEmpty || begun)) return null
   if (!begun) setBegun('yes')
   return html`<${Tour} onClose=${() => setClosed('yes')} />`
@@ -59,12 +59,12 @@ function Tour({ onClose }) {
 async function progress(topic, group) {
   const done = { topic, group }
   try {
-    const { topics } = await kafka('METADATA', { topics: [{ name: topic }], allowAutoTopicCreation: false })
+    const topics = await topicsNamed([topic])
     if (topics[0].errorCode === UNKNOWN_TOPIC) return done
     requireDone({ errorCode: topics[0].errorCode })
     done.isCreated = true
-    done.isWritten = [...(await offsets({ topics }, topics, -1)).values()].some(end => end > 0)
-    if (done.isWritten) done.isRead = (await groupNamed({ topics }, group)).partitions.some(one => one.topic === topic && one.committed > 0)
+    done.isWritten = [...(await offsets(topics, topics, -1)).values()].some(end => end > 0)
+    if (done.isWritten) done.isRead = (await groupNamed(group)).partitions.some(one => one.topic === topic && one.committed > 0)
     return done
   } catch (error) {
     return error.status === 404 ? done : { ...done, error }
