@@ -91,7 +91,7 @@ class LauncherCacheTest {
 
         write("exit", "0");
         awaitFinishedCaches(1);
-        assertThat(run("status")).contains(USES_CACHE + home.resolve("cache"));
+        assertThat(run("status")).contains(USES_CACHE + home.resolve("cache"), "-XX:-AOTAdapterCaching");
         awaitTrainings("started", "ended");
 
         write("lib/cli-1.jar", "a new release");
