@@ -152,12 +152,21 @@ public final class ProductionFeature implements Feature {
                         && !TopicConfigs.REMOTE_COPY_DISABLE.in(topic.configs(), defaults));
         return new ProductionRule.Topic(
                 topic.name(),
-                topic.partitions().stream().map(PartitionInfo::wanted).toList(),
+                topic.partitions().stream().map(ProductionFeature::replicas).toList(),
                 TopicConfigs.MIN_INSYNC_REPLICAS
                         .find(topic.configs())
                         .map(OptionalInt::of)
                         .orElse(OptionalInt.empty()),
                 isBackedUp);
+    }
+
+    /** Replicas that raise the replication factor count only when they have been copied. */
+    private static List<Integer> replicas(PartitionInfo partition) {
+        return partition
+                .reassignment()
+                .filter(move -> move.original().size() < move.target().size())
+                .map(move -> move.original())
+                .orElseGet(partition::wanted);
     }
 
     /** A backup counts only when it has been written. */

@@ -63,7 +63,7 @@ public final class ProductionRule {
                 check("backups", "The metadata and the records of all topics are backed up", rule.backups()),
                 check(
                         "listeners",
-                        "Other machines must use TLS and authenticate",
+                        "No port is open to other machines without TLS and authentication",
                         rule.ofNodes(
                                 NodeSetup::openListeners,
                                 (nodes, listener) -> new Objection(
@@ -178,7 +178,8 @@ public final class ProductionRule {
         ofTopics(
                         topic -> topic.replicationFactor() < REDUNDANT,
                         "fewer than three replicas, so one failed node stops them, or leaves their records on one disk",
-                        name -> "Run 'barnabas topic alter " + name + " --replication-factor 3' for each")
+                        name -> "Run 'barnabas topic alter " + name
+                                + " --replication-factor 3' for each, and wait until it has finished")
                 .ifPresent(found::add);
         if (usual < 2) {
             found.add(new Objection(
