@@ -26,6 +26,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -68,6 +69,15 @@ class FailoverTest {
             assertThat(report.findValuesAsText("end")).containsExactly("20", "0", "0");
             assertThat(report.findValuesAsText("writable")).containsOnly("true");
             assertThat(STANDBY.read(partition)).hasSize(21).endsWith("19=19", "20=100");
+            // The request that was declined above is no event.
+            Awaitility.await()
+                    .atMost(Duration.ofSeconds(30))
+                    .untilAsserted(() -> assertThat(STANDBY.succeed("events --kind operation")
+                                    .lines()
+                                    .filter(line -> line.matches(".*fail.over.*plain.*")))
+                            .singleElement()
+                            .asString()
+                            .doesNotContain(" times"));
             JsonNode repeated = json("link failover plain");
             assertThat(repeated.path("outcome").asText()).isEqualTo("ALREADY_FAILED_OVER");
             assertThat(repeated.findValuesAsText("end")).containsExactly("20", "0", "0");

@@ -110,6 +110,11 @@ public final class AdminApi<Q, A> {
         return permission == Permission.ALTER_CLUSTER && !envelope.isDryRun(request);
     }
 
+    /** Whether a request that was carried out has changed the cluster. */
+    public boolean changed(Q request, A answer) {
+        return changes(request) && !envelope.wasDryRun(answer);
+    }
+
     // The node's side
 
     /**

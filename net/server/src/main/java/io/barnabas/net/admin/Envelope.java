@@ -50,4 +50,9 @@ interface Envelope<Q, A> {
     default boolean isDryRun(Q request) {
         return false;
     }
+
+    /** Whether the node has made a request a dry run, because it needs a confirmation. */
+    default boolean wasDryRun(A answer) {
+        return false;
+    }
 }

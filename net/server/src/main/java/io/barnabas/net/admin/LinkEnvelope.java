@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.POJONode;
 import io.barnabas.net.admin.field.ReportJson;
 import io.barnabas.net.admin.message.Nothing;
+import io.barnabas.net.feature.copy.link.failover.rules.FailoverReport;
 import io.barnabas.net.feature.copy.link.message.LinkRequest;
 import java.util.Locale;
 import java.util.Objects;
@@ -80,6 +81,11 @@ final class LinkEnvelope<B, A> implements Envelope<LinkRequest<B>, A> {
     @Override
     public String arguments(LinkRequest<B> request) {
         return request.name();
+    }
+
+    @Override
+    public boolean wasDryRun(A answer) {
+        return answer instanceof FailoverReport report && report.outcome() == FailoverReport.Outcome.DRY_RUN;
     }
 
     @Override

@@ -219,10 +219,10 @@ public final class AdminDispatcher {
                         Thread::startVirtualThread);
     }
 
-    private <Q> void audit(AdminApi<Q, ?> api, Q request, RequestContext context, ApiMessage response) {
-        String outcome = api.changes(request) ? "" : ", dry run";
+    private <Q, A> void audit(AdminApi<Q, A> api, Q request, RequestContext context, ApiMessage response) {
+        String outcome;
         try {
-            api.answerIn(response);
+            outcome = api.changed(request, api.answerIn(response)) ? "" : ", dry run";
         } catch (AdminException _) {
             outcome = ", rejected";
         }

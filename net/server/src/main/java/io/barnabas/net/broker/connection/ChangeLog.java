@@ -49,21 +49,25 @@ final class ChangeLog {
 
     private ChangeLog() {}
 
-    /** Logs a request once it is answered, if it changes the cluster, and adds its changes to the history. */
-    static void follow(
+    /**
+     * Logs a request once it is answered, if it changes the cluster, and adds its changes to the history.
+     *
+     * @return the answer; cancelling it, as when the client leaves, does not keep a change from being logged
+     */
+    static CompletionStage<ApiMessage> follow(
             ApiHandler<ApiMessage, ApiMessage> handler,
             RequestContext context,
             ApiMessage request,
             CompletionStage<ApiMessage> answer,
             EventLog history) {
         ApiKeys key = ApiKeys.forId(request.apiKey());
-
-        if (CHANGES.contains(key) && !PeerRequests.isFromPeer(context) && !handler.logsChangeItself(request)) {
-
-            answer.thenAccept(done -> tell(context, key, request, done));
-            answer.thenAccept(done -> ChangeEvents.of(request, done, context.cause())
-                    .forEach(event -> history.record(event.by(context.login().principal()))));
+        if (!CHANGES.contains(key) || PeerRequests.isFromPeer(context) || handler.logsChangeItself(request)) {
+            return answer;
         }
+        answer.thenAccept(done -> tell(context, key, request, done));
+        answer.thenAccept(done -> ChangeEvents.of(request, done, context.cause())
+                .forEach(event -> history.record(event.by(context.login().principal()))));
+        return answer.toCompletableFuture().copy();
     }
 
     private static void tell(RequestContext context, ApiKeys key, ApiMessage request, ApiMessage answer) {

@@ -232,8 +232,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         long sinceNs = System.nanoTime();
         try {
             CompletionStage<ApiMessage> answer = handler.handle(context, request.message());
-            ChangeLog.follow(handler, context, request.message(), answer, events);
-            return answer;
+            return ChangeLog.follow(handler, context, request.message(), answer, events);
         } finally {
             throttle.worked(sinceNs);
             latencies.of(key).local().recordSince(sinceNs);

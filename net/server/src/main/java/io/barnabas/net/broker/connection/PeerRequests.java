@@ -167,14 +167,16 @@ public final class PeerRequests implements Peers {
             CompletableFuture<ApiMessage> response = CompletableFuture.supplyAsync(
                             () -> handler.handle(context, request), loops.longWork())
                     .thenCompose(CompletionStage::toCompletableFuture);
-            ChangeLog.follow(handler, context, request, response, apis.events());
             // The response may complete on an event loop, which must not wait for records to be read from a disk.
-            return response.thenApplyAsync(
-                    done -> {
-                        SliceRecords.load(done);
-                        return MessageUtil.toByteBufferAccessor(done, version).buffer();
-                    },
-                    loops.longWork());
+            return ChangeLog.follow(handler, context, request, response, apis.events())
+                    .toCompletableFuture()
+                    .thenApplyAsync(
+                            done -> {
+                                SliceRecords.load(done);
+                                return MessageUtil.toByteBufferAccessor(done, version)
+                                        .buffer();
+                            },
+                            loops.longWork());
         }
 
         /** Parses an address; a name is never looked up. */

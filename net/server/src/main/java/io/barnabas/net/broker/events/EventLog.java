@@ -4,8 +4,11 @@ import io.barnabas.net.broker.events.rules.Event;
 import io.barnabas.net.broker.events.rules.Timeline;
 import io.barnabas.net.broker.gossip.rules.SharedEntries;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 
 /** The events that this node knows, its own and those of other nodes. For any thread; recording never waits for a disk or a node. */
 public final class EventLog {
@@ -39,6 +42,17 @@ public final class EventLog {
     public synchronized void publish() {
         recent.events().forEach(entries::add);
         recent = new Timeline();
+    }
+
+    /** Returns the kinds that have no room left, and no event from before a time. */
+    public List<Event.Kind> overflowingSince(long timeMs) {
+        return entries.all().stream()
+                .collect(Collectors.groupingBy(Event::kind, TreeMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .filter(kept -> kept.size() >= MOST_OF_A_KIND && kept.getFirst().timeMs() > timeMs)
+                .map(kept -> kept.getFirst().kind())
+                .toList();
     }
 
     public SharedEntries<Event> entries() {

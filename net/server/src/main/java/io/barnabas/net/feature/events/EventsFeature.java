@@ -131,6 +131,10 @@ public final class EventsFeature implements Feature {
         } else if (!isLoaded) {
             warnings.add(node + " has not read its stored events yet");
         }
+        log.overflowingSince(query.sinceMs()).stream()
+                .filter(kind -> query.kinds().isEmpty() || query.kinds().contains(kind))
+                .forEach(kind -> warnings.add("So many events of the kind " + kind
+                        + " were recorded that earlier ones of this period may have been dropped"));
         if (!seesSettings) {
             warnings.add("Changes of settings are hidden, because this user may not describe the cluster's settings");
         }

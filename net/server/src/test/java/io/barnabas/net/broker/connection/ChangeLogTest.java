@@ -2,13 +2,24 @@ package io.barnabas.net.broker.connection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.net.broker.events.EventLog;
+import io.barnabas.net.broker.events.rules.Event;
+import io.barnabas.net.common.security.access.Access;
+import io.barnabas.net.common.security.login.Login;
+import io.barnabas.net.common.security.quota.ClientQuotas;
+import io.barnabas.net.common.security.quota.MutationQuota;
+import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.AlterUserScramCredentialsRequestData;
 import org.apache.kafka.common.message.AlterUserScramCredentialsRequestData.ScramCredentialUpsertion;
+import org.apache.kafka.common.message.DeleteTopicsRequestData;
+import org.apache.kafka.common.message.DeleteTopicsResponseData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterConfigsResource;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterableConfig;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterableConfigCollection;
+import org.apache.kafka.common.network.ClientInformation;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.junit.jupiter.api.Test;
 
@@ -42,5 +53,36 @@ class ChangeLogTest {
         IncrementalAlterConfigsRequestData request = new IncrementalAlterConfigsRequestData();
         request.resources().add(node);
         assertThat(shown(request)).contains("ssl.key.password", "60000").doesNotContain("sesame");
+    }
+
+    @Test
+    void aChangeIsRecordedAlthoughItsClientHasLeft() {
+        EventLog history = new EventLog(1, () -> 0);
+        DeleteTopicsRequestData request = new DeleteTopicsRequestData().setTopicNames(List.of("orders"));
+        CompletableFuture<ApiMessage> answer = new CompletableFuture<>();
+        RequestContext context = new RequestContext(
+                (short) 5,
+                1,
+                "test",
+                ClientInformation.EMPTY,
+                true,
+                "PLAINTEXT",
+                new InetSocketAddress("127.0.0.1", 1),
+                Login.known(() -> "User:anna"),
+                Access.OPEN,
+                new MutationQuota(ClientQuotas.NONE),
+                null,
+                new Departure(),
+                null);
+
+        ChangeLog.follow((_, _) -> answer, context, request, answer, history)
+                .toCompletableFuture()
+                .cancel(false);
+        DeleteTopicsResponseData response = new DeleteTopicsResponseData();
+        response.responses().add(new DeleteTopicsResponseData.DeletableTopicResult().setName("orders"));
+        answer.complete(response);
+
+        history.publish();
+        assertThat(history.entries().all()).extracting(Event::sentence).containsExactly("Deleted topics: orders");
     }
 }
