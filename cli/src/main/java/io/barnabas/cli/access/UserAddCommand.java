@@ -4,6 +4,7 @@ import io.barnabas.cli.secure.ClientSettings;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Failures;
+import io.barnabas.cli.shared.Program;
 import io.barnabas.cli.shared.Schedules;
 import io.barnabas.net.node.data.DurableFile;
 import java.io.IOException;
@@ -103,6 +104,13 @@ final class UserAddCommand implements Runnable {
             }
             Passwords.set(cluster, admin, name.login(), password);
             rules.forEach(rule -> out.println(Rules.show(rule)));
+            if (!reads.isEmpty() && groups.isEmpty()) {
+                spec.commandLine()
+                        .getErr()
+                        .println("To read in a consumer group, the user also needs: "
+                                + Program.line(
+                                        "barnabas acl add " + Program.quoted(name.toString()) + " read group:GROUP"));
+            }
             if (rules.isEmpty()) {
                 out.println(withoutRules(name.toString(), cluster.nodeSetting(admin, "super.users")));
             }

@@ -8,6 +8,7 @@ import io.barnabas.cli.shared.Durations;
 import io.barnabas.cli.shared.Output;
 import io.barnabas.cli.shared.Pause;
 import io.barnabas.cli.shared.Program;
+import io.barnabas.net.common.text.Words;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,7 +19,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.TopicPartition;
 import picocli.CommandLine.Command;
@@ -119,7 +122,23 @@ final class GroupLagCommand implements Runnable {
                 positions = look(group);
             }
             output.rows(out, rows(positions));
+            warnOfOtherPartitions(admin, positions.keySet());
         }
+    }
+
+    /** Records on partitions without an offset and without a member are in no row, so the lag could look smaller than it is. */
+    private void warnOfOtherPartitions(Admin admin, Set<TopicPartition> shown) {
+        Map<String, Long> counts =
+                shown.stream().collect(Collectors.groupingBy(TopicPartition::topic, Collectors.counting()));
+        cluster.get(admin.describeTopics(counts.keySet()).allTopicNames()).forEach((topic, description) -> {
+            long others = description.partitions().size() - counts.getOrDefault(topic, 0L);
+            if (others > 0) {
+                spec.commandLine()
+                        .getErr()
+                        .println("Not counted: " + Words.count(others, "partition") + " of " + topic
+                                + ", on which the group has no offset");
+            }
+        });
     }
 
     private SortedMap<TopicPartition, Position> look(GroupOffsetsClient group) {

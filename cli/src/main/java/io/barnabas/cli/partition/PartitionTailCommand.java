@@ -97,6 +97,11 @@ public final class PartitionTailCommand implements Runnable {
         if (last != null && spec.commandLine().getParseResult().hasMatchedOption("--from")) {
             throw new ParameterException(spec.commandLine(), "--last and --from cannot be combined");
         }
+        if (noFollow && last == null && !spec.commandLine().getParseResult().hasMatchedOption("--from")) {
+            spec.commandLine()
+                    .getErr()
+                    .println("reading from the end; use --from beginning or --last N to see existing records");
+        }
         PrintWriter out = spec.commandLine().getOut();
         Map<String, Object> isolation =
                 committed ? Map.of(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed") : Map.of();

@@ -7,6 +7,8 @@ import io.barnabas.cli.shared.Profiles;
 import io.barnabas.cli.shared.Program;
 import java.io.PrintWriter;
 import java.nio.file.Files;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -43,17 +45,24 @@ final class ProfileAddCommand implements Runnable {
 
     @Override
     public void run() {
-        Profile profile = new Profile(name, cluster.bootstrap(), cluster.loginFile());
-        profile.clientConfig()
+        cluster.loginFile()
                 .filter(file -> Files.exists(file) && !Files.isRegularFile(file))
                 .ifPresent(file -> {
                     throw new CommandFailedException(
                             file + " is not a regular file, so later commands could not read it");
                 });
         String id;
+        String servers = cluster.bootstrap();
         try (Admin admin = cluster.admin()) {
             id = cluster.get(admin.describeCluster().clusterId());
+            // With a single address, the profile would fail together with that node.
+            if (!servers.contains(",")) {
+                servers = Stream.of((servers + "," + cluster.severalNodes(admin)).split(","))
+                        .distinct()
+                        .collect(Collectors.joining(","));
+            }
         }
+        Profile profile = new Profile(name, servers, cluster.loginFile());
         new Profiles().add(profile);
         PrintWriter out = spec.commandLine().getOut();
         out.println("Added profile " + name + " for cluster " + id + " at " + profile.bootstrap());

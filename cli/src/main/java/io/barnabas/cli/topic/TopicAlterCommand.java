@@ -98,7 +98,10 @@ final class TopicAlterCommand implements Runnable {
                 description = "The new number of replicas of each partition.")
         private @Nullable Integer replicationFactor;
 
-        @Option(names = "--config", paramLabel = "KEY=VALUE", description = "Set a topic setting. May be repeated.")
+        @Option(
+                names = {"-c", "--config"},
+                paramLabel = "KEY=VALUE",
+                description = "Set a topic setting. May be repeated.")
         private Map<String, String> set = new HashMap<>();
 
         @Option(

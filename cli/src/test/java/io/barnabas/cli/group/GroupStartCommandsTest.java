@@ -80,4 +80,14 @@ class GroupStartCommandsTest {
         assertThat(row.get("lag").asLong()).isEqualTo(1);
         assertThat(row.get("deleted").asLong()).isEqualTo(2);
     }
+
+    @Test
+    void theLagNamesThePartitionsThatItDoesNotCount() {
+        succeed("topic create partly --partitions 3");
+        succeed("group reset-offsets some --topic partly:0 --to-earliest");
+        assertThat(succeed("group lag some --now").err()).contains("Not counted: 2 partitions of partly");
+
+        succeed("group reset-offsets some --topic partly --to-earliest");
+        assertThat(succeed("group lag some --now").err()).doesNotContain("Not counted");
+    }
 }

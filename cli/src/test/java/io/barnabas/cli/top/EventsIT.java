@@ -33,6 +33,10 @@ class EventsIT {
     void theLastNodeKnowsWhatTheOthersHaveRecorded() throws Exception {
         assertThat(run("topic create orders -p 30 -r 3 -c retention.ms=1d").exit())
                 .isZero();
+        String first = NODES.bootstrapServers().split(",")[0];
+        Run profile = Run.of("profile", "add", "of-events", "--bootstrap-server", first);
+        Run.of("profile", "remove", "of-events");
+        assertThat(profile.out()).contains(NODES.bootstrapServers().split(","));
         assertThat(run("topic create rejected -r 9").exit()).isOne();
         assertThat(run("config set topic:orders retention.ms=1h --dry-run").exit())
                 .isZero();
