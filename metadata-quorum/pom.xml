@@ -74,7 +74,7 @@
 
   <build>
     <plugins>
-      <!-- Benchmarks are compiled with the tests, and run by the command in docs/contribute/profile.md. -->
+      <!-- Benchmarks are compiled with the tests, and run by the command in docs/contribute/build-and-test.md#measure-and-profile. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>

@@ -54,7 +54,7 @@
         <groupId>org.xolstice.maven.plugins</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
       </plugin>
-      <!-- Benchmarks are compiled with the tests, and run by the command in docs/contribute/profile.md. -->
+      <!-- Benchmarks are compiled with the tests, and run by the command in docs/contribute/build-and-test.md#measure-and-profile. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>

@@ -8,7 +8,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.instance }} is unreachable"
-          description: "Start the node again. Its partitions stay available as long as a majority of their replicas is running. See docs/operate/recover/node-down.md."
+          description: "Start the node again. Its partitions stay available as long as a majority of their replicas is running. See docs/operate/recover/nodes.md#a-node-is-down."
       - alert: PartitionsWithoutLeader
         expr: sum(kafka_controller_kafkacontroller_offlinepartitionscount) > 0
         for: 30s
@@ -49,7 +49,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "{{ $labels.instance }} has an offline log directory"
-          description: "'barnabas node log-dirs' shows the directory and the cause. See docs/operate/recover/one-of-several-disks-failed.md."
+          description: "'barnabas node log-dirs' shows the directory and the cause. See docs/operate/recover/disks.md#one-of-several-disks-has-failed."
       - alert: DiskIsNearlyFull
         expr: barnabas_log_directory_usable_bytes / barnabas_log_directory_size_bytes < 0.1 or barnabas_log_directory_space_stage > 0
         for: 5m
@@ -62,25 +62,25 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "{{ $value }} log directories have run out of space"
-          description: "Partitions reject produce requests unless enough of their other replicas have space, and resume automatically when space is freed. 'barnabas status' lists the largest topics. See docs/operate/recover/disk-full.md."
+          description: "Partitions reject produce requests unless enough of their other replicas have space, and resume automatically when space is freed. 'barnabas status' lists the largest topics. See docs/operate/recover/disks.md#a-disk-is-full."
       - alert: DiskReserveIsUsed
         expr: barnabas_log_directory_space_stage > 2
         labels: { severity: critical }
         annotations:
           summary: "{{ $labels.directory }} on {{ $labels.instance }} has used half of its reserve"
-          description: "Followers on this disk wait for free space. If another program uses the rest, the node stops when it cannot write its metadata. See docs/operate/recover/disk-full.md."
+          description: "Followers on this disk wait for free space. If another program uses the rest, the node stops when it cannot write its metadata. See docs/operate/recover/disks.md#a-disk-is-full."
       - alert: CertificateEnds
         expr: barnabas_certificate_end_timestamp_seconds - time() < 30 * 86400
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.certificate }} on {{ $labels.instance }} expires in {{ $value | humanizeDuration }}"
-          description: "New connections fail after the certificate expires. 'barnabas quorum renew-certificate' renews it without a restart. See docs/operate/replace-a-certificate.md."
+          description: "New connections fail after the certificate expires. 'barnabas quorum renew-certificate' renews it without a restart. See docs/operate/security.md#renew-the-node-certificates."
       - alert: ReplicaIsDamaged
         expr: barnabas_failed_replicas > 0 unless barnabas_failed_replicas == barnabas_out_of_space_replicas
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.instance }} has replicas whose files are damaged or missing"
-          description: "'barnabas status' lists the replicas and shows how to repair each. See docs/operate/recover/replica-damaged.md."
+          description: "'barnabas status' lists the replicas and shows how to repair each. See docs/operate/recover/disks.md#a-replica-is-damaged."
       - alert: RestoreIsNotFinished
         expr: sum(barnabas_health_findings{kind="restore_unfinished"}) > 0
         for: 1h
@@ -224,14 +224,14 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "Group {{ $labels.consumergroup }} is {{ $value }} records behind, and its lag has grown in the last ten minutes"
-          description: "'barnabas group lag {{ $labels.consumergroup }}' shows the cause. See docs/operate/recover/consumer-lags.md."
+          description: "'barnabas group lag {{ $labels.consumergroup }}' shows the cause. See docs/operate/recover/clients.md#a-consumer-group-lags."
       - alert: ProduceIsSlow
         expr: histogram_quantile(0.99, sum by (instance, le) (rate(barnabas_request_duration_seconds_bucket{request="Produce"}[5m]))) > 0.5
         for: 10m
         labels: { severity: warning }
         annotations:
           summary: "The p99 of produce requests on {{ $labels.instance }} is {{ $value | humanizeDuration }}"
-          description: "Check the fsync and replication latencies. If both are low, the node is short of CPU. See docs/operate/recover/slow-cluster.md."
+          description: "Check the fsync and replication latencies. If both are low, the node is short of CPU. See docs/operate/recover/clients.md#the-cluster-is-slow."
       - alert: CommitsAreSlow
         expr: histogram_quantile(0.99, sum by (instance, request, le) (rate(barnabas_request_duration_seconds_bucket{request=~"OffsetCommit|TxnOffsetCommit|EndTxn"}[5m]))) > 1
         for: 10m
@@ -266,14 +266,14 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $value }} tiered partitions are blocked: {{ $labels.cause }}"
-          description: "Records are not uploaded, or consumers of old records have to wait. 'barnabas status' shows the cause. See docs/operate/recover/remote-storage-unavailable.md."
+          description: "Records are not uploaded, or consumers of old records have to wait. 'barnabas status' shows the cause. See docs/operate/recover/disks.md#the-remote-storage-is-unavailable."
       - alert: RemoteStorageBlocksProducers
         expr: sum(barnabas_storage_refusing_partitions) > 0
         for: 1m
         labels: { severity: critical }
         annotations:
           summary: "{{ $value }} tiered partitions reject produce requests"
-          description: "Too much data is waiting to be uploaded. 'barnabas status' shows the cause. See docs/operate/recover/remote-storage-unavailable.md."
+          description: "Too much data is waiting to be uploaded. 'barnabas status' shows the cause. See docs/operate/recover/disks.md#the-remote-storage-is-unavailable."
       - alert: MetadataBackupFails
         expr: max(barnabas_storage_backup_failing) > 0
         for: 10m

@@ -219,7 +219,8 @@ class ArchitectureTest {
                                     .matches(
                                             "java.lang.System.currentTimeMillis.*|java.time.\\w+.(now|system|systemUTC|systemDefaultZone)\\(.*"
                                                     + "|java.util.Date.<init>\\(\\)|.*.checkValidity\\(\\)|.*.utils.Time.SYSTEM")))
-            .because("a node's clock may be wrong; see docs/contribute/decisions/cluster-time.md");
+            .because(
+                    "a node's clock may be wrong; see docs/contribute/decisions/replication.md#nodes-use-the-clusters-time");
 
     @ArchTest
     static final ArchRule netDoesNotKnowTheCli = noClasses()

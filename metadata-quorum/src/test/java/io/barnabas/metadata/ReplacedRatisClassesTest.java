@@ -41,7 +41,7 @@ class ReplacedRatisClassesTest {
             metadata-quorum/src/main/java/org/apache/ratis with the new original and its callers: delete it if Ratis has
             fixed the fault, and otherwise carry over what has changed. Check that Ratis still signals every change to its
             StateMachineUpdater. Then update the version and the checksums in this test.
-            See docs/contribute/decisions/replaced-ratis-classes.md""".formatted(VERSION);
+            See docs/contribute/library-internals.md#replaced-classes""".formatted(VERSION);
 
     @ParameterizedTest
     @ValueSource(strings = {"ratis-common", "ratis-server"})

@@ -151,7 +151,7 @@ class HelmChartTest {
     @Test
     void theManualsValuesForOpenShiftLeaveAllIdsToIt() throws IOException {
         String values = "podSecurityContext: {runAsUser: null, runAsGroup: null, fsGroup: null}";
-        assertThat(Files.readString(Path.of("../docs/reference/helm-chart.md"))).contains(values);
+        assertThat(Files.readString(Path.of("../docs/operate/kubernetes.md"))).contains(values);
 
         Release release = render(values);
 

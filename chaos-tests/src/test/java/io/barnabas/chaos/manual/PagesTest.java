@@ -26,6 +26,7 @@ import org.commonmark.ext.gfm.tables.TablesExtension;
 import org.commonmark.ext.heading.anchor.HeadingAnchorExtension;
 import org.commonmark.parser.Parser;
 import org.commonmark.renderer.html.HtmlRenderer;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -37,11 +38,11 @@ class PagesTest {
     private static final Set<String> NOT_SOURCES = Set.of("target", ".git", "node_modules", "chaos-runs");
 
     private static final Pattern LINK = Pattern.compile("(?:href|src)=\"(?!https?:)([^\"#]*)(?:#([^\"]*))?\"");
-    private static final Pattern CITATION = Pattern.compile("(?<![\\w/-])(?:\\.\\./)*(docs/[\\w/-]+\\.md)");
+    private static final Pattern CITATION =
+            Pattern.compile("(?<![\\w/-])(?:\\.\\./)*(docs/[\\w/-]+\\.md(?:#[\\w-]+)?)");
 
     /** The task pages that need more than the test machines have, each with the check that covers its subject. */
     private static final Map<String, String> CHECKED_ELSEWHERE = Map.of(
-            "operate/install-debian.md", ".ci/containers/deb/check",
             "operate/containers.md", ".ci/containers/compose-files/check",
             "operate/kubernetes.md", ".ci/containers/rollout/check",
             "use/test-with-real-nodes.md", ".ci/containers/testcontainers/check");
@@ -89,9 +90,7 @@ class PagesTest {
                 Path target = link.group(1).isEmpty()
                         ? page
                         : page.resolveSibling(link.group(1)).normalize();
-                if (!Files.exists(target)
-                        || (link.group(2) != null
-                                && !PAGES.getOrDefault(target, "").contains("id=\"" + link.group(2) + "\""))) {
+                if (!exists(target, link.group(2))) {
                     broken.add(ROOT.relativize(page) + ": " + link.group());
                 }
             }
@@ -99,6 +98,11 @@ class PagesTest {
 
         assertThat(PAGES).hasSizeGreaterThan(50);
         assertThat(broken).isEmpty();
+    }
+
+    private static boolean exists(Path file, @Nullable String anchor) {
+        return Files.exists(file)
+                && (anchor == null || PAGES.getOrDefault(file, "").contains("id=\"" + anchor + "\""));
     }
 
     @Test
@@ -111,7 +115,10 @@ class PagesTest {
         }
 
         assertThat(cited).containsValue("docs/operate/recover/majority-lost.md");
-        cited.values().removeIf(page -> Files.exists(ROOT.resolve(page)));
+        cited.values().removeIf(address -> {
+            String[] parts = address.split("#", 2);
+            return exists(ROOT.resolve(parts[0]), parts.length == 1 ? null : parts[1]);
+        });
         assertThat(cited.keySet()).isEmpty();
     }
 
@@ -125,19 +132,27 @@ class PagesTest {
     }
 
     @Test
-    void aTestRunsEveryTaskPage() throws IOException {
-        List<String> taskPages = new ArrayList<>();
-        for (String page :
-                manual().filter(page -> page.matches("(start|use|operate)/.*")).toList()) {
-            if (Block.of(page).stream().anyMatch(Block::isCommands)) {
-                taskPages.add(page);
-            }
-        }
+    void aTestRunsEveryCommandOfTheTaskPages() throws IOException {
+        List<String> untested = commandsIn(manual().filter(page -> page.matches("(start|use|operate)/.*")));
+        assertThat(untested).hasSizeGreaterThan(100);
+
+        untested.removeAll(commandsIn(Stream.concat(testedPages(), CHECKED_ELSEWHERE.keySet().stream())));
 
         assertThat(CHECKED_ELSEWHERE.values()).allMatch(check -> Files.isExecutable(ROOT.resolve(check)));
-        assertThat(Stream.concat(testedPages().distinct(), CHECKED_ELSEWHERE.keySet().stream()))
-                .as("the pages in @TestsPage annotations, compared with the pages that have commands")
-                .containsExactlyInAnyOrderElementsOf(taskPages);
+        assertThat(untested)
+                .as("commands outside the pages and sections of all @TestsPage annotations")
+                .isEmpty();
+    }
+
+    private static List<String> commandsIn(Stream<String> addresses) throws IOException {
+        List<String> places = new ArrayList<>();
+        for (String address : addresses.toList()) {
+            Block.of(address).stream()
+                    .filter(Block::isCommands)
+                    .map(Block::place)
+                    .forEach(places::add);
+        }
+        return places;
     }
 
     /** Tests find commands by their fence, and would miss those in a block without a language. */

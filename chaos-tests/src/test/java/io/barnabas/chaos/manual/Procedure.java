@@ -2,10 +2,9 @@ package io.barnabas.chaos.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.chaos.manual.site.Block;
+import io.barnabas.chaos.manual.site.Section;
 import io.barnabas.chaos.manual.site.ShownOutput;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -38,19 +37,14 @@ final class Procedure {
 
     private Procedure() {}
 
-    /** Reads the section "Steps" of a page, whose path is relative to {@code docs}. */
-    static Procedure of(String page) throws IOException {
-        return of(page, "Steps");
-    }
-
-    static Procedure of(String page, String heading) throws IOException {
+    /** Reads a {@link Section} up to its first subsection. */
+    static Procedure of(String section) throws IOException {
         Procedure procedure = new Procedure();
-        Files.readAllLines(Block.DOCS.resolve(page)).stream()
-                .dropWhile(line -> !line.equals("## " + heading))
+        Section.of(section).lines().stream()
                 .skip(1)
                 .takeWhile(line -> !line.startsWith("#"))
                 .forEach(procedure::read);
-        assertThat(procedure.steps).as("steps of '%s' in %s", heading, page).isNotEmpty();
+        assertThat(procedure.steps).as("steps of %s", section).isNotEmpty();
         return procedure;
     }
 
@@ -62,7 +56,7 @@ final class Procedure {
             if (!line.strip().startsWith("#")) {
                 steps.getLast().commands().add(line.strip());
             }
-        } else if (language.equals("text")) {
+        } else if (language.equals("text") && !steps.isEmpty()) {
             steps.getLast().output().add(line.strip());
         } else if (line.startsWith(number)) {
             steps.add(new Step(line.substring(number.length()), new ArrayList<>(), new ArrayList<>()));

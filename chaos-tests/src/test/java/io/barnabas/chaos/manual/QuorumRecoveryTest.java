@@ -81,7 +81,7 @@ class QuorumRecoveryTest {
                 .until(() -> operator.type(2, RECOVER + " --dry-run"), result -> result.exit() == 1);
         assertThat(older.text()).contains("node 1 has newer metadata");
 
-        Procedure steps = Procedure.of(PAGE);
+        Procedure steps = Procedure.of(PAGE + "#steps");
         // The lost machines are only switched off, since they are to come back later.
         steps.byHand("Switch off the lost machines");
         steps.byHand("On every surviving machine, mount all disks and start the node");

@@ -10,7 +10,7 @@ import io.barnabas.chaos.cluster.SmallDisk;
 import io.barnabas.chaos.manual.Machines.Port;
 import io.barnabas.chaos.manual.Operator.Result;
 import io.barnabas.chaos.manual.Procedure.Step;
-import io.barnabas.chaos.manual.site.Block;
+import io.barnabas.chaos.manual.site.Section;
 import io.barnabas.chaos.manual.site.Symptom;
 import io.barnabas.chaos.manual.site.TestsPage;
 import io.barnabas.cli.shared.ClusterClient;
@@ -53,13 +53,15 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("cluster")
 class RecoveryProceduresTest {
 
-    private static final String DISK_FAILED = "operate/recover/disk-failed.md";
-    private static final String ONE_OF_SEVERAL_DISKS_FAILED = "operate/recover/one-of-several-disks-failed.md";
-    private static final String REPLICA_DAMAGED = "operate/recover/replica-damaged.md";
-    private static final String JOURNAL_DAMAGED = "operate/recover/journal-damaged.md";
-    private static final String DISK_FULL = "operate/recover/disk-full.md";
+    private static final String DISK_FAILED = "operate/recover/disks.md#a-nodes-only-disk-has-failed";
+    private static final String ONE_OF_SEVERAL_DISKS_FAILED =
+            "operate/recover/disks.md#one-of-several-disks-has-failed";
+    private static final String REPLICA_DAMAGED = "operate/recover/disks.md#a-replica-is-damaged";
+    private static final String JOURNAL_DAMAGED = "operate/recover/disks.md#a-journal-is-damaged-or-missing";
+    private static final String DISK_FULL = "operate/recover/disks.md#a-disk-is-full";
     private static final String PARTITION_OFFLINE = "operate/recover/partition-offline.md";
-    private static final String ONLY_REPLICA_LOST = "operate/recover/only-replica-lost.md";
+    private static final String ONLY_REPLICA_LOST =
+            "operate/recover/partition-offline.md#the-only-replica-was-on-a-lost-node";
 
     private static final List<String> STATUS = List.of("barnabas status");
     private static final int COUNT = 20;
@@ -134,7 +136,7 @@ class RecoveryProceduresTest {
      * @param isAsShown whether the situation is the one whose output the page shows: three damaged replicas
      */
     private static Result recoverOfflinePartition(boolean isAsShown) throws Exception {
-        Procedure steps = Procedure.of(PARTITION_OFFLINE);
+        Procedure steps = Procedure.of(PARTITION_OFFLINE + "#steps");
         operator.awaitFailure(STATUS, "orders:0", "partition recover");
         steps.byHand("Bring back every replica");
         Step dryRun = steps.step("On node1, see what each replica holds");
@@ -417,7 +419,7 @@ class RecoveryProceduresTest {
                     .contains("orders");
             Step move = steps.step("Free space without losing records");
             if (byTrim) {
-                Procedure trim = Procedure.of(DISK_FULL, "Delete old records instead");
+                Procedure trim = Procedure.of("operate/recover/disks.md#delete-old-records-instead");
                 operator.follow(1, trim.step("On node1, check what would be deleted"));
                 operator.follow(1, trim.step("On node1, delete the records"));
                 trim.end();
@@ -463,7 +465,8 @@ class RecoveryProceduresTest {
 
         // The steps that earlier releases need still work.
         List<String> renewVote = List.of("barnabas quorum remove-voter 3", "barnabas quorum add-voter 3");
-        assertThat(Files.readString(Block.DOCS.resolve("operate/change-a-node-address.md"))
+        assertThat(Section.of("operate/nodes.md#change-the-address-of-a-node")
+                        .text()
                         .replaceAll("\\s+", " "))
                 .containsSubsequence(renewVote);
         operator.run(renewVote);

@@ -51,7 +51,7 @@ class RivalHistoriesTest {
         machines.useNode(1);
         operator.awaitSymptom(PAGE, "rival history");
 
-        Procedure steps = Procedure.of(PAGE);
+        Procedure steps = Procedure.of(PAGE + "#steps");
         List<String> side = steps.step("On each machine, see which side").commands();
         assertThat(operator.on(1, side)).isNotEqualTo(operator.on(2, side));
         steps.byHand("Choose the side that continues");

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One cluster goes through what docs/reference/balancing.md describes, while a producer writes numbered records. */
+/** One cluster goes through what docs/operate/rebalance.md describes, while a producer writes numbered records. */
 @Tag("cluster")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SelfManagementTest {

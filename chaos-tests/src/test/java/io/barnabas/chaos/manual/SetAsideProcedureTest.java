@@ -46,7 +46,7 @@ class SetAsideProcedureTest {
                     .untilAsserted(() -> Symptom.of(PAGE)
                             .assertIn(operator.run("barnabas status").text()));
 
-            Procedure steps = Procedure.of(PAGE);
+            Procedure steps = Procedure.of(PAGE + "#steps");
             operator.followUntilShown(steps.step("On node1, list the logs"));
             operator.follow(1, steps.step("On node1, copy the records"));
             operator.follow(1, steps.step("On node1, delete the logs"));

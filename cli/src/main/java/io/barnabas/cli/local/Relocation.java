@@ -42,8 +42,9 @@ public final class Relocation {
         }
         if (movesHost) {
             if (cluster.isSecure()) {
-                throw new CommandFailedException("the certificates in " + cluster.directory() + " are for "
-                        + first.host() + "; to use another host, see docs/operate/change-a-node-address.md");
+                throw new CommandFailedException(
+                        "the certificates in " + cluster.directory() + " are for " + first.host()
+                                + "; to use another host, see docs/operate/nodes.md#change-the-address-of-a-node");
             }
             site.requireUsable(false);
         }

@@ -107,7 +107,7 @@ public final class Availability {
                 List<Integer> down = down(partition);
                 yield "Start " + nodes(down) + ". If that is impossible, see docs/operate/recover/partition-offline.md";
             }
-            case DISK_FULL -> "Free some disk space; see docs/operate/recover/disk-full.md";
+            case DISK_FULL -> "Free some disk space; see docs/operate/recover/disks.md#a-disk-is-full";
             case REPLICAS_STOPPED, REPLICAS_LOST -> "Run " + recover + " to continue with the records that are left";
             default -> "Run 'barnabas status' to see what to do";
         };

@@ -169,7 +169,7 @@ final class QuorumBootstrapCommand implements Runnable {
         if (secure && !cluster.isSecure()) {
             throw new CommandFailedException(
                     "the cluster in " + directory + " is not secure. To secure it and keep its data, see"
-                            + " docs/operate/secure-an-existing-cluster.md. Otherwise choose another --dir");
+                            + " docs/operate/security.md#secure-an-existing-cluster. Otherwise choose another --dir");
         }
         return port == null || port == cluster.nodes().getFirst().port() ? cluster : cluster.at(port);
     }

@@ -238,8 +238,9 @@ public final class StartCommand implements Runnable {
                     + usable.nodes().getFirst().address());
         }
         if (secure && !cluster.isSecure()) {
-            throw new CommandFailedException("the cluster in " + directory
-                    + " is not secure; see docs/operate/secure-an-existing-cluster.md, or choose another --dir");
+            throw new CommandFailedException(
+                    "the cluster in " + directory
+                            + " is not secure; see docs/operate/security.md#secure-an-existing-cluster, or choose another --dir");
         }
         // The options apply to all nodes, so that --port keeps naming the same one.
         return StartableNodes.of(withOptions(cluster)).cluster();

@@ -177,7 +177,7 @@ class LocalClusterTest {
         assertThat(fewer.err()).contains("a cluster of 2 nodes", "--nodes", "--dir");
         Run secure = Run.of("quorum", "bootstrap", "--local", "2", "--dir", directory.toString(), "--secure");
         assertThat(secure.exit()).isEqualTo(1);
-        assertThat(secure.err()).contains("not secure", "secure-an-existing-cluster.md");
+        assertThat(secure.err()).contains("not secure", "security.md#secure-an-existing-cluster");
     }
 
     @Test

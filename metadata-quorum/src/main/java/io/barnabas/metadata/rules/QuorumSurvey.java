@@ -76,9 +76,10 @@ public record QuorumSurvey(
             return Optional.empty();
         }
         List<Integer> left = holders().stream().filter(voters::contains).toList();
-        return Optional.of("a majority of the voters " + new TreeSet<>(voters) + " still have their metadata: " + left
-                + ". The quorum needs no recovery; start this node, and the voters will elect a leader. If they elect none,"
-                + " a voter may run on an outdated disk; see docs/operate/recover/metadata-lost-on-a-node.md");
+        return Optional.of(
+                "a majority of the voters " + new TreeSet<>(voters) + " still have their metadata: " + left
+                        + ". The quorum needs no recovery; start this node, and the voters will elect a leader. If they elect none,"
+                        + " a voter may run on an outdated disk; see docs/operate/recover/nodes.md#a-node-cannot-join-the-quorum");
     }
 
     private boolean hasMajority(Set<Integer> of) {

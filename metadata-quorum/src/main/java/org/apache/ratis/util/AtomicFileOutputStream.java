@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Replaces a file as a whole, or leaves it as it was. Stands in for Ratis' class of this name, with which Ratis writes
  * terms, votes, memberships and checksums: the original puts an empty file in place of the old one when the disk is
- * full, and does not sync the directory, so that a vote may be forgotten (docs/contribute/ratis.md).
+ * full, and does not sync the directory, so that a vote may be forgotten (docs/contribute/library-internals.md#known-problems).
  *
  * <p>This class must come first on the class path; {@code RatisMetadataQuorum} refuses to work with the original.
  */

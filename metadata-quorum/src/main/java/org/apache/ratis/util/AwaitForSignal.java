@@ -8,7 +8,7 @@ import java.util.concurrent.locks.ReentrantLock;
 /**
  * Lets one thread wait until others signal. Stands in for Ratis' class of this name, which forgets a signal that comes
  * while no thread waits: a state machine updater that has just seen that there is nothing to apply misses the next
- * commit, and so looks again every 100 ms (docs/contribute/ratis.md). Here a signal is kept for the
+ * commit, and so looks again every 100 ms (docs/contribute/library-internals.md#known-problems). Here a signal is kept for the
  * next thread that waits, and an updater, to which all changes are signalled, waits longer than it asks for.
  *
  * <p>This class must come first on the class path, like {@link AtomicFileOutputStream} in the same jar.

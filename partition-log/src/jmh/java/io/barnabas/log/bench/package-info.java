@@ -1,2 +1,2 @@
-/** Benchmarks of the log by itself; docs/contribute/profile.md has the commands. */
+/** Benchmarks of the log by itself; docs/contribute/build-and-test.md#measure-and-profile has the commands. */
 package io.barnabas.log.bench;

@@ -22,7 +22,7 @@ class BackupPagesIT {
     private static final String SETTINGS = "group.initial.rebalance.delay.ms=0";
 
     @Test
-    @TestsPage({"operate/back-up.md", "operate/restore-a-topic.md", "operate/restore-a-cluster.md"})
+    @TestsPage("operate/back-up.md")
     void aTopicAndAClusterAreRestoredWithTheirGroups(Site site) throws IOException {
         site.cluster(SETTINGS, List.of("node1"));
         Machine node = site.machine("node1");
@@ -35,29 +35,25 @@ class BackupPagesIT {
 
         Walk backUp = site.open("operate/back-up.md");
         backUp.next("storage.url").on("node1");
-        backUp.next("remote.storage.enable").on("node1");
-        backUp.next("barnabas status").repeated().on("node1");
         backUp.next("--backup-only").repeated().on("node1");
 
-        restoreTopic(site, earlier);
-        restoreCluster(site);
+        restoreTopic(site, backUp, earlier);
+        restoreCluster(site, backUp);
     }
 
-    private static void restoreTopic(Site site, Instant earlier) throws IOException {
+    private static void restoreTopic(Site site, Walk page, Instant earlier) {
         Machine node = site.machine("node1");
         node.run("barnabas topic delete orders --yes");
-        Walk page = site.open("operate/restore-a-topic.md");
-        page.next("--dry-run").repeated().on("node1");
+        node.await("barnabas restore file:///mnt/shared/barnabas --topic orders --dry-run");
         page.next("barnabas restore").on("node1");
-        page.next("group lag").on("node1");
+        assertThat(node.run("barnabas group lag billing --now")).containsPattern("orders +0 +800 +1000 ");
         assertThat(NumberedOrders.readAll(node, "orders")).hasSize(1000).isSorted();
 
         page.next("--until").replacing("2026-12-01T08:00", earlier.toString()).on("node1");
-        page.next("barnabas tail").on("node1");
         assertThat(NumberedOrders.readAll(node, "orders-earlier")).hasSize(900).isSorted();
     }
 
-    private static void restoreCluster(Site site) throws IOException {
+    private static void restoreCluster(Site site, Walk page) {
         Machine node = site.machine("node1");
         node.run("barnabas topic delete orders-earlier --yes");
         node.await("barnabas restore file:///mnt/shared/barnabas --dry-run --backup-only >report;"
@@ -66,10 +62,8 @@ class BackupPagesIT {
         node.run("rm -r /var/lib/barnabas");
         site.cluster(SETTINGS, List.of("node1"));
 
-        Walk page = site.open("operate/restore-a-cluster.md");
-        page.next("--dry-run").on("node1");
         page.next("barnabas restore").on("node1");
-        page.next("barnabas status").repeated().on("node1");
+        node.await("barnabas status");
         assertThat(NumberedOrders.readAll(node, "orders")).hasSize(1000).isSorted();
         assertThat(NumberedOrders.consume(node, 1)).containsExactly(801);
     }

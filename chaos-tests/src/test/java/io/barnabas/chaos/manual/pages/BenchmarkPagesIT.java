@@ -14,15 +14,17 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class BenchmarkPagesIT {
 
     @Test
-    @TestsPage("operate/benchmark.md")
+    @TestsPage("evidence/benchmarks.md#repeat-the-comparison")
     void twoSystemsAreCompared(Site site) throws IOException {
-        Walk page = site.open("operate/benchmark.md");
+        Walk page = site.open("evidence/benchmarks.md#repeat-the-comparison");
 
-        page.next("bench limit").replacing("--dir", "--seconds 1 --dir").on("node1");
-        // The machines cannot reach Maven Central, so a second Barnabas takes Kafka's place.
-        page.next("--rounds 1")
-                .replacing("--rounds 1", "--rounds 1 --earlier /opt/barnabas")
+        // The full comparison runs for hours. The machines cannot reach Maven Central, so a second Barnabas takes
+        // Kafka's place.
+        String shortRun = "--workloads end-to-end-1000 --rounds 1 --seconds 5 --warm-up 0 --floor-seconds 0";
+        page.next("compare.html")
+                .replacing("--html", shortRun + " --earlier /opt/barnabas --html")
                 .on("node1");
-        page.next("compare.html").skip("it runs for hours");
+
+        site.machine("node1").run("grep end-to-end-1000 compare.html; grep end-to-end-1000 compare.json");
     }
 }

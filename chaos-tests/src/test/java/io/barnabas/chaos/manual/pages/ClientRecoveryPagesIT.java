@@ -20,9 +20,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(SiteExtension.class)
 class ClientRecoveryPagesIT {
 
-    private static final String REMOTE_STORAGE = "operate/recover/remote-storage-unavailable.md";
-    private static final String BAD_RECORD = "operate/recover/record-cannot-be-processed.md";
-    private static final String CLIENT_REFUSED = "operate/recover/client-refused.md";
+    private static final String REMOTE_STORAGE = "operate/recover/disks.md#the-remote-storage-is-unavailable";
+    private static final String BAD_RECORD = "operate/recover/clients.md#a-record-cannot-be-processed";
+    private static final String CLIENT_REFUSED = "operate/recover/clients.md#a-client-is-rejected";
 
     @Test
     @TestsPage(REMOTE_STORAGE)
@@ -62,7 +62,7 @@ class ClientRecoveryPagesIT {
         page.next("reset-offsets").on("node1");
         assertThat(node1.run("barnabas consume orders --group billing --max 58 --format '%v\\n'"))
                 .isEqualTo(node1.run("seq 42 99"));
-        page.next("group lag").on("node1");
+        assertThat(node1.run("barnabas group lag billing")).containsPattern("orders +0 +100 +100 +0 +ok");
     }
 
     @Test
@@ -84,7 +84,10 @@ class ClientRecoveryPagesIT {
         Site.await().untilAsserted(() -> symptom.assertIn(node.output()));
 
         Walk page = site.open(CLIENT_REFUSED);
-        page.restOn("node1");
+        // The last line is the command that adds the ACL.
+        String advice =
+                page.next("access explain").on("node1").strip().lines().toList().getLast();
+        node1.run(advice + " --client-config admin.properties");
         node1.run(produce);
     }
 }

@@ -19,9 +19,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(SiteExtension.class)
 class ClusterRecoveryPagesIT {
 
-    private static final String SLOW_CLUSTER = "operate/recover/slow-cluster.md";
-    private static final String SUPPORT_BUNDLE = "operate/recover/support-bundle.md";
-    private static final String CLUSTER_DOWN = "operate/recover/cluster-down.md";
+    private static final String SLOW_CLUSTER = "operate/recover/clients.md#the-cluster-is-slow";
+    private static final String SUPPORT_BUNDLE = "operate/recover/README.md#create-a-support-bundle";
+    private static final String CLUSTER_DOWN = "operate/recover/nodes.md#the-whole-cluster-is-down";
     private static final String MAJORITY_LOST = "operate/recover/majority-lost.md";
     private static final String STATUS = "barnabas status";
 
@@ -43,14 +43,14 @@ class ClusterRecoveryPagesIT {
 
     private static void examine(Site site) throws IOException {
         Walk slow = site.open(SLOW_CLUSTER);
-        slow.next("status").repeated().on("node1");
-        slow.next("top").varying("node1:9092 #", "orders #").on("node1");
         slow.next("/metrics").on("node1", "node2", "node3");
 
         Walk bundle = site.open(SUPPORT_BUNDLE);
         bundle.next("journalctl").skip("the machines have no systemd");
         site.machine("node1").write("logs/node.log", "a line of the log\n");
         bundle.restOn("node1");
+        assertThat(site.machine("node1").run("unzip -Z1 trouble.zip"))
+                .contains("status.txt", "barnabas/node.properties", "logs/node.log");
     }
 
     private static void killAllNodes(Site site) throws IOException {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(SiteExtension.class)
 class ConsumerLagPagesIT {
 
-    private static final String PAGE = "operate/recover/consumer-lags.md";
+    private static final String PAGE = "operate/recover/clients.md#a-consumer-group-lags";
     private static final String CLIENT = "$JAVA_HOME/bin/java -XX:TieredStopAtLevel=1"
             + " -Dlogback.configurationFile=/opt/barnabas/conf/logback.xml -cp '/opt/barnabas/lib/*:.' Billing ";
     private static final String PRODUCE = "seq 300 | sed 's/.*/&:&/' | barnabas produce orders --key-separator :";
@@ -44,7 +44,6 @@ class ConsumerLagPagesIT {
         node1.run("barnabas consume orders --group billing --max 300 >/dev/null; " + PRODUCE);
         page = site.open(PAGE);
 
-        page.next("status").on("node1");
         noMembers();
         rebalancing();
         openTransaction();
@@ -64,7 +63,7 @@ class ConsumerLagPagesIT {
 
     private void noMembers() {
         page.next("group lag").on("node1");
-        page.next("group describe").on("node1");
+        assertThat(node1.run("barnabas group describe billing")).containsPattern("state +Empty");
     }
 
     private void rebalancing() {
@@ -106,15 +105,13 @@ class ConsumerLagPagesIT {
     private void stuckPartition() {
         Job consumer = client("stuck billing-1");
         Site.await().untilAsserted(() -> assertThat(verdicts()).containsExactly("stalled", "ok", "ok"));
-        page.next("group lag").varying("orders 0 # # # stalled", "# # 0 ok").on("node1");
         assertThat(node1.run("barnabas transaction hanging")).doesNotContain("orders");
         consumer.stop();
     }
 
     private void quota() {
         node1.run("barnabas quota set client:billing-1 consume=1KB");
-        page.next("quota list").on("node1");
-        page.next("client-metrics").on("node1");
+        node1.run("barnabas config set client-metrics:slow-clients metrics=org.apache.kafka.consumer interval.ms=15s");
         client("produce orders-writer");
         Job consumer = client("consume billing-1");
         page.next("/api/v1/clients").repeated().on("node1");
@@ -124,8 +121,8 @@ class ConsumerLagPagesIT {
 
     private void slowConsumers() {
         client("slow billing-1");
-        page.next("group lag").repeated().varying("orders 0 # # # lagging").on("node1");
-        page.next("/api/v1/clients").repeated().on("node1");
+        node1.await("barnabas group lag billing | grep lagging");
+        node1.await("curl -s http://127.0.0.1:9090/api/v1/clients | grep 'between polls'");
     }
 
     /** Returns the verdict of each partition, with a short window. */

@@ -2,6 +2,7 @@ package io.barnabas.chaos.manual.pages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.chaos.manual.site.Block;
 import io.barnabas.chaos.manual.site.Machine;
 import io.barnabas.chaos.manual.site.Site;
 import io.barnabas.chaos.manual.site.SiteExtension;
@@ -40,10 +41,10 @@ class InstallPagesIT {
             """.formatted(UNIT);
 
     @Test
-    @TestsPage({"operate/install.md", "operate/monitor.md"})
-    void threeMachinesAreInstalledAndMonitored(Site site) throws IOException {
+    @TestsPage("operate/install.md#steps")
+    void threeMachinesAreInstalledAndPassTheProductionCheck(Site site) throws IOException {
         Machine other = site.machine(OTHER_MACHINE);
-        Walk page = site.open("operate/install.md");
+        Walk page = site.open("operate/install.md#steps");
         page.next("mvn").skip("this build has made the distribution, which the next line packs");
         other.run("mkdir -p cli/target; tar -czf cli/target/barnabas-1.0.0.tar.gz -C /opt barnabas");
         for (String name : NODES) {
@@ -53,38 +54,75 @@ class InstallPagesIT {
         page.next("tar -xzf").on(NODES);
         page.next("useradd").on(NODES);
 
-        String settings = page.file("properties");
+        writeSettings(site, "");
+        page.next("--secure").on("node1");
+        page.next("join-token").on("node1");
+        page.next("--join").on("node2", "node3");
         String unit = page.file("ini");
-        for (int id : List.of(1, 2, 3)) {
-            Machine machine = site.machine("node" + id);
-            machine.write(
-                    Machine.SETTINGS,
-                    settings.replace("node.id=1", "node.id=" + id).replace("//node1", "//node" + id));
-            machine.write(UNIT, unit);
-        }
-        page.next("quorum format").on(NODES);
         page.next("systemctl").skip("the machines have no systemd, so the test runs the unit's command");
         for (String name : NODES) {
+            site.machine(name).write(UNIT, unit);
             site.machine(name).inBackground(RUN_UNIT);
         }
-        page.next("barnabas status").repeated().on("node1");
+        page.next("profile add").repeated().on("node1");
+        page.next("storage.url").repeated().on("node1");
+        page.next("--production").repeated().on("node1");
+
+        Machine node1 = site.machine("node1");
+        node1.run("echo hello | barnabas produce greetings");
+        assertThat(node1.run("barnabas consume greetings --group g --max 1")).contains("hello");
+        other.run("! echo hello | barnabas produce greetings --bootstrap-server node2:9092");
+    }
+
+    @Test
+    @TestsPage({"operate/install.md#without-tls-and-authentication", "operate/monitor.md#prometheus-and-grafana"})
+    void aClusterWithoutTlsIsMonitored(Site site) throws IOException {
+        Machine other = site.machine(OTHER_MACHINE);
+        writeSettings(site, "insecure.listeners=true\n");
+        site.open("operate/install.md#without-tls-and-authentication")
+                .next("quorum format")
+                .on(NODES);
+        for (String name : NODES) {
+            site.machine(name).startNode();
+        }
+        site.machine("node1").await("barnabas status | grep '3 nodes'");
 
         other.run("echo hello | barnabas produce greetings --bootstrap-server node2:9092");
         assertThat(other.run("kcat -b node3:9092 -C -t greetings -e -q")).isEqualTo("hello\n");
         other.await("curl --silent --fail http://node3:8081/subjects");
+        other.await("curl --silent --fail http://node1:9090/health");
 
-        Walk monitor = site.open("operate/monitor.md");
-        monitor.next("/health").repeated().on(OTHER_MACHINE);
-        monitor.next("/metrics").repeated().on(OTHER_MACHINE);
+        site.open("operate/monitor.md#prometheus-and-grafana")
+                .next("/metrics")
+                .repeated()
+                .on(OTHER_MACHINE);
         site.machine("node1").run("cd /opt/barnabas/conf/monitoring; ls alerts.yml dashboard.json");
     }
 
+    /** Writes the page's settings on each machine, with the changes that it names. */
+    private static void writeSettings(Site site, String more) throws IOException {
+        String settings = Block.of("operate/install.md#steps").stream()
+                .filter(block -> block.language().equals("properties"))
+                .findFirst()
+                .orElseThrow()
+                .text();
+        for (int id : List.of(1, 2, 3)) {
+            site.machine("node" + id)
+                    .write(
+                            Machine.SETTINGS,
+                            settings.replace("node.id=1", "node.id=" + id)
+                                            .replace("//node1", "//node" + id)
+                                            .replace("zone-1", "zone-" + id)
+                                    + more);
+        }
+    }
+
     @Test
-    @TestsPage("operate/local-cluster.md")
+    @TestsPage("start/quick-start.md#run-a-cluster-in-the-background")
     void aLocalClusterStartsAndStops(Site site) throws IOException {
-        Walk page = site.open("operate/local-cluster.md");
+        Walk page = site.open("start/quick-start.md#run-a-cluster-in-the-background");
         page.next("quorum bootstrap").on("node1");
-        page.next("barnabas status").on("node1");
+        assertThat(site.machine("node1").run("barnabas status")).contains("3 nodes");
         page.next("quorum stop").on("node1");
 
         site.machine("node1").run("! curl --silent http://127.0.0.1:9090/health/live");

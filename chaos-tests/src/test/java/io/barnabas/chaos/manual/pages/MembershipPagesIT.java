@@ -26,26 +26,27 @@ class MembershipPagesIT {
     private static final String NO_AUTOMATIC_MOVES = "balance.mode=off\nbalance.disk.max.percent=100";
 
     @Test
-    @TestsPage({"operate/add-a-node.md", "operate/remove-a-node.md"})
+    @TestsPage({"operate/nodes.md#add-a-node", "operate/nodes.md#remove-a-node"})
     void aNewNodeReplacesAVoter(Site site) throws IOException {
         site.cluster(NO_AUTOMATIC_MOVES, List.of("node1", "node2", "node3"));
         Machine node1 = site.machine("node1");
         node1.run(CREATE_ORDERS);
 
-        Walk add = site.open("operate/add-a-node.md");
-        site.machine("node4").write(Machine.SETTINGS, add.file("properties"));
+        Walk add = site.open("operate/nodes.md#add-a-node");
+        Machine node4 = site.machine("node4");
+        node4.write(Machine.SETTINGS, node1.run("cat " + Machine.SETTINGS));
+        MaintenancePagesIT.change(node4, add.file("properties"));
         add.next("quorum format").on("node4");
-        add.next("node start").inBackgroundOn("node4");
+        node4.startNode();
+        node4.await("curl --silent --fail http://127.0.0.1:9090/health/ready");
         add.next("balance --apply").on("node1");
-        add.next("node list").repeated().varying("live # 3").on("node1");
+        node1.await("barnabas node list | grep -E 'node4 .* live +[0-9]+ +3 '");
         assertThat(node1.run("kcat -b node1:9092 -L -t orders")).containsPattern("isrs: [\\d,]*4");
 
-        Walk remove = site.open("operate/remove-a-node.md");
-        remove.next("--dry-run").varying("orders:# moves to nodes [#, #, #]").on("node1");
+        Walk remove = site.open("operate/nodes.md#remove-a-node");
         remove.next("--keep-running").on("node1");
         site.machine("node3").stop();
         node1.await("barnabas node list >nodes; ! grep node3 nodes");
-        remove.next("node list").varying("live # 4").on("node1");
 
         node1.await("barnabas status");
         assertThat(node1.run("barnabas quorum status"))
@@ -55,7 +56,11 @@ class MembershipPagesIT {
     }
 
     @Test
-    @TestsPage({"operate/rebalance.md", "operate/move-partitions.md", "operate/change-voters.md"})
+    @TestsPage({
+        "operate/rebalance.md#see-and-apply-the-plan",
+        "operate/rebalance.md#move-partitions",
+        "operate/nodes.md#change-the-voters"
+    })
     void replicasAndAVoteMoveToAFourthNode(Site site) throws IOException {
         site.cluster(NO_AUTOMATIC_MOVES, List.of("node1", "node2", "node3"));
         Machine node1 = site.machine("node1");
@@ -69,29 +74,23 @@ class MembershipPagesIT {
         node4.startNode();
         node4.await("curl --silent --fail http://127.0.0.1:9090/health/ready");
 
-        Walk rebalance = site.open("operate/rebalance.md");
+        Walk rebalance = site.open("operate/rebalance.md#see-and-apply-the-plan");
         rebalance
                 .next("barnabas balance")
                 .repeated()
                 .varying("orders:# #,#,# -> #,#,#")
                 .on("node1");
         rebalance.next("--apply").on("node1");
-        rebalance.next("barnabas balance").repeated().on("node1");
 
         node1.run("barnabas partition move orders:0 --to 1,2,3");
-        Walk move = site.open("operate/move-partitions.md");
-        move.next("--dry-run").on("node1");
+        Walk move = site.open("operate/rebalance.md#move-partitions");
         move.next("partition move").on("node1");
-        move.next("partition elect").on("node1");
-        move.next("topic describe").repeated().on("node1");
+        assertThat(node1.run("barnabas topic describe orders")).containsPattern("(?m)^0 .*\\[2, 3, 4]");
 
-        Walk voters = site.open("operate/change-voters.md");
+        Walk voters = site.open("operate/nodes.md#change-the-voters");
         voters.next("add-voter").on("node1");
-        voters.next("--dry-run").on("node1");
-        voters.next("remove-voter").on("node1");
-        voters.next("quorum status").repeated().on("node1");
+        node1.await("barnabas quorum status | grep -E '^3 +listener'");
 
-        rebalance.next("balance.mode=all").on("node1");
         assertThat(node1.run(READ_ORDERS)).hasLineCount(1000);
     }
 }

@@ -39,7 +39,7 @@ class MigrationPagesIT {
         page.next("link status").repeated().on("node1");
         NumberedOrders.send(kafka, 101, 101);
         page.next("--drain").on("node1");
-        page.next("group lag").on("node1");
+        assertThat(node.run("barnabas group lag billing --now")).containsPattern("orders +0 +99 +101 ");
         page.next("link delete").on("node1");
         assertTheGroupContinues(node);
 

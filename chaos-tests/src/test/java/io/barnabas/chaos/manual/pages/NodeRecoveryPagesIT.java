@@ -19,10 +19,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(SiteExtension.class)
 class NodeRecoveryPagesIT {
 
-    private static final String NODE_DOWN = "operate/recover/node-down.md";
-    private static final String JOURNAL_DAMAGED = "operate/recover/journal-damaged.md";
-    private static final String METADATA_LOST = "operate/recover/metadata-lost-on-a-node.md";
-    private static final String CLONED_NODE = "operate/recover/cloned-node.md";
+    private static final String NODE_DOWN = "operate/recover/nodes.md#a-node-is-down";
+    private static final String JOURNAL_DAMAGED = "operate/recover/disks.md#a-journal-is-damaged-or-missing";
+    private static final String METADATA_LOST = "operate/recover/nodes.md#a-node-has-lost-its-metadata";
+    private static final String CLONED_NODE = "operate/recover/nodes.md#a-cloned-node-does-not-start";
     private static final String STATUS = "barnabas status";
 
     @Test
@@ -91,11 +91,12 @@ class NodeRecoveryPagesIT {
         Symptom.of(CLONED_NODE).assertIn(duplicate.output());
 
         Walk page = site.open(CLONED_NODE);
-        page.next("status").repeated().on("node1");
+        site.machine("node1").await(STATUS);
         original.stop();
         page.next("quorum format").on("node4");
-        page.next("node start").inBackgroundOn("node4");
-        page.next("status").repeated().on("node1");
+        clone.startNode();
+        clone.await("curl --silent --fail http://127.0.0.1:9090/health/ready");
+        site.machine("node1").await(STATUS);
         assertThat(site.machine("node1").run("barnabas node list"))
                 .contains("node4")
                 .doesNotContain("node3");

@@ -19,14 +19,14 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class QuickStartPagesIT {
 
     @Test
-    @TestsPage("start/quick-start.md")
+    @TestsPage("start/quick-start.md#steps")
     void oneNodeGrowsToThreeAndSurvivesAKill(Site site) throws IOException {
         Machine machine = site.machine("node1");
         // Stands in for the launcher of a checkout, which builds the distribution and then hands over in the same way.
         machine.write("barnabas", "#!/bin/sh\nBARNABAS_PROGRAM=$0 exec /opt/barnabas/bin/barnabas \"$@\"\n");
         machine.run("chmod +x barnabas");
 
-        Walk page = site.open("start/quick-start.md");
+        Walk page = site.open("start/quick-start.md#steps");
         page.next("start").inBackgroundOn("node1");
         page.next("topic create").on("node1");
         page.next("tail").on("node1");
@@ -46,18 +46,18 @@ class QuickStartPagesIT {
     }
 
     @Test
-    @TestsPage({"operate/grow-with-start.md", "use/connect-a-client.md"})
+    @TestsPage("use/connect-a-client.md")
     void kcatWritesToOneNodeWhoseRecordsThenGetThreeReplicas(Site site) throws IOException {
-        Walk page = site.open("operate/grow-with-start.md");
-        page.next("start").inBackgroundOn("node1");
+        Machine machine = site.machine("node1");
+        machine.inBackground("barnabas start");
+        machine.await("barnabas status");
         assertThat(site.open("use/connect-a-client.md").next("kcat").on("node1"))
                 .contains("two coffees");
-        Commands join = page.next("--join");
-        join.inBackgroundOn("node1");
-        join.varying("127.0.0.1:#").inBackgroundOn("node1");
-        page.restOn("node1");
 
-        assertThat(site.machine("node1").await("barnabas status")).contains("3 nodes");
+        machine.inBackground("barnabas start --nodes 3");
+        machine.await("barnabas status | grep '3 nodes'");
+        assertThat(machine.run("barnabas topic alter --all --replication-factor 3"))
+                .contains("topic:orders: replication factor 3");
     }
 
     @Test

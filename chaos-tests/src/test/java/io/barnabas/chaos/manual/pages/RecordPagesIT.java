@@ -28,7 +28,7 @@ class RecordPagesIT {
         page.next("produce").on("node1");
         assertThat(page.next("tail").on("node1")).doesNotContain("bob");
         assertThat(page.next("consume").on("node1")).contains("coffee", "tea", "cake");
-        page.next("group lag").on("node1");
+        assertThat(site.machine("node1").run("barnabas group lag billing")).containsPattern("orders +0 +3 +3 +0 +ok");
     }
 
     @Test
@@ -42,13 +42,12 @@ class RecordPagesIT {
 
         Walk page = site.open("use/queues.md");
         page.next("share.auto.offset.reset").on("node1");
-        page.next("errors.deadletterqueue").on("node1");
-        page.next("share.retry.backoff").on("node1");
         page.next("--max 2").on("node1");
         page.next("--then reject").on("node1");
         page.next("dead-letters").repeated().on("node1");
         page.next("redrive").on("node1");
-        assertThat(page.next("take").on("node1")).contains("cake");
+        assertThat(site.machine("node1").run("barnabas take orders --group billing --max 1"))
+                .contains("cake");
     }
 
     @Test
@@ -61,8 +60,6 @@ class RecordPagesIT {
         Walk delay = site.open("use/delayed-delivery.md");
         delay.next("delay.enable").on("node1");
         delay.next("--at").on("node1");
-        delay.next("delayed list").on("node1");
-        delay.next("delayed cancel").on("node1");
         delay.next("kcat").on("node1");
         delay.next("tail").repeated().on("node1");
         assertThat(node.run("barnabas delayed list orders")).doesNotContain("remind");

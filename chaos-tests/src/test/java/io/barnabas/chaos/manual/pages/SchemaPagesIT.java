@@ -18,23 +18,27 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class SchemaPagesIT {
 
     @Test
-    @TestsPage({"use/register-a-schema.md", "use/change-a-schema.md", "use/validate-records.md"})
+    @TestsPage({
+        "use/schemas.md#register-a-schema",
+        "use/schemas.md#change-a-schema",
+        "use/schemas.md#reject-records-without-a-schema"
+    })
     void aSchemaIsRegisteredChangedAndEnforced(Site site) throws IOException {
         site.cluster("node1");
         Machine node = site.machine("node1");
         node.run("barnabas topic create orders");
 
-        Walk register = site.open("use/register-a-schema.md");
+        Walk register = site.open("use/schemas.md#register-a-schema");
         node.write("order.avsc", register.file("json"));
         register.restOn("node1");
 
-        Walk change = site.open("use/change-a-schema.md");
+        Walk change = site.open("use/schemas.md#change-a-schema");
         node.write("order.avsc", change.file("json"));
         change.restOn("node1");
 
-        Walk validate = site.open("use/validate-records.md");
+        Walk validate = site.open("use/schemas.md#reject-records-without-a-schema");
         validate.next("config set").on("node1");
-        validate.next("--schema").on("node1");
+        node.run("echo '{\"id\": 2, \"item\": \"coffee\"}' | barnabas produce orders --schema orders-value");
         validate.next("plain text").exits(1).on("node1");
 
         assertThat(node.run("barnabas partition tail orders --from beginning --no-follow --decode"))
@@ -43,7 +47,7 @@ class SchemaPagesIT {
     }
 
     @Test
-    @TestsPage("use/import-schemas.md")
+    @TestsPage("use/schemas.md#import-schemas-from-another-registry")
     void importedSchemasKeepTheirIds(Site site) throws IOException {
         // A Barnabas node stands in for the other registry.
         site.cluster("old-kafka");
@@ -55,7 +59,7 @@ class SchemaPagesIT {
                 """);
         site.cluster("node1");
 
-        site.open("use/import-schemas.md").restOn("node1");
+        site.open("use/schemas.md#import-schemas-from-another-registry").restOn("node1");
 
         assertThat(site.machine("node1")
                         .run("curl --silent --fail http://127.0.0.1:9090/schema-registry/schemas/ids/1"))

@@ -2,6 +2,7 @@ package io.barnabas.chaos.manual.pages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.chaos.manual.site.Block;
 import io.barnabas.chaos.manual.site.Machine;
 import io.barnabas.chaos.manual.site.Site;
 import io.barnabas.chaos.manual.site.SiteExtension;
@@ -19,36 +20,58 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class SecurityPagesIT {
 
     private static final List<String> NODES = List.of("node1", "node2", "node3");
-    private static final String AS_ADMIN = " --client-config admin.properties";
     private static final String SERIAL =
             "openssl s_client -connect localhost:9092 </dev/null 2>/dev/null | openssl x509 -noout -serial";
 
     @Test
-    @TestsPage({"operate/secure-a-cluster.md", "operate/replace-a-certificate.md"})
-    void aNewClusterIsSecuredAndGetsNewCertificates(Site site) throws IOException {
-        Walk page = site.open("operate/secure-a-cluster.md");
-        String settings = page.file("properties");
-        for (int id = 1; id <= NODES.size(); id++) {
-            String name = NODES.get(id - 1);
-            site.machine(name)
-                    .write(
-                            Machine.SETTINGS,
-                            settings.replace("node.id=1", "node.id=" + id)
-                                    .replace("//node1:", "//" + name + ":")
-                                    .replace("zone-1", "zone-" + id));
-        }
-        page.next("--secure").on("node1");
-        page.next("join-token").on("node1");
-        page.next("--join").on("node2", "node3");
-        page.next("node start").inBackgroundOn("node1", "node2", "node3");
-        page.next("admin.properties").on("node1");
-        page.next("status").repeated().on("node1");
-        page.next("profile add").on("node1");
-        page.next("--production").repeated().on("node1");
+    @TestsPage({
+        "operate/security.md#secure-an-existing-cluster",
+        "operate/security.md#manage-users-and-acls",
+        "operate/security.md#renew-the-node-certificates",
+        "operate/security.md#use-your-own-certificate-for-clients"
+    })
+    void anExistingClusterKeepsItsRecordsAndGetsUsersAndNewCertificates(Site site) throws IOException {
+        site.cluster("", NODES);
+        Machine node1 = site.machine("node1");
+        node1.run("barnabas topic create kept --partitions 1; seq 3 | barnabas produce kept");
 
-        Walk certificates = site.open("operate/replace-a-certificate.md");
-        renewCertificates(site, certificates);
-        useCertificateOfAnotherAuthority(site, certificates);
+        NODES.forEach(name -> site.machine(name).stop());
+        site.open("operate/security.md#secure-an-existing-cluster")
+                .next("insecure.listeners")
+                .on("node1", "node2", "node3");
+        node1.run(installStep("--secure"));
+        node1.run(installStep("join-token"));
+        site.machine("node2").run(installStep("<join.token"));
+        site.machine("node3").run(installStep("<join.token"));
+        NODES.forEach(name -> site.machine(name).startNode());
+        node1.await(installStep("profile add"));
+        node1.await("barnabas status");
+        assertThat(node1.run("barnabas tail kept --from beginning --no-follow").lines())
+                .hasSize(3);
+
+        manageUsers(node1, site.open("operate/security.md#manage-users-and-acls"));
+        renewCertificates(site, site.open("operate/security.md#renew-the-node-certificates"));
+        useCertificateOfAnotherAuthority(site, site.open("operate/security.md#use-your-own-certificate-for-clients"));
+    }
+
+    /** Returns the commands of a step of the installation, to which the page refers. */
+    private static String installStep(String text) throws IOException {
+        return Block.of("operate/install.md#steps").stream()
+                .filter(block -> block.isCommands() && block.text().contains(text))
+                .findFirst()
+                .orElseThrow()
+                .text();
+    }
+
+    private static void manageUsers(Machine node1, Walk page) {
+        node1.run("barnabas topic create orders --partitions 1");
+        page.next("user add").on("node1");
+        node1.run("echo first | barnabas produce orders --client-config anna.properties");
+        assertThat(node1.run("barnabas consume orders --group billing --max 1 --client-config anna.properties"))
+                .contains("first");
+        page.next("acl add").on("node1");
+        node1.run("barnabas user passwd anna; barnabas user remove anna");
+        assertThat(node1.run("barnabas user list; barnabas acl list")).doesNotContain("anna");
     }
 
     private static void renewCertificates(Site site, Walk page) {
@@ -58,7 +81,6 @@ class SecurityPagesIT {
         page.next("renew-certificate").on("node1");
         page.next("join-token").on("node1");
         page.next("--token").on("node2", "node3");
-        page.next("-enddate").on("node1", "node2", "node3");
 
         for (String name : NODES) {
             Site.await()
@@ -77,40 +99,7 @@ class SecurityPagesIT {
                 """);
 
         page.next("config set").on("node1");
-        page.next("-issuer").repeated().on("node1");
-    }
-
-    @Test
-    @TestsPage({"operate/secure-an-existing-cluster.md", "operate/users-and-acls.md"})
-    void anExistingClusterKeepsItsRecordsAndGetsUsers(Site site) throws IOException {
-        site.cluster("", NODES);
-        Machine node1 = site.machine("node1");
-        node1.run("barnabas topic create kept --partitions 1; seq 3 | barnabas produce kept");
-
-        Walk page = site.open("operate/secure-an-existing-cluster.md");
-        NODES.forEach(name -> site.machine(name).stop());
-        page.next("insecure.listeners").on("node1", "node2", "node3");
-        page.next("--secure").on("node1");
-        page.next("join-token").on("node1");
-        page.next("--join").on("node2", "node3");
-        page.next("node start").inBackgroundOn("node1", "node2", "node3");
-        page.next("status").repeated().on("node1");
-
-        assertThat(node1.run("barnabas partition tail kept --from beginning --no-follow" + AS_ADMIN)
-                        .lines())
-                .hasSize(3);
-        node1.run("barnabas topic create orders --partitions 1" + AS_ADMIN);
-        manageUsers(site.open("operate/users-and-acls.md"));
-    }
-
-    private static void manageUsers(Walk page) {
-        page.next("user add").on("node1");
-        page.next("produce").on("node1");
-        page.next("acl add").on("node1");
-        page.next("acl list").on("node1");
-        page.next("access explain").on("node1");
-        page.next("user passwd").on("node1");
-        page.next("user remove").on("node1");
-        assertThat(page.next("user list").on("node1")).doesNotContain("anna");
+        site.machine("node1").await(SERIAL.replace("-serial", "-issuer | grep 'Example CA'"));
+        site.machine("node1").await("barnabas status");
     }
 }

@@ -20,31 +20,31 @@ class SettingsPagesIT {
     @Test
     @TestsPage({
         "operate/change-settings.md",
-        "operate/change-log-levels.md",
-        "operate/throttle-replication.md",
-        "operate/quotas.md"
+        "operate/rebalance.md#throttle-replication",
+        "operate/security.md#limit-clients-with-quotas"
     })
     void settingsAndQuotasChangeWhileNodesRun(Site site) throws IOException {
         site.cluster("node1", "node2");
         Machine node1 = site.machine("node1");
         node1.run("barnabas topic create orders --partitions 6");
 
-        site.open("operate/throttle-replication.md").restOn("node1");
-        site.open("operate/change-log-levels.md").restOn("node1");
+        site.open("operate/rebalance.md#throttle-replication").restOn("node1");
 
         Walk page = site.open("operate/change-settings.md");
         page.next("config set").on("node1");
-        page.next("config describe").repeated().on("node1");
-        page.next("config unset").on("node1");
+        node1.await("barnabas config describe node:2 | grep -E '^max.connections +2000 +node'");
+        page.next("loggers").on("node1");
+        assertThat(node1.run("barnabas config describe loggers:1")).containsPattern("io.barnabas.log +DEBUG");
         node1.run("barnabas config set nodes max.connections.per.ip.overrides=node5:1 max.connections.per.ip=0");
         page.next("curl").on("node1");
         assertThat(node1.await("barnabas config describe nodes")).doesNotContain("max.connections.per.ip ");
 
-        site.open("operate/quotas.md").restOn("node1");
+        site.open("operate/security.md#limit-clients-with-quotas").restOn("node1");
+        assertThat(node1.run("barnabas quota list")).contains("user:anna", "address:10.0.0.7");
     }
 
     @Test
-    @TestsPage({"operate/configuration-as-code.md", "operate/collect-client-metrics.md"})
+    @TestsPage({"operate/configuration-as-code.md", "operate/monitor.md#client-metrics"})
     void aFileIsAppliedAndClientsReportMetrics(Site site) throws IOException {
         site.cluster("node1");
         Machine node1 = site.machine("node1");
@@ -56,7 +56,7 @@ class SettingsPagesIT {
         page.restOn("node1");
         assertThat(node1.run("barnabas topic list")).contains("payments");
 
-        Walk metrics = site.open("operate/collect-client-metrics.md");
+        Walk metrics = site.open("operate/monitor.md#client-metrics");
         metrics.next("config set").on("node1");
         node1.write("Reporter.java", """
                 void main() throws Exception {

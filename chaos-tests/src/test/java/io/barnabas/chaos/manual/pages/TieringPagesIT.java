@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class TieringPagesIT {
 
     @Test
-    @TestsPage({"operate/tiered-storage.md", "operate/move-to-another-bucket.md"})
+    @TestsPage("operate/tiered-storage.md")
     void aTieredTopicSurvivesAMoveAndTheLossOfItsBucket(Site site) throws IOException {
         site.cluster("node1");
         Machine node = site.machine("node1");
@@ -26,25 +26,21 @@ class TieringPagesIT {
         node.run("barnabas topic create orders --partitions 1");
         NumberedOrders.send(node, 1, 1000);
 
-        Walk tiering = site.open("operate/tiered-storage.md");
-        tiering.next("storage.url").on("node1");
-        tiering.next("remote.storage.enable").on("node1");
-        tiering.next("partition describe").repeated().on("node1");
+        Walk page = site.open("operate/tiered-storage.md");
+        page.next("storage.url").on("node1");
+        page.next("remote.storage.enable").on("node1");
+        page.next("partition describe").repeated().on("node1");
 
-        Walk move = site.open("operate/move-to-another-bucket.md");
-        move.next("remote.log.copy.disable=true").on("node1");
+        page.next("remote.log.copy.disable=true").on("node1");
         // A temporary file of a metadata backup can vanish during the copy.
-        move.next("cp -a").repeated().on("node1");
-        move.next("storage.url").on("node1");
-        move.next("remote.log.copy.disable=false").on("node1");
+        page.next("cp -a").repeated().on("node1");
+        page.next("storage.url").on("node1");
         node.run("mv /mnt/shared/barnabas /mnt/shared/deleted");
-        move.next("--dry-run").repeated().on("node1");
+        page.next("--dry-run").repeated().on("node1");
 
         node.run("mv /mnt/shared/barnabas-new /mnt/shared/lost");
-        move.next("remote.storage.enable=false").on("node1");
-        move.next("storage.url").on("node1");
-        move.next("remote.storage.enable=true").on("node1");
-        move.next("barnabas status").repeated().on("node1");
+        page.next("remote.storage.enable=false").on("node1");
+        node.await("barnabas status | grep 'barnabas-empty: 1 partition.* no upload lag'");
         assertThat(NumberedOrders.readAll(node, "orders")).hasSize(1000).isSorted();
         node.await("barnabas restore file:///mnt/shared/barnabas-empty --dry-run --backup-only"
                 + " | grep -E '^orders +0 +0 +1000 '");

@@ -29,27 +29,29 @@ class UpgradePagesIT {
     private static final String NEWEST_LEVEL = "FeatureLevels.NEWEST";
 
     @Test
-    @TestsPage({"operate/upgrade.md", "operate/roll-back.md"})
+    @TestsPage({"operate/upgrade.md#steps", "operate/upgrade.md#roll-back"})
     void aNodeGoesBackAndThenAllAreUpgraded(Site site) throws IOException {
         installPreviousRelease(site);
         site.cluster("", NODES);
         Machine node1 = site.machine("node1");
         node1.run("barnabas topic create orders --partitions 3; seq 100 | barnabas produce orders");
 
-        Walk upgrade = site.open("operate/upgrade.md");
-        upgrade.next("status").on("node1");
-        Replacement install = Replacement.of(site, upgrade);
+        Walk upgrade = site.open("operate/upgrade.md#steps");
+        Replacement install = new Replacement(
+                site,
+                upgrade.next("/opt/barnabas.previous"),
+                upgrade.next("/health/ready").repeated());
         install.on("node1");
+        assertThat(node1.run("barnabas upgrade status")).contains("under way");
 
-        Walk rollBack = site.open("operate/roll-back.md");
-        rollBack.next("upgrade status").on("node1");
-        Replacement.of(site, rollBack).on("node1");
-        assertThat(rollBack.next("upgrade status").on("node1")).contains("finished");
+        Commands rollBack = site.open("operate/upgrade.md#roll-back").next("/opt/barnabas.previous");
+        new Replacement(site, rollBack, install.check()).on("node1");
+        assertThat(node1.run("barnabas upgrade status")).contains("finished");
 
         NODES.forEach(install::on);
         upgrade.next("upgrade status").on("node1");
         upgrade.next("upgrade finish").on("node1");
-        upgrade.next("upgrade status").repeated().on("node1");
+        node1.await("barnabas upgrade status | grep finished");
         assertThat(node1.run("barnabas partition tail orders --from beginning --no-follow")
                         .lines())
                 .hasSize(100);
@@ -60,20 +62,12 @@ class UpgradePagesIT {
     }
 
     /** The steps of a page that replace the release on one machine. */
-    private record Replacement(Site site, Commands install, Commands start, Commands check) {
-
-        static Replacement of(Site site, Walk page) {
-            return new Replacement(
-                    site,
-                    page.next("/opt/barnabas.previous"),
-                    page.next("node start").varying("node # serves"),
-                    page.next("/health/ready").repeated());
-        }
+    private record Replacement(Site site, Commands install, Commands check) {
 
         void on(String machine) {
             site.machine(machine).stop();
             install.on(machine);
-            start.inBackgroundOn(machine);
+            site.machine(machine).startNode();
             check.on(machine);
         }
     }

@@ -73,7 +73,7 @@ class SettingsReferenceTest {
                 "topic settings",
                 table(byName(TopicConfigs.all()), SettingsReferenceTest::nodeDefault));
         Generated.checkPart(
-                "group-settings.md",
+                "topic-settings.md",
                 "group settings",
                 table(byName(GroupConfigs.all()), SettingsReferenceTest::nodeDefault));
     }
@@ -81,11 +81,11 @@ class SettingsReferenceTest {
     @Test
     void theDynamicSettingsAreCurrent() throws IOException {
         Generated.checkPart(
-                "dynamic-settings.md",
+                "node-settings.md",
                 "dynamic settings",
                 table(DynamicKeys.onlyDynamic().values(), SettingsReferenceTest::scope));
         Generated.checkPart(
-                "dynamic-settings.md",
+                "node-settings.md",
                 "client metrics settings",
                 table(ClientMetricsConfigs.all().values(), _ -> ""));
     }

@@ -1,7 +1,6 @@
 package io.barnabas.chaos.manual.site;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,15 +23,17 @@ public record Block(String place, String language, String text, ShownOutput outp
     private static final Parser PARSER =
             Parser.builder().includeSourceSpans(IncludeSourceSpans.BLOCKS).build();
 
-    /** Reads the blocks of a page, whose path is relative to {@link #DOCS}. */
-    public static List<Block> of(String page) throws IOException {
+    /** Reads the blocks of a page or a {@link Section}. */
+    public static List<Block> of(String address) throws IOException {
+        Section section = Section.of(address);
         List<Block> blocks = new ArrayList<>();
-        PARSER.parse(Files.readString(DOCS.resolve(page))).accept(new AbstractVisitor() {
+        PARSER.parse(section.text()).accept(new AbstractVisitor() {
             @Override
             public void visit(FencedCodeBlock fence) {
                 if (!fence.getInfo().equals("text")) {
-                    int line = fence.getSourceSpans().getFirst().getLineIndex() + 1;
-                    blocks.add(new Block(page + ":" + line, fence.getInfo(), fence.getLiteral(), new ShownOutput("")));
+                    int line = fence.getSourceSpans().getFirst().getLineIndex() + section.firstLine();
+                    blocks.add(new Block(
+                            section.page() + ":" + line, fence.getInfo(), fence.getLiteral(), new ShownOutput("")));
                 } else if (!blocks.isEmpty()) {
                     blocks.add(blocks.removeLast().showing(fence.getLiteral()));
                 }

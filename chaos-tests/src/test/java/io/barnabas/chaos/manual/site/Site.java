@@ -59,7 +59,7 @@ public final class Site {
         return machines.computeIfAbsent(name, unused -> new Machine(this, name));
     }
 
-    /** Opens a page. The test fails at its end unless it has run or skipped all commands of the page. */
+    /** Opens a page or a {@link Section}. The test fails at its end unless it has run or skipped all its commands. */
     public Walk open(String page) throws IOException {
         assertThat(testedPages).as("the pages in @TestsPage").contains(page);
         Walk walk = new Walk(this, page);

@@ -3,18 +3,17 @@ package io.barnabas.chaos.manual.site;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The output or log line by which a reader recognises a failure: the first block of a recovery page. */
+/** The output or log line by which a reader recognises a failure: the first block of a recovery page or section. */
 public record Symptom(String page, ShownOutput shown) {
 
     private static final Pattern FIRST_BLOCK = Pattern.compile("```(\\w*)\n(.*?)```", Pattern.DOTALL);
 
-    /** Reads the symptom of a page, whose path is relative to {@link Block#DOCS}. */
+    /** Reads the symptom of a page or a {@link Section}. */
     public static Symptom of(String page) throws IOException {
-        Matcher block = FIRST_BLOCK.matcher(Files.readString(Block.DOCS.resolve(page)));
+        Matcher block = FIRST_BLOCK.matcher(Section.of(page).text());
         assertThat(block.find() && block.group(1).equals("text"))
                 .as("%s starts with a block of output", page)
                 .isTrue();

@@ -34,8 +34,8 @@ class ConfigurationParserTest {
 
     @Test
     void theExampleOfTheManualIsApplied() throws IOException {
-        String manual = Files.readString(Path.of("../docs/reference/configuration-file.md"));
-        String example = manual.substring(manual.indexOf("```yaml\n") + 8, manual.indexOf("...\n```") + 4);
+        String manual = Files.readString(Path.of("../docs/operate/configuration-as-code.md"));
+        String example = manual.substring(manual.lastIndexOf("```yaml\n") + 8, manual.lastIndexOf("...\n```") + 4);
         Configuration file = FakeCluster.parse(example).configuration();
 
         assertThat(file.sections()).containsExactly(Section.values());

@@ -9,7 +9,7 @@ import org.jspecify.annotations.NullMarked;
 /**
  * The time limits of one Raft group on one node. Stands in for Ratis' class of this name, whose limits never change.
  * Here the times after which a follower misses its leader, and a leader its followers, can be lengthened while the
- * group runs (docs/contribute/decisions/replaced-ratis-classes.md).
+ * group runs (docs/contribute/library-internals.md#replaced-classes).
  *
  * <p>This class must come first on the class path, like the others in the same jar.
  */

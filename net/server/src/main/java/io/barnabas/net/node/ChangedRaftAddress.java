@@ -36,6 +36,6 @@ final class ChangedRaftAddress {
                                 + " put their new addresses into quorum.voters. If they run an earlier release, leave this"
                                 + " node running, run 'barnabas quorum remove-voter " + node
                                 + "', and when the node is serving, run 'barnabas quorum add-voter " + node
-                                + "'; see docs/operate/change-a-node-address.md");
+                                + "'; see docs/operate/nodes.md#change-the-address-of-a-node");
     }
 }

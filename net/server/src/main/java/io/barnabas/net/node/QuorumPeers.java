@@ -162,7 +162,7 @@ final class QuorumPeers implements KnownPeers, PeerDirectory.Events, AutoCloseab
         inBackground(() -> stop.accept("this node has created a new cluster, but node " + node
                 + " expects it in an older cluster with the same id. Its data directories hold the only copy of"
                 + " what clients have written since. To return to the old cluster, move their contents elsewhere;"
-                + " see docs/operate/recover/metadata-lost-on-a-node.md. To keep the new cluster instead, stop the"
+                + " see docs/operate/recover/nodes.md#a-node-cannot-join-the-quorum. To keep the new cluster instead, stop the"
                 + " nodes of the old cluster"));
     }
 
@@ -211,7 +211,7 @@ final class QuorumPeers implements KnownPeers, PeerDirectory.Events, AutoCloseab
                 + " other process, stop it, keep its data, and format new directories here."
                 + " To run a clone of the whole"
                 + " cluster, list all its nodes with their new addresses in quorum.voters, and delete " + duplicateMark
-                + "; see docs/operate/recover/cloned-node.md";
+                + "; see docs/operate/recover/nodes.md#a-cloned-node-does-not-start";
     }
 
     private void inBackground(Runnable task) {

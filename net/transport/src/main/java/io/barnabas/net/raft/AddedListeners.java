@@ -9,7 +9,7 @@ import org.apache.ratis.server.leader.LeaderState;
 /**
  * Ends the bootstrap of a listener that has been added to the configuration. Ratis 3.3 does this only for voters. When a
  * later membership change fails, it stops the appenders of all members that are still bootstrapping, and such a listener
- * would receive no further entry from this leader (docs/contribute/ratis.md).
+ * would receive no further entry from this leader (docs/contribute/library-internals.md#known-problems).
  */
 final class AddedListeners {
 

@@ -34,7 +34,7 @@ final class LostCommits {
             LOG.error(
                     "node {} leads the metadata quorum, but lacks entry {}, which this node has committed. A voter has"
                             + " run on an outdated disk, and changes of the metadata are lost. This node cannot follow"
-                            + " the leader; see docs/operate/recover/metadata-lost-on-a-node.md",
+                            + " the leader; see docs/operate/recover/nodes.md#a-node-cannot-join-the-quorum",
                     rejected.getServerRequest().getRequestorId().toStringUtf8(),
                     conflict.get().getIndex());
         }

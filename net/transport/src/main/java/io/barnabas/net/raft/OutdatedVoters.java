@@ -118,7 +118,7 @@ final class OutdatedVoters {
             LOG.warn(
                     "node {} runs on an outdated disk: its metadata ends at entry {}, but it has had later entries. Until it"
                             + " has caught up, its vote counts only together with those of nodes {}; see"
-                            + " docs/operate/recover/metadata-lost-on-a-node.md",
+                            + " docs/operate/recover/nodes.md#a-node-cannot-join-the-quorum",
                     voter,
                     last.getIndex(),
                     others);

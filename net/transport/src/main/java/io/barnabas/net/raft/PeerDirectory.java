@@ -125,7 +125,7 @@ public final class PeerDirectory extends PeerPolicy {
     CompletableFuture<Optional<String>> greeted(Hello hello, Channel channel, Probe probe) {
         if (!sharesFounding(hello)) {
             return refuse("the two nodes have the same cluster id, but their clusters were created separately; see"
-                    + " docs/operate/recover/metadata-lost-on-a-node.md");
+                    + " docs/operate/recover/nodes.md#a-node-cannot-join-the-quorum");
         }
         String address = hello.fields().get(Hello.ADDRESS);
         String announced = hello.fields().get(Hello.PROCESS);

@@ -7,7 +7,7 @@ import org.apache.ratis.server.RaftServer;
 
 /**
  * Prevents a deadlock when an entry makes a listener a voter. Ratis 3.3 then holds the division's lock while it waits for the
- * listener's election timer to end, and the timer may be waiting for that lock (docs/contribute/ratis.md).
+ * listener's election timer to end, and the timer may be waiting for that lock (docs/contribute/library-internals.md#known-problems).
  */
 final class PromotedListeners {
 

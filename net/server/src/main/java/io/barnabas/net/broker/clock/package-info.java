@@ -1,4 +1,4 @@
-/** The time of day on which the nodes agree; see docs/contribute/decisions/cluster-time.md. */
+/** The time of day on which the nodes agree; see docs/contribute/decisions/replication.md#nodes-use-the-clusters-time. */
 @NullMarked
 package io.barnabas.net.broker.clock;
 

@@ -103,7 +103,7 @@ public final class StorageSetup {
     private static String movingAdvice(String topic) {
         return " (topic '" + topic
                 + "' has records in remote storage, so the new location needs a copy of them; if the old"
-                + " location is permanently lost, see docs/operate/recover/remote-storage-unavailable.md)";
+                + " location is permanently lost, see docs/operate/tiered-storage.md#if-the-old-bucket-is-lost)";
     }
 
     /** The upload of the schemas has no switch, so the setting that allows switching it off gives their objects up. */

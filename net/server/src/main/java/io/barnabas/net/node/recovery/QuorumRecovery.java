@@ -77,7 +77,7 @@ public final class QuorumRecovery implements AutoCloseable {
     private static IOException noMetadata(Path storage) {
         return new IOException(
                 storage + " contains no metadata of a cluster that includes this node. Run the command on a node"
-                        + " whose disks are intact; if there is none, see docs/operate/restore-a-cluster.md");
+                        + " whose disks are intact; if there is none, see docs/operate/back-up.md#restore-a-cluster");
     }
 
     /**

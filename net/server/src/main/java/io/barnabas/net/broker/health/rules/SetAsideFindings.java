@@ -44,6 +44,6 @@ final class SetAsideFindings {
                         "The remote storage keeps directories that no topic uses, and that may hold the last copy of records: "
                                 + String.join(", ", kept)
                                 + (kept.size() < StorageCondition.Backup.MAX_KEPT ? "." : ", and perhaps more."),
-                        "Restore their records, or delete the directories; see docs/reference/backups.md"));
+                        "Restore their records, or delete the directories; see docs/operate/back-up.md"));
     }
 }

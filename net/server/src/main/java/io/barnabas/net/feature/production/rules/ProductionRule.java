@@ -68,7 +68,7 @@ public final class ProductionRule {
                                 NodeSetup::openListeners,
                                 (nodes, listener) -> new Objection(
                                         "On " + nodes + ", " + listener + ".",
-                                        "Follow docs/operate/secure-an-existing-cluster.md, and remove the settings that open the cluster"))),
+                                        "Follow docs/operate/security.md#secure-an-existing-cluster, and remove the settings that open the cluster"))),
                 check(
                         "certificates",
                         "No certificate expires within 30 days",
@@ -76,7 +76,7 @@ public final class ProductionRule {
                                 NodeSetup::certificates,
                                 (nodes, complaint) -> new Objection(
                                         "On " + nodes + ", " + complaint + ".",
-                                        "Renew it with 'barnabas quorum renew-certificate', or see docs/operate/replace-a-certificate.md"))),
+                                        "Renew it with 'barnabas quorum renew-certificate', or see docs/operate/security.md#renew-the-node-certificates"))),
                 check(
                         "heap",
                         "Every node has a heap of at least 1 GB",
@@ -144,7 +144,7 @@ public final class ProductionRule {
         } else if (cluster.nodes().size() < REDUNDANT) {
             found.add(new Objection(
                     "The cluster has " + Words.count(cluster.nodes().size(), "node") + ", so it stops when one fails.",
-                    "Add nodes on other machines; see docs/operate/add-a-node.md"));
+                    "Add nodes on other machines; see docs/operate/nodes.md#add-a-node"));
         } else if (voters().size() < REDUNDANT) {
             found.add(new Objection(
                     "The metadata quorum has " + Words.count(voters().size(), "voter")
@@ -235,7 +235,7 @@ public final class ProductionRule {
         crowded.apply(voters().stream().map(Node::id).toList())
                 .ifPresent(rack -> found.add(new Objection(
                         "The loss of rack " + rack + " stops the metadata quorum.",
-                        "Run the voters in three racks; see docs/operate/change-voters.md")));
+                        "Run the voters in three racks; see docs/operate/nodes.md#change-the-voters")));
         ofTopics(
                         topic -> topic.replicas().stream()
                                 .anyMatch(nodes -> crowded.apply(nodes).isPresent()),

@@ -54,7 +54,7 @@ function Link({ link, refresh }) {
     <${Topics} link=${link} />
     <${Command} words=${[...words('status', link), '--partitions']} />
     ${isMirroring(link) && html`<${Orders} link=${link} refresh=${refresh} onFailover=${setReport} />`}
-    ${link.state === 'failed_over' && html`<p>Clients can write to these topics. To return to the source cluster, see <a href="manual/operate/fail-back.html">Fail back after a failover</a>.</p>`}
+    ${link.state === 'failed_over' && html`<p>Clients can write to these topics. To return to the source cluster, see <a href="manual/operate/standby.html#fail-back">Fail back after a failover</a>.</p>`}
   </section>`
 }
 

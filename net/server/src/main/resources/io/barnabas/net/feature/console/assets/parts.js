@@ -78,8 +78,8 @@ export const Failure = ({ error, isAgain }) => error
 export const Title = ({ text, children }) => html`<div class="title"><h1 class="name">${text}</h1>${children}</div>`
 
 /** A sentence of a node, whose commands are in single quotes and whose pages of the manual are paths. */
-export const Advice = ({ text }) => text.split(/('barnabas [^']*'|docs\/[\w/-]+\.md)/).map((part, i) => i % 2 === 0 ? part
-  : part.startsWith('docs/') ? html`<a href=${part.replace('docs/', 'manual/').replace(/md$/, 'html')}>the manual</a>` : html`<code>${part.slice(1, -1)}</code>`)
+export const Advice = ({ text }) => text.split(/('barnabas [^']*'|docs\/[\w/-]+\.md(?:#[\w-]+)?)/).map((part, i) => i % 2 === 0 ? part
+  : part.startsWith('docs/') ? html`<a href=${part.replace('docs/', 'manual/').replace('.md', '.html')}>the manual</a>` : html`<code>${part.slice(1, -1)}</code>`)
 
 /** Says what a page lacks while nodes do not answer. */
 export const Silent = ({ nodes, lacks }) => nodes.length > 0 && html`<div class="state warn" role="status">
