@@ -27,7 +27,7 @@
 
   <properties>
     <!-- The version of everything, which stands nowhere else. -->
-    <revision>0.2.0</revision>
+    <revision>0.3.0</revision>
     <!-- The distribution's directory below cli/target; ./barnabas builds beside the one from which nodes may be running. -->
     <distribution>barnabas-${project.version}</distribution>
     <!-- ./barnabas runs from the directory, and needs no archive of it. -->
