@@ -179,6 +179,12 @@ async function main() {
   await page.locator('#found').getByText('A disk is full').first().waitFor()
   await page.keyboard.press('Enter')
   await see('Delete old records instead')
+  // Addresses of earlier releases: a page that has moved, one of its sections, and a section that has left its page.
+  for (const [old, now] of [['operate/add-a-node.html', 'operate/nodes.html#add-a-node'], ['reference/balancing.html#voters', 'operate/nodes.html#change-the-voters'],
+    ['start/concepts.html#transactions', 'use/groups-and-transactions.html#transactions']]) {
+    await page.goto(`${base}/manual/${old}`, { waitUntil: 'commit' })
+    await page.waitForURL(`${base}/manual/${now}`)
+  }
   await page.goto(base)
 
   // A topic whose records are gone says how long it keeps them.
@@ -224,6 +230,7 @@ async function main() {
   await go('Overview')
   await see('down or unreachable', 30000)
   await see('billing')
+  await see('No other node can take the replicas of node 3', 30000)
   await shoot('node-away')
   await go('Topics')
   await see('under-replicated')

@@ -95,13 +95,25 @@ public final class Planner {
 
     /** Says what becomes of the replicas of a fenced node. It may be running behind a fault of the network. */
     private String outlook(Host away) {
-        boolean hasTarget = layout.partitions.stream()
-                .anyMatch(partition ->
-                        partition.isOn(away) && !layout.open.stream().allMatch(partition::isOn));
-        long leftMs = input.settings().healAfterMs() - input.awayMs().getOrDefault(away.id, 0L);
-        return hasTarget
-                ? "Unless node " + away.id + " returns, its replicas are rebuilt on other nodes in " + inWords(leftMs)
-                        + " (balance.heal.after.ms)"
+        List<Placed> affected = layout.partitions.stream()
+                .filter(partition -> partition.isOn(away))
+                .toList();
+        List<Placed> withTarget = affected.stream()
+                .filter(partition -> !layout.open.stream().allMatch(partition::isOn))
+                .toList();
+        long rebuilt = withTarget.stream()
+                .filter(partition -> partition.freedom != Freedom.OFFLINE)
+                .count();
+        if (rebuilt > 0) {
+            long leftMs = input.settings().healAfterMs() - input.awayMs().getOrDefault(away.id, 0L);
+            String which = rebuilt == affected.size()
+                    ? "its replicas are"
+                    : rebuilt + " of its " + affected.size() + " replicas " + (rebuilt == 1 ? "is" : "are");
+            return "Unless node " + away.id + " returns, " + which + " rebuilt on other nodes in " + inWords(leftMs)
+                    + " (balance.heal.after.ms)";
+        }
+        return withTarget.size() == affected.size()
+                ? "The replicas of node " + away.id + " cannot be rebuilt while their partitions have no leader"
                 : "No other node can take the replicas of node " + away.id
                         + ". If it will not return, add a node with 'barnabas start --join'";
     }

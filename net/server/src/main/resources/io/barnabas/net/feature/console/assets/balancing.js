@@ -60,7 +60,7 @@ export function BalancingSummary() {
   const { answer: report } = useAnswer(() => get(BALANCE).catch(() => undefined), [], 10000)
   const urgent = report ? report.obstacles.filter(one => URGENT.includes(one.goal)) : []
   if (!report || !isMoving(report) && urgent.length === 0) return null
-  return html`<div class=${urgent.some(one => one.kind === 'blocked') ? 'state warn' : 'state'} role="status"><div>
+  return html`<div class=${urgent.some(one => one.kind !== 'note') ? 'state warn' : 'state'} role="status"><div>
     ${isMoving(report) && html`<div>${progressText(report.progress)}</div>`}
     ${urgent.map(one => html`<div class="long">${one.text}.</div>`)}
     <a class="help" href="#/balancing">Show the moves</a></div></div>`

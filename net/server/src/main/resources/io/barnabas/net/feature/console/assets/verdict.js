@@ -1,7 +1,7 @@
 // The nodes' verdict on the health of the cluster. The console shows it, and judges nothing itself.
 import { html } from './vendor/preact-htm.js'
 import { get } from './api.js'
-import { count, useAnswer } from './parts.js'
+import { Advice, count, useAnswer } from './parts.js'
 
 /** The state of the request for the verdict. A verdict that could not be renewed is dropped, since it may be wrong by now. */
 export function useVerdict() {
@@ -12,7 +12,7 @@ export function useVerdict() {
 const STYLES = { error: 'bad', degraded: 'warn', warning: 'warn', ok: '' }
 
 const Lines = ({ findings }) => findings.map(one => html`
-  <div class="long">${one.text} ${one.advice && html`<span class="help">${one.advice}.</span>`}</div>`)
+  <div class="long">${one.text} ${one.advice && html`<span class="help"><${Advice} text=${one.advice} />.</span>`}</div>`)
 
 /** The overview's summary: all findings but the notes. */
 export function Summary({ verdict }) {

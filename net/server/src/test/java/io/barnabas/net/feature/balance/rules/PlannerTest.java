@@ -115,6 +115,19 @@ class PlannerTest {
     }
 
     @Test
+    void healingIsPromisedOnlyForReplicasThatHaveASourceAndATarget() {
+        cluster.nodes(1, 2, 3, 4).topic("single", 1, 1, List.of(List.of(4)), () -> ONE_GB);
+        cluster.topic("everywhere", 1, 4, List.of(List.of(1, 2, 3, 4)), () -> ONE_GB);
+        cluster.kill(4);
+        assertThat(obstacles(Obstacle.Kind.WAITING).getFirst()).startsWith("No other node can take");
+
+        cluster.restart(4);
+        cluster.topic("usual", 1, 3, List.of(List.of(1, 2, 4)), () -> ONE_GB);
+        cluster.kill(4);
+        assertThat(obstacles(Obstacle.Kind.WAITING).getFirst()).contains("1 of its 3 replicas is rebuilt");
+    }
+
+    @Test
     void threeNodesHealWhenAFourthJoins() {
         cluster.nodes(1, 2, 3).topic("a", 2, 3, () -> ONE_GB);
         cluster.kill(3);
