@@ -122,7 +122,9 @@ final class GroupLagCommand implements Runnable {
                 positions = look(group);
             }
             output.rows(out, rows(positions));
-            warnOfOtherPartitions(admin, positions.keySet());
+            if (!output.isJson()) {
+                warnOfOtherPartitions(admin, positions.keySet());
+            }
         }
     }
 
