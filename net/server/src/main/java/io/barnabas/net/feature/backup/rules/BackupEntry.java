@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One line of a metadata backup. The names of the components are those in the JSON, so none may change;
- * {@code docs/operate/back-up.md} describes them.
+ * {@code docs/reference/formats.md} describes them.
  */
 public sealed interface BackupEntry {
 
