@@ -33,13 +33,15 @@ import org.apache.kafka.common.errors.TimeoutException;
  */
 public final class RemoteWait implements AutoCloseable {
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+    /** How long a consumer stands still before the leaders are asked. */
+    private static final Duration STALL = Duration.ofSeconds(3);
 
     /** The position of a consumer that is still looking up its first offset. */
     private static final long UNKNOWN = -1;
 
     private final Function<Map<TopicPartition, Long>, Optional<String>> diagnosis;
     private final PrintWriter err;
+    private final Duration stall;
     private final Set<String> told = ConcurrentHashMap.newKeySet();
     private Map<TopicPartition, Long> behind = Map.of();
     private long checkedNanos = System.nanoTime();
@@ -47,22 +49,23 @@ public final class RemoteWait implements AutoCloseable {
     private volatile boolean isClosed;
 
     public RemoteWait(ClusterClient cluster, PrintWriter err) {
-        this(positions -> diagnose(cluster, positions), err);
+        this(positions -> diagnose(cluster, positions), err, STALL);
     }
 
-    private RemoteWait(Function<Map<TopicPartition, Long>, Optional<String>> diagnosis, PrintWriter err) {
+    RemoteWait(Function<Map<TopicPartition, Long>, Optional<String>> diagnosis, PrintWriter err, Duration stall) {
         this.diagnosis = diagnosis;
         this.err = err;
+        this.stall = stall;
     }
 
     /** Returns a watch for topics that are not tiered. */
     static RemoteWait none() {
-        return new RemoteWait(positions -> Optional.empty(), new PrintWriter(Writer.nullWriter()));
+        return new RemoteWait(positions -> Optional.empty(), new PrintWriter(Writer.nullWriter()), STALL);
     }
 
     /** Notes the consumer's positions; called between polls. The leaders are asked on another thread. */
     void check(Consumer<?, ?> consumer) {
-        if (System.nanoTime() - checkedNanos < TIMEOUT.toNanos()) {
+        if (System.nanoTime() - checkedNanos < stall.toNanos()) {
             return;
         }
         checkedNanos = System.nanoTime();
@@ -95,23 +98,26 @@ public final class RemoteWait implements AutoCloseable {
         return positions;
     }
 
-    /** Runs a lookup of offsets, and repeats it after a timeout for as long as the remote storage is the cause. */
+    /**
+     * Runs a lookup of offsets, and repeats it after a timeout if it has waited for the remote storage. That includes a storage
+     * that came back too late for this attempt.
+     */
     <T> T lookUp(Collection<TopicPartition> partitions, Supplier<T> lookup) {
         Map<TopicPartition, Long> positions = new HashMap<>();
         partitions.forEach(partition -> positions.put(partition, UNKNOWN));
         while (true) {
-            CompletableFuture<?> later = CompletableFuture.runAsync(
+            CompletableFuture<Boolean> hasWaited = CompletableFuture.supplyAsync(
                     () -> explain(positions),
                     CompletableFuture.delayedExecutor(
-                            TIMEOUT.toMillis(), TimeUnit.MILLISECONDS, Thread::startVirtualThread));
+                            stall.toMillis(), TimeUnit.MILLISECONDS, Thread::startVirtualThread));
             try {
                 return lookup.get();
             } catch (TimeoutException e) {
-                if (!explain(positions)) {
+                if (!hasWaited.join() && !explain(positions)) {
                     throw e;
                 }
             } finally {
-                later.cancel(false);
+                hasWaited.cancel(false);
             }
         }
     }

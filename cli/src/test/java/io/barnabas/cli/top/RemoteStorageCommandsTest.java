@@ -234,10 +234,14 @@ class RemoteStorageCommandsTest {
         return run.out();
     }
 
-    /** Starts a command whose standard error can be read while it runs; the result is its output. */
+    /** Starts a command that must succeed, and whose standard error can be read while it runs. The result is its output. */
     private static Future<String> inBackground(String line, StringWriter err) {
         return CompletableFuture.supplyAsync(
-                () -> Run.of(err, words(line)).out(),
+                () -> {
+                    Run run = Run.of(err, words(line));
+                    assertThat(run.exit()).as("%s", run).isZero();
+                    return run.out();
+                },
                 task -> Thread.ofPlatform().daemon().start(task));
     }
 
