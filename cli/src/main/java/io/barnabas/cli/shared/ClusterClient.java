@@ -565,7 +565,7 @@ public final class ClusterClient implements ClusterAccess {
                 "the request to " + bootstrap() + " timed out"
                         + (refusing.isEmpty()
                                 ? ": the cluster is busy, or a majority of its nodes is down"
-                                : ", and no node is running at "
+                                : ", and no node accepts clients at "
                                         + refusing.stream()
                                                 .map(address -> address.getHostString() + ":" + address.getPort())
                                                 .collect(Collectors.joining(" and "))

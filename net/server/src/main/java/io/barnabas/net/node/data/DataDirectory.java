@@ -180,7 +180,8 @@ public final class DataDirectory implements AutoCloseable {
     public static DataDirectory open(Path path, int nodeId) throws DataDirectoryException {
         Meta meta = metaOf(path)
                 .orElseThrow(() -> new DataDirectoryException(
-                        path + " is not formatted. If its disk is not mounted, mount it; if the directory is new, run"
+                        path + " is not formatted. If its disk is not mounted, mount it; if it replaces a lost disk,"
+                                + " follow docs/operate/recover/disks.md; for a new cluster, run"
                                 + " `barnabas quorum format --config FILE`"));
         Identity identity = meta.identity();
         if (identity.nodeId() != nodeId) {

@@ -58,7 +58,10 @@ public final class ProductionRule {
         ProductionRule rule = new ProductionRule(cluster, setups);
         List<Check> checks = List.of(
                 check("nodes", "Three or more machines vote, and every node was checked", rule.nodes()),
-                check("durability", "Every acknowledged record is on at least two disks", rule.durability()),
+                check(
+                        "durability",
+                        "Every acknowledged record is on at least two disks, or in the remote storage",
+                        rule.durability()),
                 check("racks", "No rack holds a majority of the voters or of a partition", rule.racks()),
                 check("backups", "The metadata and the records of all topics are backed up", rule.backups()),
                 check(

@@ -126,7 +126,7 @@ function RuleForm({ old, topic = '', close }) {
 }
 
 export const NotEnforced = () => html`<div class="state warn"><div>ACLs are not enforced, so every client has full access.${' '}
-  <span class="help">See <a href="manual/operate/install.html#steps">Set up a secure cluster</a> for a new cluster,
+  <span class="help">See <a href="manual/operate/install.html#steps">Install a cluster</a> for a new cluster,
     ${' '}or <a href="manual/operate/security.html#secure-an-existing-cluster">Secure an existing cluster</a> for this one.</span></div></div>`
 
 /** @param topic the resource of a new ACL, unless the user changes it */
