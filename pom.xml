@@ -44,8 +44,11 @@
     <search.times>1</search.times>
     <!-- How many test classes of a module run at a time. -->
     <test.forks>2</test.forks>
-    <!-- Tests start much and run little of it for long: optimising takes longer than it saves. -->
-    <test.java>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.java>
+    <!--
+      Tests run little code for long, so the optimizing compiler takes more time than it saves. With the default sizes, loading and
+      compiling classes would cause full collections.
+    -->
+    <test.java>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=512m -Xms512m</test.java>
     <!-- More options for the JVMs that tests start for nodes and commands. -->
     <test.node.java/>
     <!-- What a module's tests need of the locale. -->
@@ -564,6 +567,9 @@
               <arg>-J-XX:+UseSerialGC</arg>
               <!-- javac starts with a heap of 8 MB, and would need many full collections to grow it. -->
               <arg>-J-Xms512m</arg>
+              <!-- So would the spaces for classes and compiled code. -->
+              <arg>-J-XX:MetaspaceSize=256m</arg>
+              <arg>-J-XX:ReservedCodeCacheSize=512m</arg>
               <!-- What annotation processors generate has digits that a compiler reads, whatever the system's are. -->
               <arg>-J-Duser.language=en</arg>
             </compilerArgs>

@@ -1,11 +1,15 @@
 package io.barnabas.seeds;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
+
 import java.io.InputStream;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Properties;
 import java.util.stream.Collectors;
-import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.function.Executable;
 
 /**
  * Bytes that a release has written, by name, in a file beside a test. This one must write the same and read them to the same
@@ -31,23 +35,24 @@ public final class GoldenBytes {
         try (InputStream in = test.getResourceAsStream(file)) {
             golden.load(in);
         }
-        SoftAssertions softly = new SoftAssertions();
-        softly.assertThat(samples.stream().map(Sample::name).collect(Collectors.toSet()))
+        // AssertJ's soft assertions would spend seconds on generating classes.
+        List<Executable> checks = new ArrayList<>();
+        checks.add(() -> assertThat(samples.stream().map(Sample::name).collect(Collectors.toSet()))
                 .as("what is compared with " + file)
-                .containsAll(golden.stringPropertyNames());
+                .containsAll(golden.stringPropertyNames()));
         for (Sample sample : samples) {
             String name = sample.name();
             String bytes = golden.getProperty(name, "");
-            softly.assertThat(name + "=" + HexFormat.of().formatHex(sample.written()))
+            checks.add(() -> assertThat(name + "=" + HexFormat.of().formatHex(sample.written()))
                     .as("%s, written", name)
-                    .isEqualTo(name + "=" + bytes);
+                    .isEqualTo(name + "=" + bytes));
             if (golden.containsKey(name)) {
-                softly.assertThat(read(sample.reader(), HexFormat.of().parseHex(bytes)))
+                checks.add(() -> assertThat(read(sample.reader(), HexFormat.of().parseHex(bytes)))
                         .as("%s, read", name)
-                        .isEqualTo(sample.value());
+                        .isEqualTo(sample.value()));
             }
         }
-        softly.assertAll();
+        assertAll(checks);
     }
 
     private static Object read(Reader reader, byte[] bytes) {

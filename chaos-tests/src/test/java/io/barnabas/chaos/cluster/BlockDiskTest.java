@@ -2,7 +2,8 @@ package io.barnabas.chaos.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.junit.jupiter.api.Assumptions.abort;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -38,11 +39,11 @@ class BlockDiskTest {
 
     @BeforeEach
     void mount() {
-        assumeThat(HostRights.isRoot()).isTrue();
+        assumeTrue(HostRights.isRoot());
         try {
             disk = BlockDisk.mount(directory.resolve("data"), MEGABYTES);
         } catch (HostCommandException e) {
-            assumeThat(e).as("this host has loop devices").isNull();
+            abort("this host has no loop devices: " + e.getMessage());
         }
     }
 

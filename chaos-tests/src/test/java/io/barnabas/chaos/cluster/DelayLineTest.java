@@ -1,7 +1,7 @@
 package io.barnabas.chaos.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,8 +18,8 @@ class DelayLineTest {
 
     @Test
     void delaysPacketsAndDropsThemWhileItIsCut() {
-        assumeThat(HostRights.isRoot() && HostCommand.attempt("tc", "-V")).isTrue();
-        assumeThat(Files.isWritable(Path.of("/dev/net/tun"))).isTrue();
+        assumeTrue(HostRights.isRoot() && HostCommand.attempt("tc", "-V"));
+        assumeTrue(Files.isWritable(Path.of("/dev/net/tun")));
         try (Namespaces east = Namespaces.create(1);
                 Namespaces west = Namespaces.create(1);
                 DelayLine line = new DelayLine(DELAY)) {

@@ -2,8 +2,8 @@ package io.barnabas.chaos.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.barnabas.cli.shared.ClusterClient;
 import java.nio.ByteBuffer;
@@ -60,7 +60,7 @@ class FullDiskIT {
 
     @Test
     void producersWaitForRoomAndEverythingElseGoesOn() throws Exception {
-        assumeThat(HostRights.isRoot()).as("this user may mount a file system").isTrue();
+        assumeTrue(HostRights.isRoot(), "this user may mount a file system");
         ChaosCluster.Options options = new ChaosCluster.Options(
                 Path.of(System.getProperty("barnabas.home")),
                 directory,

@@ -1,7 +1,7 @@
 package io.barnabas.chaos.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.time.Duration;
 import java.util.List;
@@ -14,7 +14,7 @@ class HostRightsTest {
 
     @Test
     void makesNetworksAndMountsOfWhichTheHostKnowsNothing() {
-        assumeThat(HostRights.mayBecomeRoot()).isTrue();
+        assumeTrue(HostRights.mayBecomeRoot());
 
         String said = HostCommand.run(
                 HostRights.asRoot(

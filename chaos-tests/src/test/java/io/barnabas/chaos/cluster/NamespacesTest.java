@@ -1,7 +1,7 @@
 package io.barnabas.chaos.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.barnabas.chaos.rules.plan.Fault;
 import io.barnabas.chaos.rules.plan.Link;
@@ -22,7 +22,7 @@ class NamespacesTest {
 
     @BeforeEach
     void needsRoot() {
-        assumeThat(HostRights.isRoot() && HostCommand.attempt("tc", "-V")).isTrue();
+        assumeTrue(HostRights.isRoot() && HostCommand.attempt("tc", "-V"));
     }
 
     @Test
@@ -54,7 +54,7 @@ class NamespacesTest {
 
     @Test
     void nodesAndClientsSufferDelayAndLoss() {
-        assumeThat(Files.isWritable(Path.of("/dev/net/tun"))).isTrue();
+        assumeTrue(Files.isWritable(Path.of("/dev/net/tun")));
         Duration roundTrip = Duration.ofMillis(400);
         try (Namespaces network = Namespaces.create(2)) {
             for (int from : new int[] {CLIENT, 1}) {

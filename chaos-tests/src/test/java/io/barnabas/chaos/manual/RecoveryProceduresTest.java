@@ -2,8 +2,8 @@ package io.barnabas.chaos.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.barnabas.chaos.cluster.SmallDisk;
@@ -399,7 +399,7 @@ class RecoveryProceduresTest {
 
     /** Writes 30 MB to the topic, most of them with old timestamps, fills the rest of node 2's disk, and writes more. */
     private static Records fillDisk(Integer... nodes) throws Exception {
-        assumeThat(smallDisk).as("this user may mount a file system").isPresent();
+        assumeTrue(smallDisk.isPresent(), "this user may mount a file system");
         Records orders = Records.create(machines, "orders", 1, nodes);
         operator.run("barnabas config set topic:orders segment.bytes=2000000 retention.ms=-1");
         operator.run("barnabas partition trim orders --before end");

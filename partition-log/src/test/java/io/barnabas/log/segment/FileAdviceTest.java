@@ -1,7 +1,7 @@
 package io.barnabas.log.segment;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.lang.foreign.Arena;
@@ -9,6 +9,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -25,9 +26,10 @@ class FileAdviceTest {
 
     @Test
     void theFirstBytesLeaveThePageCacheAndStayInTheFile() throws IOException {
-        assumeThat(Files.getFileStore(directory).type())
-                .as("a file system with a page cache")
-                .isIn("ext4", "xfs", "btrfs", "overlay");
+        assumeTrue(
+                Set.of("ext4", "xfs", "btrfs", "overlay")
+                        .contains(Files.getFileStore(directory).type()),
+                "a file system with a page cache");
         byte[] bytes = new byte[2 * HALF];
         new SplittableRandom(1).nextBytes(bytes);
         Path file = Files.write(directory.resolve("segment"), bytes);

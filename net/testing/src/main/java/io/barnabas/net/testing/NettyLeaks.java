@@ -21,6 +21,8 @@ public final class NettyLeaks implements BeforeAllCallback, AfterAllCallback {
 
     static {
         // Before the first buffer: allocators take their detector when their class is loaded.
+        // Every buffer is tracked, but a stack trace for each read and write would only cost time.
+        System.setProperty("io.netty.leakDetection.acquireAndReleaseOnly", "true");
         ResourceLeakDetector.setLevel(ResourceLeakDetector.Level.PARANOID);
         ResourceLeakDetectorFactory.setResourceLeakDetectorFactory(new ResourceLeakDetectorFactory() {
             @Override
