@@ -179,6 +179,8 @@ class ChaosCommandIT {
                 .redirectErrorStream(true)
                 .redirectOutput(said.toFile());
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        // On two cores, the optimizing compilers would take the time that a starting node needs.
+        builder.environment().put("BARNABAS_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
         Process process = builder.start();
         try {
             return new Ended(process.waitFor(), Files.readAllLines(said));
