@@ -43,9 +43,22 @@ final class LocalDivision {
         this.requests = requests;
     }
 
-    /** Returns the division, which is another object after it was opened again. */
+    /**
+     * Returns the division, which is another object after it was opened again.
+     *
+     * @throws IOException while there is none, or while Ratis has not yet opened its log
+     */
     RaftServer.Division get() throws IOException {
-        return server.getDivision(RatisMetadataQuorum.GROUP_ID);
+        RaftServer.Division division = server.getDivision(RatisMetadataQuorum.GROUP_ID);
+        if (division.getInfo().isAlive()) {
+            try {
+                // The life cycle does not tell: a member without a vote stays in the state STARTING with an open log.
+                division.getRaftLog();
+            } catch (IllegalStateException e) {
+                throw new IOException("this node's part of the metadata quorum is starting", e);
+            }
+        }
+        return division;
     }
 
     /** Starts the Raft group on this server; the members in {@code group} count on an empty storage only. */

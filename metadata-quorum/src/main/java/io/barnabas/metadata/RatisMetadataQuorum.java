@@ -141,7 +141,7 @@ public final class RatisMetadataQuorum implements MetadataQuorum {
                 client,
                 RaftPeers.voters(config).stream().map(RaftPeer::getId).toList());
         this.local = new LocalDivision(server, client.getId(), requests);
-        this.voterChanges = new VoterChanges(server, requests, this::image);
+        this.voterChanges = new VoterChanges(local, requests, this::image);
         this.admission = new Admission(
                 config,
                 mark,
@@ -370,7 +370,8 @@ public final class RatisMetadataQuorum implements MetadataQuorum {
         try {
             return DivisionStatus.of(division());
         } catch (IOException e) {
-            LOG.warn("the metadata quorum's status is unknown", e);
+            // The division is being opened again, or this node stops.
+            LOG.debug("the metadata quorum's status is unknown", e);
             return QuorumStatus.UNKNOWN;
         }
     }

@@ -33,12 +33,12 @@ final class VoterChanges {
     private static final long PAUSE_MS = 50;
     private static final int TRANSFER_MS = 1_000;
 
-    private final RaftServer server;
+    private final LocalDivision local;
     private final LeaderRequests requests;
     private final Supplier<MetadataImage> image;
 
-    VoterChanges(RaftServer server, LeaderRequests requests, Supplier<MetadataImage> image) {
-        this.server = server;
+    VoterChanges(LocalDivision local, LeaderRequests requests, Supplier<MetadataImage> image) {
+        this.local = local;
         this.requests = requests;
         this.image = image;
     }
@@ -212,7 +212,7 @@ final class VoterChanges {
 
     private RaftServer.Division division() throws MetadataUnavailableException {
         try {
-            return server.getDivision(RatisMetadataQuorum.GROUP_ID);
+            return local.get();
         } catch (IOException e) {
             throw new MetadataUnavailableException("this node's part of the metadata quorum is closed", e);
         }
