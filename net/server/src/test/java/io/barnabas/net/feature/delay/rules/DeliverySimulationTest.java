@@ -26,7 +26,7 @@ class DeliverySimulationTest {
 
     private static final int STEPS = 2_500;
 
-    /** The rarest occurs in one run of twenty, so the full search goes on until it has seen them all. */
+    /** The rarest occurs in one run of twenty, so the search goes on until it has seen them all. */
     private static final List<String> HARD_CASES =
             List.of("Carried", "trim", "Duplicate", "OutOfOrder", "Fenced", "refused", "found by a scan");
 
@@ -39,12 +39,12 @@ class DeliverySimulationTest {
 
     @Test
     void everyRecordIsDeliveredOnceAndNeverEarly() {
-        search(Seeds.draw(), false, Seeds.bound(20, 120), inFullSearch(HARD_CASES));
+        search(Seeds.draw(), false, Seeds.bound(20, 120), HARD_CASES);
     }
 
     @Test
     void everyRecordIsDeliveredOnceWhileTransactionsOverlap() {
-        search(Seeds.draw(), true, Seeds.bound(6, 120), inFullSearch(HARD_CASES_OF_QUEUES));
+        search(Seeds.draw(), true, Seeds.bound(6, 120), HARD_CASES_OF_QUEUES);
     }
 
     @Test
@@ -56,10 +56,6 @@ class DeliverySimulationTest {
     void aRecordThatALostTakeoverDeliveredAtALowerOffsetIsNotRepeated() {
         SplittableRandom seeds = new SplittableRandom(944521000000L);
         check(run(Stream.generate(seeds::split).limit(76).toList().getLast(), true, false));
-    }
-
-    private static List<String> inFullSearch(List<String> hardCases) {
-        return Seeds.isFull() ? hardCases : List.of();
     }
 
     private static void search(long seed, boolean hasTransactions, int minRuns, List<String> hardCases) {
