@@ -46,17 +46,13 @@ final class LocalDivision {
     /**
      * Returns the division, which is another object after it was opened again.
      *
-     * @throws IOException while there is none, or while Ratis has not yet opened its log
+     * @throws IOException while there is none, or while it has no log or no role yet
      */
     RaftServer.Division get() throws IOException {
         RaftServer.Division division = server.getDivision(RatisMetadataQuorum.GROUP_ID);
-        if (division.getInfo().isAlive()) {
-            try {
-                // The life cycle does not tell: a member without a vote stays in the state STARTING with an open log.
-                division.getRaftLog();
-            } catch (IllegalStateException e) {
-                throw new IOException("this node's part of the metadata quorum is starting", e);
-            }
+        // Ratis sets the role after it has opened the log. A node outside the configuration keeps the state STARTING.
+        if (division.getInfo().isAlive() && division.getInfo().getCurrentRole() == null) {
+            throw new IOException("this node's part of the metadata quorum is starting");
         }
         return division;
     }

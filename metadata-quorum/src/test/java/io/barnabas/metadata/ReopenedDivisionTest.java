@@ -1,6 +1,7 @@
 package io.barnabas.metadata;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.barnabas.metadata.rules.MetadataCommand;
 import java.nio.file.Path;
@@ -34,9 +35,9 @@ class ReopenedDivisionTest {
     }
 
     /** Asks every millisecond, because the log is closed only for a moment. */
-    private static void awaitLeader(RatisMetadataQuorum node) throws InterruptedException {
-        while (node.status().leader() < 0) {
-            Thread.sleep(1);
-        }
+    private static void awaitLeader(RatisMetadataQuorum node) {
+        await().atMost(Duration.ofMinutes(1))
+                .pollInterval(Duration.ofMillis(1))
+                .until(() -> node.status().leader() >= 0);
     }
 }
