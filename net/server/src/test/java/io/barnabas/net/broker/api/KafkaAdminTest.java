@@ -205,6 +205,7 @@ class KafkaAdminTest {
                 .containsOnlyKeys(new TopicPartition("orders", 0), new TopicPartition("orders", 1));
 
         assertThat(admin.describeCluster().nodes().get()).hasSize(1);
+        served.broker().quorum().addVoter(FakeBroker.ID).get();
         assertThatThrownBy(() -> admin.unregisterBroker(9).all().get())
                 .hasCauseInstanceOf(BrokerIdNotRegisteredException.class);
         admin.unregisterBroker(3).all().get();

@@ -1,10 +1,12 @@
 package io.barnabas.net.broker.api.cluster;
 
+import io.barnabas.metadata.QuorumStatus;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.api.Proposals;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.message.UnregisterBrokerRequestData;
@@ -26,7 +28,13 @@ public final class UnregisterBrokerHandler
     @Override
     public CompletionStage<UnregisterBrokerResponseData> handle(
             RequestContext context, UnregisterBrokerRequestData request) {
-        if (broker.quorum().status().voters().stream().anyMatch(voter -> voter.nodeId() == request.brokerId())) {
+        List<QuorumStatus.Member> voters = broker.quorum().status().voters();
+        if (voters.isEmpty()) {
+            return CompletableFuture.completedFuture(new UnregisterBrokerResponseData()
+                    .setErrorCode(Errors.REQUEST_TIMED_OUT.code())
+                    .setErrorMessage("the voters of the metadata quorum are unknown"));
+        }
+        if (voters.stream().anyMatch(voter -> voter.nodeId() == request.brokerId())) {
             return CompletableFuture.completedFuture(new UnregisterBrokerResponseData()
                     .setErrorCode(Errors.INVALID_REQUEST.code())
                     .setErrorMessage("node " + request.brokerId()

@@ -438,11 +438,13 @@ class ClusterHandlersTest {
     @Test
     void forgetsANodeThatHoldsNothing() throws Exception {
         cluster.ledTopic("orders", 3, 3);
+        cluster.quorum().addVoter(1).get();
         assertThat(unregister(3).errorCode()).isEqualTo(Errors.INVALID_REQUEST.code());
         assertThat(unregister(3).errorMessage()).contains("replica");
         assertThat(unregister(9).errorCode()).isEqualTo(Errors.BROKER_ID_NOT_REGISTERED.code());
 
         ControlledCluster empty = new ControlledCluster(3);
+        empty.quorum().addVoter(1).get();
         assertThat(caller.call(new UnregisterBrokerHandler(empty), 0, new UnregisterBrokerRequestData().setBrokerId(3))
                         .errorCode())
                 .isEqualTo(Errors.NONE.code());

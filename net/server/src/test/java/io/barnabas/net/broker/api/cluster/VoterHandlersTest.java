@@ -98,6 +98,18 @@ class VoterHandlersTest {
                 .isEqualTo(Errors.NONE.code());
     }
 
+    @Test
+    void noNodeIsUnregisteredWhileTheVotersAreUnknown() throws Exception {
+        cluster.quorum().status(new QuorumStatus(-1, 0, -1, List.of(), List.of()));
+        assertThat(caller.call(
+                                new UnregisterBrokerHandler(cluster),
+                                0,
+                                new UnregisterBrokerRequestData().setBrokerId(2))
+                        .errorCode())
+                .isEqualTo(Errors.REQUEST_TIMED_OUT.code());
+        assertThat(cluster.image().nodes()).containsKey(2);
+    }
+
     private List<Integer> voters() {
         return cluster.quorum().status().voters().stream()
                 .map(QuorumStatus.Member::nodeId)
