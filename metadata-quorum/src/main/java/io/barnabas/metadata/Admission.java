@@ -20,6 +20,7 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.exceptions.ReconfigurationInProgressException;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,6 +43,9 @@ import org.slf4j.LoggerFactory;
  * <p>A node that was formatted to join never founds a cluster. It votes in a new one only after another voter has founded it,
  * which is how the nodes with join tokens complete a new secure cluster.
  *
+ * <p>The voter with the lowest id founds a cluster first, and the others follow it. So one node can give the new log an identity,
+ * which tells it from that of an earlier cluster with the same voters; see {@link KnownPeers#beforeFounding}.
+ *
  * <p>Once the change that takes the node's vote is committed, a majority of the other voters knows of it, and the old
  * voters can no longer form a majority with this node's help.
  */
@@ -51,6 +55,9 @@ final class Admission {
     private static final long PAUSE_MS = 30;
     private static final long COMPLAIN_EVERY_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long REQUEST_NS = TimeUnit.SECONDS.toNanos(2);
+
+    /** How long the other voters wait for the first one, which waits for them instead if it was formatted to join. */
+    private static final long FIRST_VOTER_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final MetadataQuorumConfig config;
     private final RaftPeerId self;
@@ -69,6 +76,9 @@ final class Admission {
 
     /** The last reason that was logged. */
     private String told = "";
+
+    /** When this node was first ready to found a cluster. */
+    private @Nullable Long readySinceNs;
 
     private long complainedNs = System.nanoTime() - COMPLAIN_EVERY_NS / 2;
 
@@ -202,8 +212,12 @@ final class Admission {
             obstacle = Optional.of("This node was formatted with --join, so it does not create a cluster. Start the"
                     + " other nodes, or list a running voter in quorum.voters");
         } else if (looksNew) {
+            boolean isFirst = config.nodeId() == config.firstVoter();
+            if (!isFirst && waitsForFirstVoter(answers)) {
+                return false;
+            }
             LOG.info("no voter has any metadata: node {} becomes a voter of a new cluster", config.nodeId());
-            if (config.isOnlyVoter()) {
+            if (isFirst) {
                 config.peers().beforeFounding();
             }
             node.found();
@@ -216,6 +230,16 @@ final class Admission {
         }
         complain(obstacle.orElseGet(() -> reason(known, answers)));
         return false;
+    }
+
+    /** If the others began at once, they could elect a leader before the first voter has seen them all empty. */
+    private boolean waitsForFirstVoter(Map<RaftPeerId, Answer> answers) {
+        if (readySinceNs == null) {
+            readySinceNs = System.nanoTime();
+        }
+        boolean hasBegun = new Answer.Empty(true).equals(answers.get(RaftPeers.peerId(config.firstVoter())))
+                || answers.values().stream().anyMatch(Answer.Holds.class::isInstance);
+        return !hasBegun && System.nanoTime() - readySinceNs < FIRST_VOTER_NS;
     }
 
     private boolean isLetInBy(RaftPeerId leader, Answer.Holds holds) throws IOException, InterruptedException {

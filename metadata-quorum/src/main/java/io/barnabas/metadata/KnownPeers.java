@@ -31,6 +31,6 @@ public interface KnownPeers {
         return false;
     }
 
-    /** Notes durably that the only configured voter is about to found a cluster. */
+    /** Notes durably that this node is about to found a cluster. Of the voters that found it, only one is told. */
     default void beforeFounding() throws IOException {}
 }

@@ -75,4 +75,9 @@ public record MetadataQuorumConfig(
     boolean isOnlyVoter() {
         return isVoter() && voters.size() == 1;
     }
+
+    /** The configured voter with the lowest id, which begins a new cluster. */
+    int firstVoter() {
+        return voters.firstKey();
+    }
 }

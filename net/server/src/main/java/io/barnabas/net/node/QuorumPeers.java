@@ -110,6 +110,9 @@ final class QuorumPeers implements KnownPeers, PeerDirectory.Events, AutoCloseab
     /** Takes the newest metadata. */
     void follow(MetadataImage newest) {
         image = newest;
+        if (newest.index() >= 0) {
+            directory.logApplied();
+        }
     }
 
     @Override
@@ -162,7 +165,7 @@ final class QuorumPeers implements KnownPeers, PeerDirectory.Events, AutoCloseab
         inBackground(() -> stop.accept("this node has created a new cluster, but node " + node
                 + " expects it in an older cluster with the same id. Its data directories hold the only copy of"
                 + " what clients have written since. To return to the old cluster, move their contents elsewhere;"
-                + " see docs/operate/recover/nodes.md#a-node-cannot-join-the-quorum. To keep the new cluster instead, stop the"
+                + " see docs/operate/recover/nodes.md#the-nodes-have-created-a-second-cluster. To keep the new cluster instead, stop the"
                 + " nodes of the old cluster"));
     }
 

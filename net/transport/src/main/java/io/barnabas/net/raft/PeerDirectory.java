@@ -21,9 +21,12 @@ import org.slf4j.LoggerFactory;
  * <p>A process that announces a new address, or comes while another process of its node is still connected, is accepted only
  * if no other process answers at the known address. Otherwise it is a duplicate, such as a restored copy of a running machine.
  *
- * <p>An only voter that has lost its disk founds the cluster a second time if no other node runs. Both logs begin in term 1, so
- * Raft would take the entries of one for those of the other. Therefore such a founder gives its log a random founding id, which
- * the other members learn from hellos. Nodes with different founding ids do not connect.
+ * <p>Voters that all have empty disks found their cluster a second time if no other node runs. Both logs begin in term 1, so Raft
+ * would take the entries of one for those of the other. Therefore one founder gives the log a random founding id, which the other
+ * members learn from hellos. Nodes with different founding ids do not connect.
+ *
+ * <p>A node without a log holds an id only while a member that has announced it is connected. Otherwise a node that once waited
+ * for the old cluster could not take part in a new one.
  */
 public final class PeerDirectory extends PeerPolicy {
 
@@ -46,8 +49,13 @@ public final class PeerDirectory extends PeerPolicy {
 
     private AddressBook book;
 
-    /** Empty until it is known, and for good in a cluster that several voters or an earlier release have founded. */
+    /** Empty until it is known, and for good in a cluster whose founders made none, as in earlier releases. */
     private String foundingId = "";
+
+    private boolean hasLog;
+
+    /** The open connections that have announced the founding id while this node had no log. */
+    private final Set<Channel> announcers = new HashSet<>();
 
     /** Callbacks, on event loops; they must not block. */
     public interface Events {
@@ -87,14 +95,23 @@ public final class PeerDirectory extends PeerPolicy {
         return book;
     }
 
-    /** The founding id of this node's log; "" when it knows none. */
+    /** The founding id of this node's log; "" when it knows none, or has no log. */
     public synchronized String foundingId() {
-        return foundingId;
+        return hasLog ? foundingId : "";
     }
 
-    /** Takes the founding id that this node has stored, or has just made. */
+    /** Takes the founding id that this node has stored, or has just made; "" if there is none. */
     public synchronized void setFoundingId(String id) {
         foundingId = id;
+        hasLog |= !id.isEmpty();
+    }
+
+    /** Notes that this node has applied a part of the log, so that the founding id that it learns is final. */
+    public synchronized void logApplied() {
+        if (!hasLog) {
+            hasLog = true;
+            events.changed();
+        }
     }
 
     @Override
@@ -123,9 +140,9 @@ public final class PeerDirectory extends PeerPolicy {
 
     @Override
     CompletableFuture<Optional<String>> greeted(Hello hello, Channel channel, Probe probe) {
-        if (!sharesFounding(hello)) {
+        if (!sharesFounding(hello, channel)) {
             return refuse("the two nodes have the same cluster id, but their clusters were created separately; see"
-                    + " docs/operate/recover/nodes.md#a-node-cannot-join-the-quorum");
+                    + " docs/operate/recover/nodes.md#the-nodes-have-created-a-second-cluster");
         }
         String address = hello.fields().get(Hello.ADDRESS);
         String announced = hello.fields().get(Hello.PROCESS);
@@ -135,23 +152,34 @@ public final class PeerDirectory extends PeerPolicy {
     }
 
     /** Compares the founding id in a hello with this node's, which it learns from the first member that dials it. */
-    private synchronized boolean sharesFounding(Hello hello) {
+    private synchronized boolean sharesFounding(Hello hello, Channel channel) {
         String other = hello.fields().getOrDefault(Hello.FOUNDING, "");
         boolean isMember = hello.kind() == ChannelKind.CONTROL;
-        if (other.isEmpty() || other.equals(foundingId)) {
+        if (other.isEmpty()) {
             return true;
         }
-        if (foundingId.isEmpty()) {
-            if (isMember) {
-                foundingId = other;
-                events.changed();
+        if (!foundingId.isEmpty() && !other.equals(foundingId)) {
+            if (isMember && hasLog && book.members().isEmpty()) {
+                events.foundedTwice(hello.from());
             }
-            return true;
+            return false;
         }
-        if (isMember && book.members().isEmpty()) {
-            events.foundedTwice(hello.from());
+        if (isMember && foundingId.isEmpty()) {
+            foundingId = other;
+            events.changed();
         }
-        return false;
+        if (isMember && !hasLog) {
+            announcers.add(channel);
+            channel.closeFuture().addListener(closed -> announcerClosed(channel));
+        }
+        return true;
+    }
+
+    private synchronized void announcerClosed(Channel channel) {
+        announcers.remove(channel);
+        if (announcers.isEmpty() && !hasLog) {
+            foundingId = "";
+        }
     }
 
     @Override

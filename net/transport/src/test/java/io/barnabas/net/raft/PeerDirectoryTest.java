@@ -199,9 +199,32 @@ class PeerDirectoryTest {
     }
 
     private Optional<String> greetFrom(String founding, ChannelKind kind) {
+        return greetFrom(founding, kind, new EmbeddedChannel());
+    }
+
+    private Optional<String> greetFrom(String founding, ChannelKind kind, EmbeddedChannel channel) {
         return directory
-                .greeted(hello("2", "1", kind, Map.of(Hello.FOUNDING, founding)), new EmbeddedChannel(), probe)
+                .greeted(hello("2", "1", kind, Map.of(Hello.FOUNDING, founding)), channel, probe)
                 .join();
+    }
+
+    @Test
+    void aLearnedFoundingOutlastsItsConnectionsOnlyOnceTheNodeHasALog() {
+        List<EmbeddedChannel> old = List.of(new EmbeddedChannel(), new EmbeddedChannel());
+        old.forEach(channel -> greetFrom("old", ChannelKind.CONTROL, channel));
+        assertThat(directory.foundingId()).as("the id to store").isEmpty();
+        old.getFirst().close();
+        assertThat(greetFrom("new", ChannelKind.CONTROL)).isPresent();
+        old.getLast().close();
+
+        EmbeddedChannel founder = new EmbeddedChannel();
+        assertThat(greetFrom("new", ChannelKind.CONTROL, founder)).isEmpty();
+        events.clear();
+        directory.logApplied();
+        founder.close();
+        assertThat(events).containsExactly("changed");
+        assertThat(directory.foundingId()).isEqualTo("new");
+        assertThat(greetFrom("old", ChannelKind.CONTROL)).isPresent();
     }
 
     @Test

@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Stores the random id that an only voter gives the metadata log when it founds a cluster. The file is in the Raft storage, so
+ * Stores the random id that the first voter gives the metadata log when it founds a cluster. The file is in the Raft storage, so
  * that it is copied and lost with the log. It has the id twice, because a damaged id would shut the node out of its cluster.
  */
 public final class FoundingFile {
