@@ -8,6 +8,8 @@ import io.barnabas.log.PartitionReplica.OffsetQuery;
 import io.barnabas.log.rules.LogConfig;
 import io.barnabas.log.rules.TransactionEnd;
 import io.barnabas.log.rules.TransactionEnd.ToldBy;
+import io.barnabas.log.segment.AbortedTransactions;
+import io.barnabas.log.segment.ForwardingChannel;
 import io.barnabas.log.segment.ForwardingFiles;
 import io.barnabas.log.segment.SegmentFiles;
 import java.io.IOException;
@@ -24,6 +26,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicReference;
@@ -279,6 +282,64 @@ class TransactionsTest {
             await().until(() -> leader.offsets().lastStableOffset() == 1);
             assertThat(committed(leader)).isEmpty();
         }
+    }
+
+    /** Followers serve consumers, compact and index schedules while they truncate. */
+    @Test
+    void whatWasAbortedStaysHiddenThroughoutATruncation() throws Exception {
+        AtomicReference<PartitionReplica> watched = new AtomicReference<>();
+        List<Object> seen = new CopyOnWriteArrayList<>();
+        SegmentFiles files = afterEachTruncationOfAborted(() -> {
+            try {
+                seen.add(committed(watched.get()));
+            } catch (Exception e) {
+                seen.add(e);
+            }
+        });
+        try (LocalHosts hosts =
+                new LocalHosts(directory, 3, FlushMode.SYNC, id -> id == 1 ? files : SegmentFiles.direct())) {
+            UUID partition = hosts.create("t", LogConfig.DEFAULT);
+            PartitionReplica leader = hosts.leader(partition);
+            assertThat(leader.leadership().leader()).isEqualTo(1);
+            watched.set(leader);
+            write(leader, 1, 0, 0, "aborted");
+            end(leader, 1, 1, false);
+            append(leader, Batches.of("plain"));
+            write(leader, 2, 0, 0, "committed later");
+
+            hosts.network().dropRecordsOf(1);
+            var _ = leader.endTransaction(new TransactionEnd(2, (short) 1, false, 1, ToldBy.EPOCH));
+            await().atMost(Duration.ofMinutes(3)).until(() -> leader.offsets().logEndOffset() == 5);
+            hosts.network().cutOff(1);
+            await().atMost(Duration.ofMinutes(3))
+                    .until(() -> hosts.leader(partition).leadership().leader() != 1
+                            && !leader.leadership().local());
+            end(hosts.leader(partition), 2, 1, true);
+            hosts.network().join(1);
+
+            await().atMost(Duration.ofMinutes(3)).until(() -> !seen.isEmpty());
+            assertThat(seen).containsOnly(List.of("plain"));
+            await().atMost(Duration.ofMinutes(3))
+                    .untilAsserted(() -> assertThat(committed(leader)).containsExactly("plain", "committed later"));
+        }
+    }
+
+    private static SegmentFiles afterEachTruncationOfAborted(Runnable action) {
+        return new ForwardingFiles(SegmentFiles.direct()) {
+            @Override
+            public FileChannel open(Path file) throws IOException {
+                return !file.endsWith(AbortedTransactions.NAME)
+                        ? super.open(file)
+                        : new ForwardingChannel(super.open(file)) {
+                            @Override
+                            public FileChannel truncate(long size) throws IOException {
+                                super.truncate(size);
+                                action.run();
+                                return this;
+                            }
+                        };
+            }
+        };
     }
 
     @Test

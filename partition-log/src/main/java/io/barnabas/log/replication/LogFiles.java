@@ -185,7 +185,8 @@ final class LogFiles {
         beginTruncation(endOffset);
         ProducerSnapshot.deleteAbove(setting.files(), setting.directory(), endOffset);
         segments.truncateTo(endOffset);
-        progress.truncated(endOffset, new LogReplay(setting, evicted).finish(segments, aborted));
+        aborted.cut(segments.logEndOffset());
+        progress.truncated(endOffset, new LogReplay(setting, evicted).producers(segments));
         truncations++;
     }
 

@@ -67,8 +67,21 @@ final class LogReplay {
         scan(new ProducerLedger(), segments, 0, segments.logEndOffset(), aborted);
     }
 
-    /** Returns the producers of the whole log, and adds the aborted transactions that a crash may have taken. Called once. */
+    /**
+     * Returns the producers of the whole log, and restores the aborted transactions that a crash may have taken. Called once,
+     * before the log has readers.
+     */
     ProducerLedger finish(SegmentLog segments, AbortedTransactions aborted) throws IOException {
+        aborted.cut(snapshot.offset());
+        return readToEnd(segments, aborted);
+    }
+
+    /** Returns the producers of a log that is open, and so has all its aborted transactions. Called once. */
+    ProducerLedger producers(SegmentLog segments) throws IOException {
+        return readToEnd(segments, null);
+    }
+
+    private ProducerLedger readToEnd(SegmentLog segments, @Nullable AbortedTransactions aborted) throws IOException {
         if (!evicted.keepBelow(segments.logEndOffset(), snapshot.evictions())) {
             LOG.warn(
                     "{} lacks files of evicted producers, so their state is read from the segments; retries of batches below"
@@ -80,7 +93,6 @@ final class LogReplay {
             evicted.write(earlier.evict(0));
         }
         evicted.closeGaps();
-        aborted.cut(snapshot.offset());
         scan(producers, segments, snapshot.offset(), segments.logEndOffset(), aborted);
         if (!setting.producers().memory().hasRoomFor(producers.size())) {
             evicted.write(producers.evict(0));

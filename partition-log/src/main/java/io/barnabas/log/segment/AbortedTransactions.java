@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  *   producer id (8)   first offset (8)   marker's offset (8)   below which no later entry begins (8)
  * </pre>
  *
- * <p>One thread writes at a time, any may read.
+ * <p>One thread writes at a time, any may read. A reader takes a missing entry for a commit, so an open log never removes an
+ * entry, not even briefly, while the transaction's records can be read.
  */
 public final class AbortedTransactions implements Closeable {
 
@@ -116,8 +117,9 @@ public final class AbortedTransactions implements Closeable {
         }
         if (kept < count) {
             forceAdded();
-            opened().truncate((long) kept * ENTRY);
+            // In this order, no reader looks for an entry that is gone.
             resize(kept);
+            opened().truncate((long) kept * ENTRY);
         }
     }
 
