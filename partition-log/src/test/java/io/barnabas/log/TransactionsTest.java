@@ -39,6 +39,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Transactions in one partition, with real replicas and real files. What their coordinator would say is said here. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -284,9 +286,10 @@ class TransactionsTest {
         }
     }
 
-    /** Followers serve consumers, compact and index schedules while they truncate. */
-    @Test
-    void whatWasAbortedStaysHiddenThroughoutATruncation() throws Exception {
+    /** Followers serve consumers, compact and index schedules while they truncate. A restart puts the marker into a snapshot. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void whatWasAbortedStaysHiddenThroughoutATruncation(boolean restarts) throws Exception {
         AtomicReference<PartitionReplica> watched = new AtomicReference<>();
         List<Object> seen = new CopyOnWriteArrayList<>();
         SegmentFiles files = afterEachTruncationOfAborted(() -> {
@@ -315,12 +318,17 @@ class TransactionsTest {
                     .until(() -> hosts.leader(partition).leadership().leader() != 1
                             && !leader.leadership().local());
             end(hosts.leader(partition), 2, 1, true);
+            if (restarts) {
+                hosts.stop(1);
+                watched.set(hosts.start(1).replica(partition).orElseThrow());
+            }
             hosts.network().join(1);
 
             await().atMost(Duration.ofMinutes(3)).until(() -> !seen.isEmpty());
             assertThat(seen).containsOnly(List.of("plain"));
             await().atMost(Duration.ofMinutes(3))
-                    .untilAsserted(() -> assertThat(committed(leader)).containsExactly("plain", "committed later"));
+                    .untilAsserted(
+                            () -> assertThat(committed(watched.get())).containsExactly("plain", "committed later"));
         }
     }
 

@@ -186,7 +186,7 @@ final class LogFiles {
         ProducerSnapshot.deleteAbove(setting.files(), setting.directory(), endOffset);
         segments.truncateTo(endOffset);
         aborted.cut(segments.logEndOffset());
-        progress.truncated(endOffset, new LogReplay(setting, evicted).producers(segments));
+        progress.truncated(endOffset, new LogReplay(setting, evicted).producers(segments, aborted));
         truncations++;
     }
 

@@ -73,12 +73,23 @@ final class LogReplay {
      */
     ProducerLedger finish(SegmentLog segments, AbortedTransactions aborted) throws IOException {
         aborted.cut(snapshot.offset());
+        recallUncommittedAborts(aborted);
         return readToEnd(segments, aborted);
     }
 
     /** Returns the producers of a log that is open, and so has all its aborted transactions. Called once. */
-    ProducerLedger producers(SegmentLog segments) throws IOException {
+    ProducerLedger producers(SegmentLog segments, AbortedTransactions aborted) throws IOException {
+        recallUncommittedAborts(aborted);
         return readToEnd(segments, null);
+    }
+
+    /** A snapshot has only the open transactions. But a truncation may still remove a marker, and with it the aborted entry. */
+    private void recallUncommittedAborts(AbortedTransactions aborted) throws IOException {
+        for (AbortedTransaction transaction : aborted.within(snapshot.highWatermark(), snapshot.offset())) {
+            if (transaction.lastOffset() < snapshot.offset()) {
+                producers.putEnded(transaction.firstOffset(), transaction.lastOffset());
+            }
+        }
     }
 
     private ProducerLedger readToEnd(SegmentLog segments, @Nullable AbortedTransactions aborted) throws IOException {

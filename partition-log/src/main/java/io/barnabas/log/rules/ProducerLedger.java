@@ -271,6 +271,12 @@ public final class ProducerLedger {
         }
     }
 
+    /** Adds a transaction that has ended before a snapshot, by a marker that may still be lost; in the order of the markers. */
+    public void putEnded(long firstOffset, long markerOffset) {
+        unstable.add(firstOffset);
+        ended.add(new Ended(firstOffset, markerOffset));
+    }
+
     public Optional<ProducerEntry> entry(long producerId) {
         return Optional.ofNullable(entries.get(producerId));
     }
