@@ -75,8 +75,8 @@ public interface ReadableReplica {
 
     /**
      * Answers a ListOffsets query within the records that the isolation level shows; {@link TimestampOffset#NONE} when
-     * nothing matches. Fails with Kafka's {@code OffsetNotAvailableException} if the answer depends on a high watermark that
-     * this replica does not {@linkplain PartitionReplica#knowsHighWatermark know}.
+     * nothing matches. Fails with Kafka's {@code OffsetNotAvailableException} if the log is not open, or if the answer depends
+     * on a high watermark that this replica does not {@linkplain PartitionReplica#knowsHighWatermark know}.
      */
     CompletableFuture<TimestampOffset> offsetFor(OffsetQuery query, IsolationLevel isolation);
 

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.errors.OffsetNotAvailableException;
 
 /** The part of a replica's log that is on its disk, which is all of it unless the partition is tiered. */
 record LocalPart(LocalReplica replica, ReplicaEnvironment environment) implements LocalLog {
@@ -112,7 +113,7 @@ record LocalPart(LocalReplica replica, ReplicaEnvironment environment) implement
     public CompletableFuture<TimestampOffset> offsetFor(OffsetQuery query, IsolationLevel isolation) {
         ReplicaLog open = replica.servedLog();
         if (open == null) {
-            return CompletableFuture.completedFuture(TimestampOffset.NONE);
+            return CompletableFuture.failedFuture(new OffsetNotAvailableException(replica + " is not open"));
         }
         Offsets offsets = offsets();
         return new OffsetLookup(

@@ -171,9 +171,9 @@ public final class SharedPartition {
             replica.whenAbove(committed, () -> moved.complete(null));
             return moved.thenComposeAsync(_ -> firstOffset());
         }
-        return replica.offsetFor(query)
-                .thenApply(found ->
-                        found.offset() >= 0 ? found.offset() : replica.offsets().highWatermark());
+        // Read before the search, which does not see the records that arrive meanwhile.
+        long searchedTo = replica.offsets().highWatermark();
+        return replica.offsetFor(query).thenApply(found -> found.offset() >= 0 ? found.offset() : searchedTo);
     }
 
     /** Writes the start offset before anything is delivered, so that no other leader begins at another offset. */
