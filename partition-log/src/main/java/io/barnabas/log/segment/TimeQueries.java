@@ -58,11 +58,12 @@ final class TimeQueries {
         Extent best = Extent.empty(next);
         while (next < end) {
             long from = next;
+            // Taken first: a compaction may merge the segment with later ones, which this read has not seen.
+            long reached = reads.holding(from).extent().nextOffset();
             Extent within = reads.in(from, segment -> segment.timesWithin(from, end));
             if (within.maxTimestamp() > best.maxTimestamp()) {
                 best = within;
             }
-            long reached = reads.holding(from).extent().nextOffset();
             if (reached <= from) {
                 break;
             }
