@@ -3,17 +3,23 @@ package io.barnabas.chaos.manual;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.net.node.data.DataDirectories;
 import io.barnabas.net.node.data.FoundingFile;
 import io.barnabas.net.node.data.PeersFile;
 import io.barnabas.net.node.settings.NodeConfig;
+import io.barnabas.net.raft.PeerDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -21,6 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 /** All three voters are formatted again with their cluster id, and create a second cluster. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
@@ -66,7 +73,11 @@ class FoundedTwiceTest {
             machines.stop(node);
             Files.move(machines.data(node), directory.resolve("hidden-" + node));
             Files.move(unmounted(node), machines.data(node));
-            machines.start(node);
+            if (node == 1) {
+                startAndAwaitRefusal(node);
+            } else {
+                machines.start(node);
+            }
         }
         machines.awaitServing();
 
@@ -91,6 +102,29 @@ class FoundedTwiceTest {
         machines.awaitServing();
 
         assertThat(awaitCommonFoundingId()).isNotEqualTo(first);
+    }
+
+    private void startAndAwaitRefusal(int node) {
+        AtomicBoolean isRefused = new AtomicBoolean();
+        AppenderBase<ILoggingEvent> log = new AppenderBase<>() {
+            @Override
+            protected void append(ILoggingEvent event) {
+                if (event.getFormattedMessage().contains("their clusters were created separately")) {
+                    isRefused.set(true);
+                }
+            }
+        };
+        Logger transport = (Logger) LoggerFactory.getLogger(PeerDirectory.class.getPackageName());
+        log.start();
+        transport.setLevel(Level.WARN);
+        transport.addAppender(log);
+        try {
+            machines.start(node);
+            await().atMost(Operator.TIMEOUT).untilTrue(isRefused);
+        } finally {
+            transport.detachAppender(log);
+            transport.setLevel(null);
+        }
     }
 
     private Path unmounted(int node) {
