@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.retry.RetryPolicy;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
@@ -245,13 +246,27 @@ final class EventLogAppender extends LogAppenderBase {
         }
         EntryBatch batch = EntryBatch.gather(getRaftLog(), config, first, window.mostEntries());
         long callId = callIds.getAndIncrement();
-        AppendEntriesRequestProto request =
-                getLeaderState().newAppendEntriesRequestProto(getFollower(), batch.entries(), previous, callId);
+        AppendEntriesRequestProto request = request(batch.entries(), previous, callId);
         if (!window.sent(callId, first, batch)) {
             return null;
         }
         getFollower().updateLastRpcSendTime(false);
         return Frames.append(peer.data().alloc(), id, request);
+    }
+
+    /**
+     * Returns a request that commits only entries which it has shown to match. Without a previous entry, Ratis counts one too
+     * many, so a follower would commit an entry of a former leader, and reject this leader's for ever.
+     */
+    private AppendEntriesRequestProto request(List<LogEntryProto> entries, @Nullable TermIndex previous, long callId) {
+        AppendEntriesRequestProto request =
+                getLeaderState().newAppendEntriesRequestProto(getFollower(), entries, previous, callId);
+        long lastMatching = entries.isEmpty()
+                ? RaftLog.INVALID_LOG_INDEX
+                : entries.getLast().getIndex();
+        return previous != null || request.getLeaderCommit() <= lastMatching
+                ? request
+                : request.toBuilder().setLeaderCommit(lastMatching).build();
     }
 
     /** Returns the next heartbeat; null when this node no longer leads. */
@@ -265,8 +280,7 @@ final class EventLogAppender extends LogAppenderBase {
             long afterPrevious = window.isEmpty() ? next : getFollower().getMatchIndex() + 1;
             TermIndex previous = snapshots.isUnderWay() ? null : getPrevious(afterPrevious);
             long callId = callIds.getAndIncrement();
-            AppendEntriesRequestProto request =
-                    getLeaderState().newAppendEntriesRequestProto(getFollower(), List.of(), previous, callId);
+            AppendEntriesRequestProto request = request(List.of(), previous, callId);
             heartbeats.put(callId, Timestamp.currentTime());
             getFollower().updateLastRpcSendTime(true);
             return request;

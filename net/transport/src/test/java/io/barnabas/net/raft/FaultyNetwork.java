@@ -62,6 +62,10 @@ final class FaultyNetwork implements RaftTransport.ConnectionHook {
         cuts.removeIf(cut -> cut.from.equals(from) && cut.to.equals(to));
     }
 
+    void mend(String from, String to, ChannelKind kind) {
+        cuts.remove(new Direction(from, to, kind));
+    }
+
     /** Closes the connections between two nodes, in the middle of whatever they carry. */
     void reset(String one, String other) {
         closeAll(wire -> wire.joins(one, other));
