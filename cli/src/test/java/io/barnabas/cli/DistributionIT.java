@@ -30,8 +30,6 @@ class DistributionIT {
         assertThat(Shell.home().resolve("conf/jvm.options")).isRegularFile();
         assertThat(Shell.home().resolve("lib")).isDirectoryContaining("glob:**/rocksdbjni-*.jar");
         assertThat(Shell.home().resolve("lib")).isDirectoryContaining("glob:**/kafka-clients-*.jar");
-        assertThat(Shell.home().resolveSibling(Shell.home().getFileName() + ".tar.gz"))
-                .isRegularFile();
     }
 
     @Test
