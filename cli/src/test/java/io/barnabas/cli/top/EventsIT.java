@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barnabas.cli.Run;
 import io.barnabas.cli.testing.BarnabasExtension;
 import java.time.Duration;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
@@ -27,6 +28,29 @@ class EventsIT {
             String shown = run("events").out();
             Stream.of(patterns).forEach(pattern -> assertThat(shown).containsPattern(pattern));
         });
+    }
+
+    /**
+     * Waits until node 3 is cut off and has recorded it, and returns that event's time and text. A slow election may have left
+     * an earlier event with the same text.
+     */
+    private static String awaitOutage() {
+        String lost = "Node 3 lost contact";
+        String line = Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .pollInSameThread()
+                .until(
+                        () -> {
+                            Run shown = run("events --kind node");
+                            return shown.out()
+                                    .lines()
+                                    .filter(event -> event.contains(lost) || event.contains("Node 3 is in contact"))
+                                    .reduce((_, later) -> later)
+                                    .filter(_ -> shown.err().contains("Node 3 is cut off"))
+                                    .orElse("");
+                        },
+                        latest -> latest.contains(lost));
+        return line.substring(0, line.indexOf(lost) + lost.length());
     }
 
     @Test
@@ -61,10 +85,10 @@ class EventsIT {
         awaitEvents("Partitions elected new leaders: orders:.*Cause: node 1 handed them over");
         NODES.stop(2);
 
+        String outage = awaitOutage();
         awaitEvents(
                 "Created topics: orders. By User:ANONYMOUS",
-                "Changed settings of topic:orders: retention.ms=172800000",
-                "Node 3 lost contact");
+                "Changed settings of topic:orders: retention.ms=172800000");
         Run last = run("events --kind topic,setting");
         assertThat(last.out().lines())
                 .hasSize(3)
@@ -74,7 +98,7 @@ class EventsIT {
         // Only node 3 has seen the outage, and it has to read that from its file.
         NODES.stop(3);
         NODES.start();
-        awaitEvents("Node 3 lost contact");
+        awaitEvents(Pattern.quote(outage));
         assertThat(run("events --kind topic,setting").out()).isEqualTo(last.out());
     }
 }
