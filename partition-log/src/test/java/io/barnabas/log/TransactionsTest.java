@@ -29,6 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -329,6 +330,41 @@ class TransactionsTest {
             await().atMost(Duration.ofMinutes(3))
                     .untilAsserted(
                             () -> assertThat(committed(watched.get())).containsExactly("plain", "committed later"));
+        }
+    }
+
+    /** The snapshot of a trim knows nothing of the transactions that began below it. */
+    @Test
+    void whatWasAbortedStaysHiddenAfterATrimThatFailed() throws Exception {
+        AtomicBoolean fails = new AtomicBoolean();
+        AtomicBoolean hasFailed = new AtomicBoolean();
+        SegmentFiles files = new ForwardingFiles(SegmentFiles.direct()) {
+            @Override
+            public FileChannel open(Path file) throws IOException {
+                if (fails.get() && file.getFileName().toString().startsWith("start-offset")) {
+                    hasFailed.set(true);
+                    throw new IOException("Input/output error");
+                }
+                return super.open(file);
+            }
+        };
+        LogConfig aFileForEachBatch = LogConfig.DEFAULT.with(new LogConfig.Segments(1, 3_600_000, 0));
+        try (LocalHosts hosts = new LocalHosts(directory, 1, FlushMode.SYNC, _ -> files)) {
+            UUID partition = hosts.create("t", aFileForEachBatch);
+            PartitionReplica leader = hosts.leader(partition);
+            write(leader, 1, 0, 0, "aborted");
+            end(leader, 1, 1, false);
+            append(leader, Batches.of("plain"));
+
+            fails.set(true);
+            var _ = leader.trimTo(1);
+            await().atMost(Duration.ofMinutes(3)).untilTrue(hasFailed);
+            hosts.stop(1);
+            fails.set(false);
+            hosts.start(1);
+
+            assertThat(hosts.leader(partition).offsets().logStartOffset()).isZero();
+            assertThat(committed(hosts.leader(partition))).containsExactly("plain");
         }
     }
 

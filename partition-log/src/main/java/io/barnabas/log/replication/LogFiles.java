@@ -133,7 +133,7 @@ final class LogFiles {
             switch (operation) {
                 case LogOperation.Write write -> run.add(write.batch());
                 case LogOperation.Abort abort -> aborted.add(abort.transaction(), abort.laterBeginFrom());
-                case LogOperation.Trim trim -> trim(trim.startOffset());
+                case LogOperation.Trim trim -> trim(trim.startOffset(), trim.beginning());
                 case LogOperation.Truncate cut -> truncate(cut.endOffset());
                 case LogOperation.Reset anew -> resetTo(anew.beginning());
                 case LogOperation.Keep keep -> {
@@ -174,9 +174,14 @@ final class LogFiles {
         }
     }
 
-    private void trim(long offset) throws IOException {
+    /** The snapshot is right only once the log begins at its offset, and is needed as soon as the segments are gone. */
+    private void trim(long offset, Optional<ProducerSnapshot> beginning) throws IOException {
         syncJournaled();
         startOffset.raiseTo(offset);
+        if (beginning.isPresent()) {
+            synced(sync());
+            keep(beginning.get());
+        }
         segments.trimTo(offset);
         aborted.trim(offset);
     }

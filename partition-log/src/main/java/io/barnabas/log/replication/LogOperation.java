@@ -1,6 +1,7 @@
 package io.barnabas.log.replication;
 
 import io.barnabas.log.AbortedTransaction;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** A change of a replica's log files. {@link ReplicaLog} gathers them, and a disk thread carries them out in order. */
@@ -15,8 +16,13 @@ sealed interface LogOperation {
     /** Removes all records; the log goes on where a snapshot of its producers ends. */
     record Reset(ProducerSnapshot beginning, CompletableFuture<Void> done) implements LogOperation {}
 
-    /** Raises the log start offset. */
-    record Trim(long startOffset) implements LogOperation {}
+    /**
+     * Raises the log start offset.
+     *
+     * @param beginning the producers at that offset; present if segments are deleted, since nothing else would tell of their
+     *     producers after a crash
+     */
+    record Trim(long startOffset, Optional<ProducerSnapshot> beginning) implements LogOperation {}
 
     /** Adds a transaction to the index of aborted ones. */
     record Abort(AbortedTransaction transaction, long laterBeginFrom) implements LogOperation {}

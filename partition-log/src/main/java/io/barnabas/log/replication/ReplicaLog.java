@@ -375,7 +375,8 @@ final class ReplicaLog implements Closeable {
     }
 
     /**
-     * Returns the producers that a log needs to know which begins at an offset up to which this one is committed.
+     * Returns the producers that a log needs to know which begins at an offset up to which this one is committed. It lacks
+     * transactions that were open there and have ended since, so it is wrong for a log that begins earlier.
      *
      * @param most the most producers to return; those seen last are preferred
      */
@@ -387,11 +388,9 @@ final class ReplicaLog implements Closeable {
     void trim(long offset) {
         if (offset > wantedStart) {
             wantedStart = offset;
-            if (segments.facts().getFirst().nextOffset() <= offset) {
-                // After a crash nothing else would tell of the producers whose batches are deleted now.
-                gather(new LogOperation.Keep(beginningAt(offset, Integer.MAX_VALUE)));
-            }
-            gather(new LogOperation.Trim(offset));
+            boolean deletesSegments = segments.facts().getFirst().nextOffset() <= offset;
+            gather(new LogOperation.Trim(
+                    offset, deletesSegments ? Optional.of(beginningAt(offset, Integer.MAX_VALUE)) : Optional.empty()));
         }
     }
 

@@ -2,12 +2,13 @@ package io.barnabas.log.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class WriteQueueTest {
 
-    private static final LogOperation FIRST = new LogOperation.Trim(1);
-    private static final LogOperation SECOND = new LogOperation.Trim(2);
+    private static final LogOperation FIRST = new LogOperation.Trim(1, Optional.empty());
+    private static final LogOperation SECOND = new LogOperation.Trim(2, Optional.empty());
 
     private final WriteQueue queue = new WriteQueue();
 
