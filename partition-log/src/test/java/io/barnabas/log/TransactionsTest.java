@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,10 +32,12 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MutableRecordBatch;
 import org.apache.kafka.common.record.internal.Record;
+import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -293,13 +296,7 @@ class TransactionsTest {
     void whatWasAbortedStaysHiddenThroughoutATruncation(boolean restarts) throws Exception {
         AtomicReference<PartitionReplica> watched = new AtomicReference<>();
         List<Object> seen = new CopyOnWriteArrayList<>();
-        SegmentFiles files = afterEachTruncationOfAborted(() -> {
-            try {
-                seen.add(committed(watched.get()));
-            } catch (Exception e) {
-                seen.add(e);
-            }
-        });
+        SegmentFiles files = readingDuringTruncations(watched, seen);
         try (LocalHosts hosts =
                 new LocalHosts(directory, 3, FlushMode.SYNC, id -> id == 1 ? files : SegmentFiles.direct())) {
             UUID partition = hosts.create("t", LogConfig.DEFAULT);
@@ -330,6 +327,70 @@ class TransactionsTest {
             await().atMost(Duration.ofMinutes(3))
                     .untilAsserted(
                             () -> assertThat(committed(watched.get())).containsExactly("plain", "committed later"));
+        }
+    }
+
+    /** The other two disks are put back to a time before the abort marker, so the follower has to give up a committed one. */
+    @Test
+    void whatWasAbortedStaysHiddenWhenItsCommittedMarkerIsTruncated() throws Exception {
+        AtomicReference<PartitionReplica> watched = new AtomicReference<>();
+        List<Object> seen = new CopyOnWriteArrayList<>();
+        SegmentFiles files = readingDuringTruncations(watched, seen);
+        try (LocalHosts hosts =
+                new LocalHosts(directory, 3, FlushMode.SYNC, id -> id == 1 ? files : SegmentFiles.direct())) {
+            UUID partition = hosts.create("t", LogConfig.DEFAULT);
+            write(hosts.leader(partition), 1, 0, 0, "aborted");
+            awaitHighWatermark(hosts, partition, 1);
+            for (int node : List.of(2, 3)) {
+                hosts.stop(node);
+                copy(hosts.directory(node), directory.resolve("copy-" + node));
+                hosts.start(node);
+            }
+            await().atMost(Duration.ofMinutes(3))
+                    .until(() -> !(hosts.leader(partition)
+                                    .endTransaction(new TransactionEnd(1, (short) 1, false, 1, ToldBy.EPOCH))
+                                    .get()
+                            instanceof AppendOutcome.Refused));
+            awaitHighWatermark(hosts, partition, 2);
+            watched.set(hosts.host(1).replica(partition).orElseThrow());
+
+            hosts.network().cutOff(1);
+            hosts.stop(2);
+            hosts.stop(3);
+            hosts.skipEpochsTo(100);
+            for (int node : List.of(2, 3)) {
+                Utils.delete(hosts.directory(node).toFile());
+                Files.move(directory.resolve("copy-" + node), hosts.directory(node));
+                hosts.start(node);
+            }
+            await().atMost(Duration.ofMinutes(3))
+                    .until(() -> hosts.leader(partition).leadership().leader() != 1
+                            && !watched.get().leadership().local());
+            append(hosts.leader(partition), Batches.of("plain"));
+            hosts.network().join(1);
+
+            await().atMost(Duration.ofMinutes(3)).until(() -> !seen.isEmpty());
+            assertThat(seen).containsOnly(List.of());
+            end(hosts.leader(partition), 1, 1, false);
+            await().atMost(Duration.ofMinutes(3))
+                    .untilAsserted(() -> assertThat(committed(watched.get())).containsExactly("plain"));
+        }
+    }
+
+    private static void awaitHighWatermark(LocalHosts hosts, UUID partition, long offset) {
+        await().atMost(Duration.ofMinutes(3))
+                .until(() -> Stream.of(1, 2, 3)
+                        .allMatch(node -> hosts.host(node)
+                                .replica(partition)
+                                .filter(replica -> replica.offsets().highWatermark() == offset)
+                                .isPresent()));
+    }
+
+    private static void copy(Path from, Path to) throws IOException {
+        try (Stream<Path> tree = Files.walk(from)) {
+            for (Path path : tree.toList()) {
+                Files.copy(path, to.resolve(from.relativize(path)));
+            }
         }
     }
 
@@ -368,7 +429,8 @@ class TransactionsTest {
         }
     }
 
-    private static SegmentFiles afterEachTruncationOfAborted(Runnable action) {
+    /** Returns files that read a replica's committed records right after each truncation of its aborted transactions. */
+    private static SegmentFiles readingDuringTruncations(AtomicReference<PartitionReplica> watched, List<Object> seen) {
         return new ForwardingFiles(SegmentFiles.direct()) {
             @Override
             public FileChannel open(Path file) throws IOException {
@@ -378,7 +440,11 @@ class TransactionsTest {
                             @Override
                             public FileChannel truncate(long size) throws IOException {
                                 super.truncate(size);
-                                action.run();
+                                try {
+                                    seen.add(committed(watched.get()));
+                                } catch (Exception e) {
+                                    seen.add(e);
+                                }
                                 return this;
                             }
                         };

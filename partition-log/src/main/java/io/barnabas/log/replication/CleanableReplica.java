@@ -7,6 +7,7 @@ import io.barnabas.log.rules.LogConfig;
 import io.barnabas.log.rules.SpaceStage;
 import io.barnabas.log.segment.SegmentLog;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.util.Optional;
 import java.util.Set;
 
@@ -52,9 +53,13 @@ record CleanableReplica(LocalReplica replica, ReplicaLog log, ReplicaSpace space
 
     @Override
     public boolean isAborted(BatchHeader batch) throws IOException {
-        return log.aborted().reachesTo(batch.baseOffset())
+        boolean isAborted = log.aborted().reachesTo(batch.baseOffset())
                 && log.aborted().within(batch.baseOffset(), batch.nextOffset()).stream()
                         .anyMatch(aborted -> aborted.producerId() == batch.producerId());
+        if (batch.baseOffset() >= replica.stableOffset()) {
+            throw new InterruptedIOException("a truncation may have removed the end of a transaction");
+        }
+        return isAborted;
     }
 
     @Override

@@ -214,13 +214,6 @@ final class LocalReplica implements DelegatingReplica, KeptReplica {
         reads.offsetsMoved();
     }
 
-    /** Lowers the offsets shown to readers, as the log is being truncated. */
-    void cut(long offset) {
-        highWatermark = Math.min(highWatermark, offset);
-        stableOffset = Math.min(stableOffset, offset);
-        reads.offsetsMoved();
-    }
-
     long highWatermark() {
         return highWatermark;
     }

@@ -57,6 +57,8 @@ final class ReplicaDriver {
     private volatile ReplicaState state;
 
     private boolean storing;
+    /** While committed markers are truncated, it is unknown which transactions are open again, so no offset is stable. */
+    private boolean isTruncatingCommitted;
     /** Whether the replica is among those that the {@link #ticker} ticks next. */
     private boolean isTickDue;
     /** The answer to clients' batches since the replica has stopped; null while it runs. */
@@ -192,7 +194,8 @@ final class ReplicaDriver {
     /** A leader lacks committed records only if disks have lost writes, as an outdated copy has. This may be their last copy. */
     private void shorten(long offset, boolean isReset, Supplier<CompletableFuture<Void>> removal) {
         steps.addFirst(new QueuedStep.Run(() -> {
-            replica.cut(offset);
+            isTruncatingCommitted = replica.highWatermark() > offset;
+            showCommitted(Math.min(replica.highWatermark(), offset));
             awaitDisk(removal.get());
         }));
         if (replica.highWatermark() > Math.max(offset, log.startOffset())) {
@@ -227,6 +230,10 @@ final class ReplicaDriver {
                 replica.failures().failToWrite("cannot write: " + error.getMessage(), error);
             } else {
                 storing = false;
+                if (isTruncatingCommitted) {
+                    isTruncatingCommitted = false;
+                    showCommitted(replica.highWatermark());
+                }
                 goOn();
             }
         }));
@@ -238,7 +245,8 @@ final class ReplicaDriver {
      */
     private void showCommitted(long highWatermark) {
         long written = Math.min(highWatermark, log.segments().logEndOffset());
-        replica.committed(highWatermark, log.producers().stableOffset(written));
+        replica.committed(
+                highWatermark, isTruncatingCommitted ? 0 : log.producers().stableOffset(written));
     }
 
     // Messages.

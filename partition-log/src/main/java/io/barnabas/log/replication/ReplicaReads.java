@@ -82,7 +82,7 @@ final class ReplicaReads implements ReadableReplica {
                 return new ReadOutcome.Records(slice, offsets);
             }
             ReadOutcome.Records committed = open.aborted().committed(slice, offset, offsets);
-            if (!isTrimmed(offset)) {
+            if (isStillStable(offset, limit)) {
                 return committed;
             }
             slice.release();
@@ -101,9 +101,10 @@ final class ReplicaReads implements ReadableReplica {
         }
     }
 
-    /** Whether a trim has passed an offset during a read. It may have removed the aborted transactions of those records. */
-    private boolean isTrimmed(long offset) {
-        return offset < replica.localOffsets().localStartOffset();
+    /** A trim or a truncation during a read may have removed the aborted transactions of its records. */
+    private boolean isStillStable(long offset, long limit) {
+        return offset >= replica.localOffsets().localStartOffset()
+                && limit <= replica.offsets().lastStableOffset();
     }
 
     /** See {@link PartitionReplica#readAsync}. */
@@ -199,7 +200,7 @@ final class ReplicaReads implements ReadableReplica {
         } else if (offset >= readable(limit)) {
             return new ReadOutcome.Records(LogSlice.empty(), offsets);
         } else if (isolation == IsolationLevel.READ_COMMITTED
-                && (open.aborted().reachesTo(offset) || isTrimmed(offset))) {
+                && (open.aborted().reachesTo(offset) || !isStillStable(offset, limit))) {
             return null;
         }
         LogSlice slice = open.segments().recentSlice(offset, limit, maxBytes, atLeastOne);
