@@ -296,6 +296,8 @@ final class Membership {
             quorum.propose(new MetadataCommand.FenceNode(registration.nodeId(), epoch));
         } else {
             LOG.info("this node sends heartbeats again");
+            // Partitions without another replica wait for this.
+            heartbeat();
         }
     }
 

@@ -35,12 +35,16 @@ class MembershipTest {
     private final Membership membership = membership();
 
     private Membership membership() {
+        return membership(SESSION);
+    }
+
+    private Membership membership(Duration session) {
         return new Membership(
                 quorum,
                 new TaskRunner(),
                 control,
                 true,
-                SESSION,
+                session,
                 new MetadataCommand.RegisterNode(
                         CLUSTER,
                         1,
@@ -134,5 +138,17 @@ class MembershipTest {
 
         control.execute(() -> membership.setWithdrawn(false));
         await().atMost(TIMEOUT).until(membership::isHeard);
+    }
+
+    @Test
+    void aNodeThatReturnsDoesNotWaitForItsNextHeartbeat() throws Exception {
+        membership.leave().get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+        Membership slow = membership(Duration.ofDays(4));
+        slow.join(Duration.ofDays(1)).get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+        control.submit(() -> slow.setWithdrawn(true)).get();
+        assertThat(slow.isHeard()).isFalse();
+
+        control.execute(() -> slow.setWithdrawn(false));
+        await().atMost(TIMEOUT).until(slow::isHeard);
     }
 }
