@@ -28,13 +28,17 @@ public final class HostCommand {
                     .redirectInput(
                             ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()));
             builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+            long begunNs = System.nanoTime();
             Process process = builder.start();
             Thread watch = Thread.ofVirtual().start(() -> endAfterTimeout(process, timeout));
             String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
             int exit = process.waitFor();
             watch.interrupt();
             if (exit != 0) {
-                throw new HostCommandException(String.join(" ", words) + " failed with " + exit + ": " + said);
+                String failure = System.nanoTime() - begunNs >= timeout.toNanos()
+                        ? " did not end within " + timeout.toSeconds() + " s"
+                        : " failed with " + exit;
+                throw new HostCommandException(String.join(" ", words) + failure + ": " + said);
             }
             return said;
         } catch (IOException e) {

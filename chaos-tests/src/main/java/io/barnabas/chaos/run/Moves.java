@@ -23,8 +23,8 @@ final class Moves {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    /** For commands that must succeed. On a busy machine their JVM alone may take ten seconds to start. */
-    private static final Duration HEALING = Duration.ofSeconds(45);
+    /** The timeout of a command. On a busy machine its JVM alone may take ten seconds to start. */
+    private static final Duration COMMAND = Duration.ofSeconds(45);
 
     /** The timeout for copying all replicas of a node. */
     private static final Duration EVACUATION = Duration.ofSeconds(120);
@@ -49,16 +49,16 @@ final class Moves {
      */
     Runnable drain(int node) {
         String id = Integer.toString(node);
-        cluster.command(TIMEOUT, "node", "drain", id, "--no-wait");
+        cluster.command(COMMAND, "node", "drain", id, "--no-wait");
         return () -> {
-            cluster.command(HEALING, "node", "drain", id, "--undo");
-            cluster.command(HEALING, "partition", "elect", "--all");
+            cluster.command(COMMAND, "node", "drain", id, "--undo");
+            cluster.command(COMMAND, "partition", "elect", "--all");
         };
     }
 
     /** Makes a node the leader of the metadata quorum. Healing does not undo this. */
     Runnable transferMetadata(int node) {
-        cluster.command(TIMEOUT, "quorum", "transfer", Integer.toString(node));
+        cluster.command(COMMAND, "quorum", "transfer", Integer.toString(node));
         return () -> {};
     }
 
@@ -100,10 +100,10 @@ final class Moves {
             await(() -> victims.live().contains(fresh), "node " + fresh + " has not joined");
             Set<Integer> voters = victims.voters();
             if (!voters.contains(fresh)) {
-                cluster.command(HEALING, "quorum", "add-voter", Integer.toString(fresh));
+                cluster.command(COMMAND, "quorum", "add-voter", Integer.toString(fresh));
             }
             if (voters.contains(lost)) {
-                cluster.command(HEALING, "quorum", "remove-voter", Integer.toString(lost));
+                cluster.command(COMMAND, "quorum", "remove-voter", Integer.toString(lost));
             }
             cluster.command(EVACUATION, "node", "decommission", Integer.toString(lost));
             cluster.forgotten(lost);
@@ -203,7 +203,7 @@ final class Moves {
 
     private void move(Victims.Replicas partition, List<Integer> replicas) {
         cluster.command(
-                HEALING,
+                COMMAND,
                 "partition",
                 "move",
                 partition.partition().topic() + ":" + partition.partition().partition(),
