@@ -179,6 +179,13 @@ final class IsrController {
     }
 
     private IsrChange nextStep(MetadataImage image, UUID id, PartitionInfo partition, boolean balanceNow, long now) {
+        // A fenced node's image may lack its own election, and its proposals may never be committed.
+        if (network.get().isFenced()) {
+            Optional<IsrChange> transfer = host.led(id).flatMap(led -> handOver(image, partition, led, false));
+            if (transfer.isPresent()) {
+                return transfer.get();
+            }
+        }
         // Each of two members has all acknowledged records, and neither can go on while it waits for the other.
         boolean isPair = Math.max(
                         partition.members().current().size(),
@@ -197,10 +204,14 @@ final class IsrController {
         IsrChange step = IsrChange.of(
                 partition, nodeId, own.get(), image::isLive, isGone.or(schedule.lagging(id, own.get(), now)));
         return step instanceof IsrChange.Rest
-                ? PreferredLeaderRule.handOver(image, partition, nodeId, own.get(), balanceNow, network.get())
-                        .<IsrChange>map(IsrChange.TransferLeadership::new)
-                        .orElse(step)
+                ? handOver(image, partition, own.get(), balanceNow).orElse(step)
                 : step;
+    }
+
+    private Optional<IsrChange> handOver(
+            MetadataImage image, PartitionInfo partition, LedPartition led, boolean balance) {
+        return PreferredLeaderRule.handOver(image, partition, nodeId, led, balance, network.get())
+                .map(IsrChange.TransferLeadership::new);
     }
 
     /** Whether the other of two members is behind a failed route, while this node and the learners are a majority of the replicas. */

@@ -233,6 +233,30 @@ class IsrControllerTest {
         awaitTransfers(3);
     }
 
+    /** The node was elected after it had lost the metadata quorum. No client is sent to it. */
+    @Test
+    void aFencedNodeTransfersPartitionsThatItsImageShowsWithAnotherLeader() {
+        lead(3, 1, 2, 3);
+        quorum.apply(new MetadataCommand.LeadersElected(IntStream.range(0, 3)
+                .mapToObj(number -> new ElectedLeader(TOPIC, number, 3, 1))
+                .toList()));
+        run(Duration.ofSeconds(1));
+
+        network = new NetworkState(RouteTable.EMPTY, Map.of(), Set.of(3), true);
+        awaitTransfers(3);
+    }
+
+    @Test
+    void aFencedNodeTransfersBeforeItChangesTheIsr() {
+        lead(3, 1, 2, 3);
+        quorum.available(false);
+        host.silent.add(2);
+        run(LAG_TIME.plusSeconds(2));
+
+        network = new NetworkState(RouteTable.EMPTY, Map.of(), Set.of(3), true);
+        awaitTransfers(3);
+    }
+
     /** The clock stands still, so that no sweep helps. */
     private void awaitTransfers(int count) {
         await().atMost(TIMEOUT).pollInSameThread().until(() -> {

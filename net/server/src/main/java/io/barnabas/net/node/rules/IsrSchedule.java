@@ -82,15 +82,16 @@ public final class IsrSchedule {
             changedNodes.add(nodeId);
         }
         if (!changedNodes.isEmpty()) {
-            due.addAll(image.partitionIds(partition ->
-                    dependsOnNodes(partition) && partition.replicas().stream().anyMatch(changedNodes::contains)));
+            due.addAll(image.partitionIds(partition -> dependsOnNodes(partition, network)
+                    && partition.replicas().stream().anyMatch(changedNodes::contains)));
         }
         return due;
     }
 
-    private boolean dependsOnNodes(PartitionInfo partition) {
+    /** The image of a fenced node may not show which partitions it leads. */
+    private boolean dependsOnNodes(PartitionInfo partition, NetworkState network) {
         return partition.replicas().contains(nodeId)
-                && (partition.leader() == nodeId || IsrChange.mayBeStuck(partition.members()));
+                && (partition.leader() == nodeId || network.isFenced() || IsrChange.mayBeStuck(partition.members()));
     }
 
     private Set<Integer> changedNodes(MetadataImage image, IntPredicate isHeard, NetworkState network) {

@@ -32,7 +32,7 @@ public final class PreferredLeaderRule {
             boolean balance,
             NetworkState network) {
         boolean drained = NodeOverrides.isDrained(image, self);
-        boolean fenced = !network.fencedBy().isEmpty();
+        boolean fenced = network.isFenced();
         if (!drained && !fenced && !balance) {
             return Optional.empty();
         }

@@ -16,6 +16,11 @@ public record NetworkState(RouteTable routes, Map<Integer, Timing> timings, Set<
     /** The state on a node that has measured nothing. */
     public static final NetworkState UNKNOWN = new NetworkState(RouteTable.EMPTY, Map.of(), Set.of(), false);
 
+    /** Whether another node says that this one is fenced. */
+    public boolean isFenced() {
+        return !fencedBy.isEmpty();
+    }
+
     /**
      * The measurements of another node, from the fastest of the last probes: a slower one has waited for a processor or a queue.
      *
