@@ -222,11 +222,8 @@ class RecoveryProceduresTest {
         operator.followUntilShown(steps.step("On node1, check the result"));
         steps.end();
 
-        // Another node may answer for the ISR, and journaled records reach their segment later.
-        await().atMost(Operator.TIMEOUT).ignoreExceptions().untilAsserted(() -> {
-            assertThat(orders.isr()).containsExactly(1, 2, 3);
-            assertThat(orders.segmentText(2)).contains("record 0.", "record 19.");
-        });
+        assertThat(orders.isr()).containsExactly(1, 2, 3);
+        assertThat(orders.segmentText(2)).contains("record 0.", "record 19.");
 
         // A broken disk may also be taken out of log.dirs, with the only replica of a partition on it.
         Records.deleteAll(machines, operator);
