@@ -19,8 +19,8 @@ sealed interface LogOperation {
     /**
      * Raises the log start offset.
      *
-     * @param beginning the producers at that offset; present if segments are deleted, since nothing else would tell of their
-     *     producers after a crash
+     * @param beginning a snapshot of the producers at that offset. It is present if segments are deleted, because their
+     *     producer state could not be rebuilt after a crash
      */
     record Trim(long startOffset, Optional<ProducerSnapshot> beginning) implements LogOperation {}
 
