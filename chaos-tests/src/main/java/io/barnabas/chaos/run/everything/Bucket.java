@@ -43,7 +43,7 @@ record Bucket(Path directory) {
     Set<String> keys() {
         Set<String> keys = new HashSet<>();
         for (Path place : List.of(directory, unmounted().toPath())) {
-            Disks.forEachFile(place.toFile(), ".segment", object -> read(object, keys));
+            StoredKeys.forEachFile(place.toFile(), ".segment", object -> read(object, keys));
         }
         return keys;
     }

@@ -4,19 +4,13 @@ import io.barnabas.chaos.cluster.ChaosCluster;
 import io.barnabas.chaos.cluster.HostCommand;
 import io.barnabas.chaos.rules.everything.RandomPlan;
 import io.barnabas.cli.shared.FileTree;
-import io.barnabas.net.node.data.OfflineLogs;
-import java.io.File;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -31,7 +25,7 @@ final class Disks {
     private final Set<String> destroyed = new HashSet<>();
     private final Set<Integer> changed = new TreeSet<>();
     private final Set<Integer> withoutMetadata = new TreeSet<>();
-    private final Map<String, Set<Long>> producerIds = new HashMap<>();
+    private final StoredKeys stored = new StoredKeys();
 
     Disks(ChaosCluster cluster) {
         this.cluster = cluster;
@@ -143,7 +137,7 @@ final class Disks {
 
     /** Returns the producer ids with which each key was stored when a disk was read. */
     Map<String, Set<Long>> producerIds() {
-        return producerIds;
+        return stored.producerIds();
     }
 
     /** Returns the number of disks that have each key. */
@@ -155,60 +149,20 @@ final class Disks {
 
     /** Returns the keys in the replicas of a stopped node, without those that are set aside. */
     Set<String> keysInReplicas(int node) {
-        Set<String> keys = new HashSet<>();
-        read(cluster.node(node).data(), keys);
-        return keys;
+        return stored.inReplicas(cluster.node(node).data());
     }
 
     /** Returns the keys in the segments of a node, which may run, without those that are set aside. */
     Set<String> keysInSegments(int node) {
-        Set<String> keys = new HashSet<>();
-        forEachFile(cluster.node(node).data().resolve("partitions").toFile(), ".log", segment -> {
-            if (!segment.toString().contains(".aside/")) {
-                read(segment, keys);
-            }
-        });
-        return keys;
+        return stored.inSegments(cluster.node(node).data());
     }
 
-    /** Reads all segments on a disk, also those that are set aside, and the journal of a stopped node. */
+    /** Reads all segments on a disk, all that is set aside, and the journal of a stopped node. */
     private Set<String> keysOn(int node) {
-        Set<String> keys = new HashSet<>();
-        Path data = cluster.node(node).data();
-        forEachFile(data.resolve("partitions").toFile(), ".log", segment -> read(segment, keys));
+        Set<String> keys = stored.inAllFiles(cluster.node(node).data());
         if (!cluster.node(node).isRunning()) {
-            read(data, keys);
+            keys.addAll(keysInReplicas(node));
         }
         return keys;
-    }
-
-    /** Visits the files with a suffix below a directory, which may be missing or change meanwhile. */
-    static void forEachFile(File directory, String suffix, Consumer<Path> action) {
-        for (File file : Objects.requireNonNullElse(directory.listFiles(), new File[0])) {
-            if (file.isDirectory()) {
-                forEachFile(file, suffix, action);
-            } else if (file.getName().endsWith(suffix)) {
-                action.accept(file.toPath());
-            }
-        }
-    }
-
-    private void read(Path logs, Set<String> keys) {
-        AtomicLong producer = new AtomicLong();
-        try {
-            OfflineLogs.at(logs).dump(true, 0, Long.MAX_VALUE, (kind, fields) -> {
-                if (kind.equals("batch") && fields.get("producer") instanceof Long id) {
-                    producer.set(id);
-                }
-                if (kind.equals("record") && fields.get("key") instanceof String key) {
-                    keys.add(key);
-                    if (producer.get() >= 0) {
-                        producerIds.computeIfAbsent(key, _ -> new HashSet<>()).add(producer.get());
-                    }
-                }
-            });
-        } catch (IOException e) {
-            // The disk is empty, or a running node has removed the segment.
-        }
     }
 }
