@@ -172,7 +172,7 @@ class QuorumRecoveryTest {
         machines.stop(1);
         machines.useNode(2);
         new Records(machines, "wide", 0).write(COUNT, 2 * COUNT, 0);
-        await().atMost(Operator.TIMEOUT).until(() -> wide.segmentText(2).contains("record 9."));
+        wide.awaitInSegment(2, 9);
         operator.run("barnabas config set topic:aged retention.ms=-1");
         Records.create(machines, "late", COUNT, 2);
         // Node 2 has applied the retention, since it has created a later topic.

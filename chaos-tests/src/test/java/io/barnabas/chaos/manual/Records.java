@@ -1,5 +1,6 @@
 package io.barnabas.chaos.manual;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.barnabas.cli.shared.ClusterClient;
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -46,9 +48,7 @@ final class Records {
         }
         records.write(0, count, 0);
         for (int node : nodes) {
-            await().atMost(Operator.TIMEOUT)
-                    .ignoreExceptions()
-                    .until(() -> records.segmentText(node).contains(value(count - 1)));
+            records.awaitInSegment(node, count - 1);
         }
         return records;
     }
@@ -116,7 +116,15 @@ final class Records {
         throw new IOException("node " + node + " has no replica of " + partition);
     }
 
-    String segmentText(int node) throws IOException {
+    /** Waits for records in a node's segment. A replica joins the ISR when its journal has them, and writes its segment later. */
+    void awaitInSegment(int node, int... numbers) {
+        List<String> values = IntStream.of(numbers).mapToObj(Records::value).toList();
+        await().atMost(Operator.TIMEOUT)
+                .ignoreExceptions()
+                .untilAsserted(() -> assertThat(segmentText(node)).contains(values));
+    }
+
+    private String segmentText(int node) throws IOException {
         return Files.readString(segment(node), StandardCharsets.ISO_8859_1);
     }
 

@@ -180,7 +180,7 @@ class RecoveryProceduresTest {
         single.write(100, 101, 0);
         assertThat(single.read()).containsExactly(100);
         assertThat(replicated.isr()).containsExactly(1, 2, 3);
-        assertThat(replicated.segmentText(3)).contains("record 0.", "record 19.");
+        replicated.awaitInSegment(3, 0, COUNT - 1);
     }
 
     private static void moveToDirectory(Path disk) throws Exception {
@@ -223,7 +223,7 @@ class RecoveryProceduresTest {
         steps.end();
 
         assertThat(orders.isr()).containsExactly(1, 2, 3);
-        assertThat(orders.segmentText(2)).contains("record 0.", "record 19.");
+        orders.awaitInSegment(2, 0, COUNT - 1);
 
         // A broken disk may also be taken out of log.dirs, with the only replica of a partition on it.
         Records.deleteAll(machines, operator);
@@ -257,7 +257,7 @@ class RecoveryProceduresTest {
         steps.end();
 
         assertThat(orders.isr()).containsExactly(1, 2, 3);
-        assertThat(orders.segmentText(2)).contains("record 0.", "record 19.");
+        orders.awaitInSegment(2, 0, COUNT - 1);
 
         // A topic's name has its replicas read, which finds damage that the node has not noticed.
         operator.run("barnabas topic add-partitions orders --total 2");
@@ -265,7 +265,7 @@ class RecoveryProceduresTest {
         orders.overwrite(2, 7);
         assertThat(operator.json("barnabas partition repair orders --node 2", 0).findValuesAsText("outcome"))
                 .containsExactly("repaired", "well");
-        assertThat(orders.segmentText(2)).contains("record 7.");
+        orders.awaitInSegment(2, 7);
     }
 
     @Test
@@ -291,7 +291,7 @@ class RecoveryProceduresTest {
         steps.end();
 
         assertThat(orders.isr()).containsExactly(1, 2, 3);
-        assertThat(orders.segmentText(2)).contains("record 0.", "record 19.");
+        orders.awaitInSegment(2, 0, COUNT - 1);
     }
 
     @Test
