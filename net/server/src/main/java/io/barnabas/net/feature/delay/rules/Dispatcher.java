@@ -149,9 +149,7 @@ public final class Dispatcher {
             if (!mayQueue()) {
                 return;
             }
-            List<Place> next = waiting.queue(partition, places.getLast(), maxIntentRecords).stream()
-                    .takeWhile(place -> place.timeMs() <= nowMs)
-                    .toList();
+            List<Place> next = waiting.queue(partition, places.getLast(), nowMs, maxIntentRecords);
             places = fit(next, false);
             if (!places.isEmpty()) {
                 queued.merge(partition, 1, Integer::sum);

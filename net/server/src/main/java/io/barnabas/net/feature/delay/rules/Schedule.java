@@ -284,7 +284,7 @@ public final class Schedule {
         if (key == null) {
             taken.values().forEach(offer);
             for (int partition = 0; partition < waiting.partitions(); partition++) {
-                waiting.queue(partition, after, limit).forEach(offer);
+                waiting.queue(partition, after, Long.MAX_VALUE, limit).forEach(offer);
             }
         } else {
             waiting.forEachOf(key, 0, id -> offer.accept(waiting.get(id).place()));

@@ -150,7 +150,7 @@ public final class Takeover {
     private OptionalLong scanFromMs(long nowMs) {
         long firstDueMs = IntStream.range(0, schedule.waiting().partitions())
                 .boxed()
-                .flatMap(partition -> schedule.waiting().queue(partition, Place.FIRST, 1).stream())
+                .flatMap(partition -> schedule.waiting().queue(partition, Place.FIRST, Long.MAX_VALUE, 1).stream())
                 .mapToLong(Place::timeMs)
                 .min()
                 .orElse(Long.MAX_VALUE);

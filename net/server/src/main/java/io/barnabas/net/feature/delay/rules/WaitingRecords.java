@@ -164,20 +164,25 @@ final class WaitingRecords {
         if (notDueBeforeMs(partition) > nowMs) {
             return List.of();
         }
-        List<Place> first = queue(partition, Place.FIRST, limit);
+        List<Place> due = queue(partition, Place.FIRST, nowMs, limit);
+        List<Place> first = due.isEmpty() ? queue(partition, Place.FIRST, Long.MAX_VALUE, 1) : due;
         heads[partition] = first.isEmpty() ? Place.LAST : first.getFirst();
-        return first.stream().takeWhile(place -> place.timeMs() <= nowMs).toList();
+        return due;
     }
 
-    /** Returns the first places of a partition's queue behind a place. */
-    List<Place> queue(int partition, Place after, int limit) {
+    /** Returns the first places of a partition's queue behind a place, up to and including a time. */
+    List<Place> queue(int partition, Place after, long untilMs, int limit) {
         if (heads[partition].equals(Place.LAST) || after.id() == Long.MAX_VALUE) {
             return List.of();
         }
         Place from = after.compareTo(heads[partition]) < 0
                 ? heads[partition]
                 : new Place(after.timeMs(), Math.max(0, after.id() + 1));
-        return store.keys(queueEntry(partition, from), queueEntry(partition, Place.LAST), limit).stream()
+        if (from.timeMs() > untilMs) {
+            return List.of();
+        }
+        Place to = new Place(untilMs, Long.MAX_VALUE);
+        return store.keys(queueEntry(partition, from), queueEntry(partition, to), limit).stream()
                 .map(key -> ByteBuffer.wrap(key).position(1 + Integer.BYTES))
                 .map(in -> new Place(in.getLong() ^ Long.MIN_VALUE, in.getLong()))
                 .toList();

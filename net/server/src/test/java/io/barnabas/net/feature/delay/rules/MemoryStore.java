@@ -9,6 +9,12 @@ import java.util.TreeMap;
 final class MemoryStore implements SortedStore {
 
     private final TreeMap<byte[], byte[]> map = new TreeMap<>(Arrays::compareUnsigned);
+    private long listedKeys;
+
+    /** The number of keys that all calls of {@link #keys} have returned. */
+    long listedKeys() {
+        return listedKeys;
+    }
 
     @Override
     public byte[] get(byte[] key) {
@@ -33,6 +39,7 @@ final class MemoryStore implements SortedStore {
                 key = map.higherKey(key)) {
             keys.add(key);
         }
+        listedKeys += keys.size();
         return keys;
     }
 

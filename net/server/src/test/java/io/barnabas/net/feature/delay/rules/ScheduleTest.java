@@ -23,7 +23,8 @@ class ScheduleTest {
 
     private final MemoryShare memory = new MemoryShare("test", 1 << 20);
     private final MemoryAccount account = new MemoryAccount(memory);
-    private final Schedule schedule = new Schedule(new MemoryStore(), 4, false, account);
+    private final MemoryStore store = new MemoryStore();
+    private final Schedule schedule = new Schedule(store, 4, false, account);
     private long offset;
 
     private void produce(String key, long dueMs) {
@@ -58,6 +59,21 @@ class ScheduleTest {
     void aRecordForThePastIsOverdueSinceItWasStored() {
         produce("a", T - 1_000_000);
         assertThat(schedule.overdueMs(T + 40)).isEqualTo(40);
+    }
+
+    @Test
+    void anIntentReadsOnlyTheDuePartOfItsQueue() {
+        Dispatcher dispatcher = new Dispatcher(schedule, Trimmer.Limits.DEFAULT, () -> true);
+        dispatcher.useProducerId(7);
+        IntStream.range(0, 1_000).forEach(i -> produce("key", T + i));
+
+        dispatcher.prepare(T + 2).forEach(partition -> dispatcher.prepared(partition, 0, T + 2));
+
+        assertThat(dispatcher.nextBatch(0))
+                .singleElement()
+                .isInstanceOfSatisfying(
+                        Note.Intent.class, intent -> assertThat(intent.ids()).containsExactly(0L, 1L, 2L));
+        assertThat(store.listedKeys()).isLessThan(10);
     }
 
     @Test
