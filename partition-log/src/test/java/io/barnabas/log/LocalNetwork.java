@@ -51,6 +51,15 @@ final class LocalNetwork {
         });
     }
 
+    /** Tells the other nodes that a connection of a node has ended, which that node has replaced long before. */
+    void endOldConnectionsOf(int id) {
+        nodes.forEach((other, node) -> {
+            if (other != id) {
+                node.receiver.disconnected(id);
+            }
+        });
+    }
+
     private final class Node implements ReplicaNetwork {
 
         private final int id;

@@ -20,6 +20,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -514,10 +515,16 @@ final class ReplicaDriver {
                 .forEach(member -> happen(new Event.Connected(member)));
     }
 
+    /**
+     * Handles the end of a connection from another node. After an outage it may be one that this node's leader has replaced long
+     * ago. That leader has no reason to announce itself again, so its follower asks for that.
+     */
     void disconnected(int node) {
+        Optional<ReplicaId> followed = state.leader().filter(known -> known.node() == node && state.isSettled());
         members().all().stream()
                 .filter(member -> member.node() == node)
                 .forEach(member -> happen(new Event.Disconnected(member)));
+        followed.ifPresent(known -> happen(new Event.Connected(known)));
     }
 
     ReplicaState state() {

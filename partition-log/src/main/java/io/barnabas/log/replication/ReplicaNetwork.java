@@ -61,7 +61,7 @@ public interface ReplicaNetwork extends Closeable {
         /** All connections of this node to another one are open, for the first time or again. */
         void connected(int node);
 
-        /** A connection of the other node to this one broke. */
+        /** A connection of the other node to this one broke. That node may have replaced it already. */
         void disconnected(int node);
 
         /** The process of another node has ended: its machine answers that no process listens. */
