@@ -174,12 +174,14 @@ final class LogFiles {
         }
     }
 
-    /** The snapshot is right only once the log begins at its offset, and is needed as soon as the segments are gone. */
+    /**
+     * The batches below the offset must be durable first, because after a crash their producers are read from them. The snapshot
+     * is right only once the log begins at its offset, and is needed as soon as the segments are gone.
+     */
     private void trim(long offset, Optional<ProducerSnapshot> beginning) throws IOException {
-        syncJournaled();
+        synced(sync());
         startOffset.raiseTo(offset);
         if (beginning.isPresent()) {
-            synced(sync());
             keep(beginning.get());
         }
         segments.trimTo(offset);

@@ -245,6 +245,7 @@ final class ReplicaLog implements Closeable {
             ProducerLedger producers = state.finish(segments, aborted);
             ReplicaLog opened = new ReplicaLog(setting, segments, start, aborted, evicted, producers, owner);
             RecoveryPoint.await(opened.files.synced(segments.logEndOffset()));
+            opened.finishTrim();
             return new Opened(
                     opened, Math.max(snapshot.highWatermark(), known.recoverHighWatermark(segments.logEndOffset())));
         } catch (IOException | RuntimeException e) {
@@ -388,9 +389,24 @@ final class ReplicaLog implements Closeable {
     void trim(long offset) {
         if (offset > wantedStart) {
             wantedStart = offset;
-            boolean deletesSegments = segments.facts().getFirst().nextOffset() <= offset;
-            gather(new LogOperation.Trim(
-                    offset, deletesSegments ? Optional.of(beginningAt(offset, Integer.MAX_VALUE)) : Optional.empty()));
+            gather(trimming(offset));
+        }
+    }
+
+    private LogOperation.Trim trimming(long offset) {
+        return new LogOperation.Trim(
+                offset,
+                deletesSegments(offset) ? Optional.of(beginningAt(offset, Integer.MAX_VALUE)) : Optional.empty());
+    }
+
+    private boolean deletesSegments(long offset) {
+        return segments.facts().getFirst().nextOffset() <= offset;
+    }
+
+    /** Deletes the segments that an interrupted trim has left. No later trim to the same offset would do that. */
+    private void finishTrim() throws IOException {
+        if (segments.logStartOffset() < wantedStart && deletesSegments(wantedStart)) {
+            files.perform(List.of(trimming(wantedStart)));
         }
     }
 

@@ -65,6 +65,18 @@ class JournalPowerLossTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    void aTrimKeepsTheProducersAndIsFinishedAtWhicheverStepThePowerGoes(boolean keepsLastSegment) throws Exception {
+        for (int seed = 0; seed < 10; seed++) {
+            int step = 0;
+            while (new JournalSimulation(seed, Sabotage.NONE).crashDuringTrim(step, keepsLastSegment)) {
+                step++;
+            }
+            assertThat(step).isGreaterThan(3);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
     void aBatchThatItsSegmentRefusesIsKeptUntilTheLogIsOpenedAgain(boolean crashes) throws Exception {
         for (int seed = 0; seed < 5; seed++) {
             new JournalSimulation(seed, Sabotage.NONE).reopenAfterRefusedWrite(crashes);

@@ -48,7 +48,10 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.CompressionType;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 
 /**
  * Several logs on one disk with a journal, on one thread: a seed decides what happens to the logs, in which order the disk's
@@ -260,6 +263,36 @@ final class JournalSimulation {
     }
 
     /**
+     * Cuts the power at a step of a trim that arrives together with the last batch below it, as it can on a follower. A log that
+     * begins behind that batch must know its producer.
+     *
+     * @param keepsLastSegment whether the trim ends within the segment of that batch
+     * @return whether the trim reached that step
+     */
+    boolean crashDuringTrim(long step, boolean keepsLastSegment) throws IOException {
+        Log log = logs.getFirst();
+        for (int i = 0; i < (keepsLastSegment ? 1 : 5); i++) {
+            log.append(SMALL);
+            runAll();
+        }
+        disk.cutPowerAtStep(step);
+        log.append(
+                MemoryRecords.withIdempotentRecords(Compression.NONE, 7, (short) 0, 0, new SimpleRecord(1, new byte[1]))
+                        .buffer());
+        long offset = log.log.endOffset();
+        log.append(10);
+        log.log.trim(offset);
+        runAll();
+        boolean wasCut = disk.isLost();
+        crashAndCheck();
+        if (!wasCut || log.log.startOffset() > 0) {
+            assertThat(log.log.startOffset()).isEqualTo(offset);
+            assertThat(log.log.producers().size()).as("the producers").isOne();
+        }
+        return wasCut;
+    }
+
+    /**
      * Closes a log whose last batches are only in memory and in the journal, while no segment can be written, and opens it
      * again without a restart.
      *
@@ -432,7 +465,10 @@ final class JournalSimulation {
         }
 
         private void append(int valueBytes) {
-            ByteBuffer bytes = Batches.at(CompressionType.NONE, valueBytes, ++values, values);
+            append(Batches.at(CompressionType.NONE, valueBytes, ++values, values));
+        }
+
+        private void append(ByteBuffer bytes) {
             // A follower's log may have gaps that compaction has left.
             long offset = log.endOffset() + (random.nextInt(10) == 0 ? 3 : 0);
             LogBatch batch = new LogBatch(BatchHeader.parse(bytes, 0).placedAt(offset, 1), bytes, () -> {});
@@ -510,6 +546,9 @@ final class JournalSimulation {
             long end = log.endOffset();
             assertThat(end).as("the end of %s", partition).isGreaterThanOrEqualTo(durableEnd);
             start = log.startOffset();
+            assertThat(log.segments().facts())
+                    .as("the segments of %s, which begins at %d", partition, start)
+                    .noneMatch(segment -> segment.baseOffset() < start && segment.nextOffset() <= start);
             NavigableMap<Long, ByteBuffer> found = new TreeMap<>();
             log.segments()
                     .scan(
