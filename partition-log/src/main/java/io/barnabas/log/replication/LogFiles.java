@@ -5,6 +5,7 @@ import io.barnabas.log.journal.LogIdentity;
 import io.barnabas.log.producer.EvictedProducers;
 import io.barnabas.log.rules.BatchHeader;
 import io.barnabas.log.rules.ProducerLedger;
+import io.barnabas.log.rules.SpaceLimits;
 import io.barnabas.log.segment.AbortedTransactions;
 import io.barnabas.log.segment.DiskFault;
 import io.barnabas.log.segment.Pending;
@@ -16,6 +17,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Carries out a log's operations on its files, in an order that a crash may interrupt anywhere. Only appends may be durable in
@@ -24,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * <p>One thread at a time calls the methods, except for {@link #sync} and those that only return a value.
  */
 final class LogFiles {
+
+    private static final Logger LOG = LoggerFactory.getLogger(LogFiles.class);
 
     private static final long NONE = -1;
 
@@ -179,11 +184,37 @@ final class LogFiles {
      * is right only once the log begins at its offset, and is needed as soon as the segments are gone.
      */
     private void trim(long offset, Optional<ProducerSnapshot> beginning) throws IOException {
-        synced(sync());
+        if (beginning.isPresent() || offset > recoveryPoint.endOffset()) {
+            synced(sync());
+        } else {
+            syncJournaled();
+        }
         startOffset.raiseTo(offset);
         if (beginning.isPresent()) {
             keep(beginning.get());
         }
+        deleteBelow(offset);
+    }
+
+    /** Finishes a trim whose start offset is stored. On a full disk the segments stay, so that the log can still be read. */
+    void finishTrim(ProducerSnapshot beginning) throws IOException {
+        try {
+            keep(beginning);
+        } catch (IOException e) {
+            if (RepairMark.isDue(e) || !SpaceLimits.isLackOfSpace(DiskFault.reasonOf(e))) {
+                throw e;
+            }
+            LOG.warn(
+                    "{} keeps its segments below offset {} until the next trim or start: {}",
+                    setting.directory(),
+                    beginning.offset(),
+                    DiskFault.reasonOf(e));
+            return;
+        }
+        deleteBelow(beginning.offset());
+    }
+
+    private void deleteBelow(long offset) throws IOException {
         segments.trimTo(offset);
         aborted.trim(offset);
     }

@@ -205,6 +205,14 @@ public record ProducerSnapshot(long offset, long highWatermark, ProducerLedger p
                 channel.position(crc.position()).write(crc);
             }
             channel.force(true);
+        } catch (IOException e) {
+            // The draft may have taken the last free space of the disk.
+            try {
+                files.delete(draft);
+            } catch (IOException again) {
+                e.addSuppressed(again);
+            }
+            throw e;
         }
         files.rename(draft, file);
         files.syncDirectory(directory);

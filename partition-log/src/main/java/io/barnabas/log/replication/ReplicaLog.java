@@ -389,14 +389,10 @@ final class ReplicaLog implements Closeable {
     void trim(long offset) {
         if (offset > wantedStart) {
             wantedStart = offset;
-            gather(trimming(offset));
+            gather(new LogOperation.Trim(
+                    offset,
+                    deletesSegments(offset) ? Optional.of(beginningAt(offset, Integer.MAX_VALUE)) : Optional.empty()));
         }
-    }
-
-    private LogOperation.Trim trimming(long offset) {
-        return new LogOperation.Trim(
-                offset,
-                deletesSegments(offset) ? Optional.of(beginningAt(offset, Integer.MAX_VALUE)) : Optional.empty());
     }
 
     private boolean deletesSegments(long offset) {
@@ -406,7 +402,7 @@ final class ReplicaLog implements Closeable {
     /** Deletes the segments that an interrupted trim has left. No later trim to the same offset would do that. */
     private void finishTrim() throws IOException {
         if (segments.logStartOffset() < wantedStart && deletesSegments(wantedStart)) {
-            files.perform(List.of(trimming(wantedStart)));
+            files.finishTrim(beginningAt(wantedStart, Integer.MAX_VALUE));
         }
     }
 

@@ -64,11 +64,11 @@ class JournalPowerLossTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aTrimKeepsTheProducersAndIsFinishedAtWhicheverStepThePowerGoes(boolean keepsLastSegment) throws Exception {
+    @ValueSource(ints = {1, 5})
+    void aTrimKeepsTheProducersAndIsFinishedAtWhicheverStepThePowerGoes(int earlierBatches) throws Exception {
         for (int seed = 0; seed < 10; seed++) {
             int step = 0;
-            while (new JournalSimulation(seed, Sabotage.NONE).crashDuringTrim(step, keepsLastSegment)) {
+            while (new JournalSimulation(seed, Sabotage.NONE).crashDuringTrim(step, earlierBatches)) {
                 step++;
             }
             assertThat(step).isGreaterThan(3);

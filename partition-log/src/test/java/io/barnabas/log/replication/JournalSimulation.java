@@ -101,6 +101,7 @@ final class JournalSimulation {
     private DiskWriter writer;
     private long values;
     private boolean refusesSegments;
+    private boolean refusesSnapshots;
 
     JournalSimulation(long seed, Sabotage sabotage) throws IOException {
         this.random = new SplittableRandom(seed);
@@ -266,12 +267,12 @@ final class JournalSimulation {
      * Cuts the power at a step of a trim that arrives together with the last batch below it, as it can on a follower. A log that
      * begins behind that batch must know its producer.
      *
-     * @param keepsLastSegment whether the trim ends within the segment of that batch
+     * @param earlierBatches the number of large batches that are durable before
      * @return whether the trim reached that step
      */
-    boolean crashDuringTrim(long step, boolean keepsLastSegment) throws IOException {
+    boolean crashDuringTrim(long step, int earlierBatches) throws IOException {
         Log log = logs.getFirst();
-        for (int i = 0; i < (keepsLastSegment ? 1 : 5); i++) {
+        for (int i = 0; i < earlierBatches; i++) {
             log.append(SMALL);
             runAll();
         }
@@ -284,6 +285,9 @@ final class JournalSimulation {
         log.log.trim(offset);
         runAll();
         boolean wasCut = disk.isLost();
+        if (random.nextBoolean()) {
+            recoverOnFullDisk();
+        }
         crashAndCheck();
         if (!wasCut || log.log.startOffset() > 0) {
             assertThat(log.log.startOffset()).isEqualTo(offset);
@@ -327,6 +331,15 @@ final class JournalSimulation {
         }
         assertThat(metrics.checkpoint.snapshot().count()).isPositive();
         crashAndCheck();
+    }
+
+    /** Cuts the power, and opens the logs while no snapshot fits on the disk. */
+    private void recoverOnFullDisk() throws IOException {
+        disk.cutPower();
+        use(disk.afterPowerLoss(random));
+        refusesSnapshots = true;
+        recover();
+        refusesSnapshots = false;
     }
 
     private void runAll() {
@@ -583,7 +596,7 @@ final class JournalSimulation {
             return new ForwardingChannel(super.open(file)) {
                 @Override
                 public int write(ByteBuffer bytes) throws IOException {
-                    if (isSegment && refusesSegments) {
+                    if (isSegment ? refusesSegments : refusesSnapshots && file.endsWith("producers.tmp")) {
                         throw new IOException("No space left on device");
                     }
                     return super.write(bytes);
