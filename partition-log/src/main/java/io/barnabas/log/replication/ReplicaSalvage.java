@@ -55,12 +55,14 @@ final class ReplicaSalvage {
             throws IOException {
         files.createDirectory(log);
         long start = 0;
+        boolean knowsStart = false;
         long end = LogReplay.newestSnapshot(files, log).offset();
         try {
             RecoveryPoint known = RecoveryPoint.read(recoveryPoint, point -> CompletableFuture.completedFuture(null));
             start = known.startOffset();
             end = Math.max(end, known.endOffset());
             start = Math.max(start, StartOffsetFile.read(files, log).offset());
+            knowsStart = recoveryPoint.isPresent();
         } catch (IOException e) {
             LOG.warn("{}: {}; the log starts at the first remaining record", log, e.getMessage());
         }
@@ -68,7 +70,10 @@ final class ReplicaSalvage {
         if (!journaled.isEmpty()) {
             replay(files, log, start, journaled, lost);
         }
-        LogSalvage.Outcome left = LogSalvage.run(files, log, start, end, SpareBatches.NONE);
+        // The local start of a tiered log means that all earlier offsets were uploaded, so only its repair may move it.
+        LogSalvage.Outcome left = knowsStart && spec.config().tiering().needsRepair()
+                ? LogSalvage.runKeepingStart(files, log, start, end)
+                : LogSalvage.run(files, log, start, end, SpareBatches.NONE);
         lost.addAll(left.lost());
         StartOffsetFile.read(files, log).raiseTo(left.startOffset());
         LOG.warn(

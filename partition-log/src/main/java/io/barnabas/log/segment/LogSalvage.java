@@ -60,16 +60,30 @@ public final class LogSalvage {
      */
     public static Outcome run(SegmentFiles files, Path directory, long startOffset, long endOffset, SpareBatches spares)
             throws IOException {
-        return new LogSalvage(files, directory, spares).run(startOffset, endOffset);
+        return new LogSalvage(files, directory, spares).run(startOffset, endOffset, false);
     }
 
-    private Outcome run(long startOffset, long endOffset) throws IOException {
+    /** Repairs a log that keeps its start offset: lost first segments leave a gap, as other segments do. */
+    public static Outcome runKeepingStart(SegmentFiles files, Path directory, long startOffset, long endOffset)
+            throws IOException {
+        return new LogSalvage(files, directory, SpareBatches.NONE).run(startOffset, endOffset, true);
+    }
+
+    /** Whether a batch looks like those that fill a gap before the first remaining batch, where no epoch is known. */
+    public static boolean isLeadingGap(BatchHeader batch) {
+        return batch.recordCount() == 0
+                && batch.equals(
+                        Pending.empty(batch.baseOffset(), batch.lastOffset(), 0).header());
+    }
+
+    private Outcome run(long startOffset, long endOffset, boolean keepsStart) throws IOException {
         files.createDirectory(directory);
         new SwapRecovery(files, directory).runDespiteDamage();
         List<Long> bases = SegmentRecovery.bases(files, directory);
         next = bases.isEmpty() ? Math.max(startOffset, endOffset) : bases.getFirst();
         List<Pending> earlier = spares.forGap(startOffset, next, 0, Integer.MAX_VALUE);
         next = earlier.isEmpty() ? next : earlier.getFirst().header().baseOffset();
+        next = keepsStart ? Math.min(next, startOffset) : next;
         long start = Math.max(startOffset, next);
         if (next > startOffset) {
             lost.add(new Lost(startOffset, next - 1));
@@ -188,11 +202,8 @@ public final class LogSalvage {
     private void skipTo(long offset, FileChannel to) throws IOException {
         if (next < offset) {
             lost.add(new Lost(next, offset - 1));
-        }
-        while (next < offset) {
-            long last = Math.min(offset - 1, next + Integer.MAX_VALUE);
-            write(List.of(Pending.empty(next, last, epoch)), to);
-            next = last + 1;
+            write(Pending.gap(next, offset, epoch), to);
+            next = offset;
         }
     }
 

@@ -2,6 +2,7 @@ package io.barnabas.log.segment;
 
 import io.barnabas.log.rules.BatchHeader;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
@@ -31,6 +32,17 @@ public record Pending(BatchHeader header, List<ByteBuffer> bytes) {
     /** Creates a batch from one piece. */
     public static Pending of(BatchHeader header, ByteBuffer bytes) {
         return new Pending(header, List.of(bytes));
+    }
+
+    /** Creates batches without records from one offset up to another. One batch spans at most 2^31 offsets. */
+    public static List<Pending> gap(long fromOffset, long toOffset, int leaderEpoch) {
+        List<Pending> batches = new ArrayList<>();
+        for (long from = fromOffset;
+                from < toOffset;
+                from = batches.getLast().header().nextOffset()) {
+            batches.add(empty(from, Math.min(toOffset - 1, from + Integer.MAX_VALUE), leaderEpoch));
+        }
+        return batches;
     }
 
     /** Creates a batch without records that spans offsets, as compaction leaves behind. */

@@ -191,9 +191,8 @@ public final class SegmentLog implements Compactable, Closeable {
      * @param leaderEpoch epoch of the batches that were there
      */
     public void skipTo(long offset, int leaderEpoch, long nowMs) throws IOException {
-        for (long from = logEndOffset(); from < offset; from = logEndOffset()) {
-            long last = Math.min(offset - 1, from + Integer.MAX_VALUE);
-            append(List.of(Pending.empty(from, last, leaderEpoch)), nowMs);
+        for (Pending batch : Pending.gap(logEndOffset(), offset, leaderEpoch)) {
+            append(List.of(batch), nowMs);
         }
     }
 

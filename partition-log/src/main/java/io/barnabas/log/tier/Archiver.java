@@ -72,7 +72,8 @@ final class Archiver {
         this.checks = new ObjectChecks(stored);
         this.sweeper = new Sweeper(stored, local, writer, uploader, checks, node::expiryMs);
         this.localRetention = new LocalRetention(stored, local, checks, replicated);
-        this.repair = new LogRepair(local, sweeper, tail, writer, localRetention, replicated);
+        this.repair = new LogRepair(
+                local, new LeadingGap(stored, local, writer, tail), sweeper, tail, writer, localRetention, replicated);
         this.caughtUpMs = node.nowMs();
     }
 

@@ -17,6 +17,7 @@ import org.slf4j.LoggerFactory;
  */
 record LogRepair(
         LocalLog local,
+        LeadingGap gap,
         Sweeper sweeper,
         LogUploader uploader,
         ManifestWriter writer,
@@ -25,9 +26,11 @@ record LogRepair(
     private static final Logger LOG = LoggerFactory.getLogger(LogRepair.class);
 
     void run(RemoteStorageConfig config) throws IOException {
+        gap.dropUploaded();
         for (boolean isComplete = false; !isComplete; ) {
             isComplete = sweeper.compare(config).isComplete();
         }
+        gap.uploadRest();
         // Where the store has lost objects, the local records are the best that is left.
         for (boolean hasHole = true; hasHole; ) {
             hasHole = uploader.refill();

@@ -7,6 +7,8 @@ import io.barnabas.log.rules.OffsetRange;
 import io.barnabas.log.rules.ProducerEntry;
 import io.barnabas.log.rules.SegmentFacts;
 import io.barnabas.log.segment.BatchRegion;
+import io.barnabas.log.segment.Pending;
+import io.barnabas.log.segment.ScratchSegment;
 import io.barnabas.log.segment.SegmentLog;
 import io.barnabas.log.tier.rules.Manifest;
 import io.barnabas.log.tier.rules.RemoteSegment;
@@ -192,6 +194,18 @@ final class LogUploader {
             uploader.settled(uploaded);
         }
         return true;
+    }
+
+    /** Uploads batches without records from the manifest's end up to an offset. They continue the last uploaded epoch. */
+    void uploadGapTo(long offset) throws IOException {
+        Manifest before = writer.claimed();
+        int epoch = Math.max(0, before.epochOf(before.endOffset()));
+        try (ScratchSegment file = node.scratch()) {
+            for (Pending batch : Pending.gap(before.endOffset(), offset, epoch)) {
+                file.append(batch.header().withoutRecords());
+            }
+            list(before, List.of(uploader.upload(before.endOffset(), file.region(), List.of())));
+        }
     }
 
     private void list(Manifest before, List<StoredPartition.Indexed> uploaded) throws IOException {

@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -23,9 +24,7 @@ public final class SweepRule {
      * @param manifest as this leader has written it after the objects were listed
      */
     public static Set<SegmentName> garbage(Manifest manifest, Collection<SegmentName> objects) {
-        Set<SegmentName> listed = Stream.concat(manifest.segments().stream(), manifest.abandoned().stream())
-                .map(RemoteSegment::name)
-                .collect(Collectors.toSet());
+        Set<SegmentName> listed = listed(manifest);
         List<OffsetRange> holes = manifest.holesFrom(manifest.oldestStartOffset());
         return objects.stream()
                 .filter(name -> !listed.contains(name)
@@ -33,6 +32,12 @@ public final class SweepRule {
                         && name.nextOffset() <= manifest.endOffset()
                         && holes.stream()
                                 .noneMatch(hole -> name.baseOffset() < hole.to() && name.nextOffset() > hole.from()))
+                .collect(Collectors.toSet());
+    }
+
+    private static Set<SegmentName> listed(Manifest manifest) {
+        return Stream.concat(manifest.segments().stream(), manifest.abandoned().stream())
+                .map(RemoteSegment::name)
                 .collect(Collectors.toSet());
     }
 
@@ -81,6 +86,23 @@ public final class SweepRule {
                 .findFirst()
                 .filter(hole -> hole.from() < local.to())
                 .map(hole -> new OffsetRange(hole.from(), Math.min(hole.to(), local.to())));
+    }
+
+    /**
+     * Returns the offset from which nothing was uploaded or deleted. It is empty if nothing in the store reaches the manifest's
+     * end: the store is then empty or outdated, and may have lost later objects too.
+     */
+    public static OptionalLong uploadedEnd(Manifest manifest, Collection<SegmentName> objects) {
+        Set<SegmentName> listed = listed(manifest);
+        long end = manifest.start().movedMs() > 0 ? manifest.startOffset() : -1;
+        if (!manifest.segments().isEmpty()) {
+            end = Math.max(end, manifest.segments().getLast().toOffset());
+        }
+        end = objects.stream()
+                .filter(name -> !listed.contains(name))
+                .mapToLong(SegmentName::nextOffset)
+                .reduce(end, Math::max);
+        return end < manifest.endOffset() ? OptionalLong.empty() : OptionalLong.of(end);
     }
 
     /** An object, and the offsets that are to be read from it. */
