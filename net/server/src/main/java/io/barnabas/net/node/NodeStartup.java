@@ -10,6 +10,7 @@ import io.barnabas.net.broker.connection.KafkaListener;
 import io.barnabas.net.broker.connection.PeerRequests;
 import io.barnabas.net.broker.extension.Feature;
 import io.barnabas.net.broker.http.Router;
+import io.barnabas.net.broker.network.NetworkMonitor;
 import io.barnabas.net.broker.network.RelayedRpc;
 import io.barnabas.net.broker.transaction.LedPartitions;
 import io.barnabas.net.broker.transaction.PeerRpcServer;
@@ -26,6 +27,7 @@ import io.barnabas.net.node.settings.HiddenListener;
 import io.barnabas.net.node.settings.NodeConfig;
 import io.barnabas.net.node.settings.SizedSettings;
 import io.barnabas.net.raft.ReplicaLinks;
+import io.barnabas.tasks.Task;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -114,6 +116,9 @@ final class NodeStartup {
 
         // Clients are sent here as soon as the node has registered, so everything that takes time comes before.
         RelayedRpc nodes = new RelayedRpc(links, quorum::image, cluster::network);
+        context.start(
+                new Task("checking the routes of requests", NetworkMonitor.TICK, nodes::failRequestsOnFailedRoutes),
+                control);
         LedPartitions led = new LedPartitions(quorum, host);
         StateBudget budget = new StateBudget(context.memory().heapForEntries(), quorum::image);
         GroupCoordinator groups =

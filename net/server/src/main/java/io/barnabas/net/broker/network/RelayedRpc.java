@@ -5,13 +5,16 @@ import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.net.PeerRpc;
 import io.barnabas.net.broker.network.rules.NetworkState;
+import io.barnabas.net.broker.network.rules.RouteTable;
 import io.barnabas.net.proto.PeerQuery;
 import io.barnabas.net.proto.RelayQuestion;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
@@ -24,6 +27,9 @@ public final class RelayedRpc implements PeerRpc {
     private final Supplier<MetadataImage> image;
     private final Supplier<NetworkState> network;
 
+    /** The direct requests that have no answer yet, each with its node. */
+    private final Map<CompletableFuture<ByteBuffer>, Integer> unanswered = new ConcurrentHashMap<>();
+
     public RelayedRpc(PeerRpc direct, Supplier<MetadataImage> image, Supplier<NetworkState> network) {
         this.direct = direct;
         this.image = image;
@@ -34,7 +40,10 @@ public final class RelayedRpc implements PeerRpc {
     public CompletableFuture<ByteBuffer> ask(int node, String address, ByteBuffer question, Duration timeout) {
         Optional<NodeInfo> relay = network.get().routes().relayTo(node).flatMap(image.get()::node);
         if (relay.isEmpty()) {
-            return direct.ask(node, address, question, timeout);
+            CompletableFuture<ByteBuffer> answer = direct.ask(node, address, question, timeout);
+            unanswered.put(answer, node);
+            answer.whenComplete((_, _) -> unanswered.remove(answer));
+            return answer;
         }
         PeerQuery wrapped = PeerQuery.newBuilder()
                 .setRelay(RelayQuestion.newBuilder()
@@ -47,6 +56,19 @@ public final class RelayedRpc implements PeerRpc {
                 relay.get().partitionAddress(),
                 wrapped.toByteString().asReadOnlyByteBuffer(),
                 timeout);
+    }
+
+    /**
+     * Fails the requests whose route has failed since they were sent, so that their senders repeat them through a third node. A
+     * congested route keeps its connection open, and they would wait for their timeouts. As after a timeout, they may still arrive.
+     */
+    public void failRequestsOnFailedRoutes() {
+        RouteTable routes = network.get().routes();
+        unanswered.forEach((answer, node) -> {
+            if (routes.isSevered(node) && routes.relayTo(node).isPresent()) {
+                answer.completeExceptionally(new IOException("the route to node " + node + " has failed"));
+            }
+        });
     }
 
     /** Passes on another node's request, always directly, so that none travels in a circle. */
