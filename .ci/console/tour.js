@@ -146,7 +146,8 @@ async function main() {
     await page.locator('.steps').waitFor()
     return () => follow(page, language, name).catch(cause => { throw new Error(`${language}, ${name}: ${cause.message}`, { cause }) })
   })))
-  await Promise.all(tours.map(tour => tour()))
+  // One after the other: beside nine clients that are starting, kcat can miss its timeout of 5 s.
+  for (const tour of tours) await tour()
 
   // Whoever comes to a cluster with topics gets no tour, but has the link.
   const page = await visit(await newcomer(browser), OPEN)
