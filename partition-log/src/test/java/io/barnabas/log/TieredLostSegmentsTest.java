@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.log.rules.LogConfig;
 import io.barnabas.log.rules.OffsetRange;
+import io.barnabas.log.tier.rules.RemoteSegment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,12 +55,7 @@ class TieredLostSegmentsTest {
         partition.write(30);
         partition.hosts.stop(1);
         partition.store.fail();
-        List<Path> segments;
-        try (Stream<Path> files = Files.walk(partition.hosts.directory(1))) {
-            segments = files.filter(file -> file.getFileName().toString().matches("[0-9]{20}\\.log"))
-                    .sorted()
-                    .toList();
-        }
+        List<Path> segments = segments();
         for (Path segment : segments.subList(0, segments.size() - (keepsLast ? 1 : 0))) {
             Files.delete(segment);
         }
@@ -69,6 +65,14 @@ class TieredLostSegmentsTest {
                 .written
                 .subList(uploaded, keepsLast ? lastBase : uploaded + 30)
                 .clear();
+    }
+
+    private List<Path> segments() throws IOException {
+        try (Stream<Path> files = Files.walk(partition.hosts.directory(1))) {
+            return files.filter(file -> file.getFileName().toString().matches("[0-9]{20}\\.log"))
+                    .sorted()
+                    .toList();
+        }
     }
 
     private void beginRecovery() throws IOException {
@@ -160,16 +164,57 @@ class TieredLostSegmentsTest {
     }
 
     @Test
-    void nothingIsSkippedInABucketThatIsKnownToBeOutdated() throws Exception {
+    void offsetsThatHadLeftTheDiskAreNotSkippedInAnOutdatedBucket() throws Exception {
         Map<String, byte[]> outdated = Map.copyOf(partition.store.objects());
         partition.hosts.configure(partition.id, CONFIG);
         partition.write(30);
         partition.awaitTiered();
+        long localStart = partition.leader().offsets().localStartOffset();
         loseSegments(false);
         partition.store.objects().clear();
         partition.store.objects().putAll(outdated);
         recover();
 
-        assertThat(partition.manifest().holes()).containsExactly(new OffsetRange(30, 90));
+        assertThat(partition.manifest().holes()).containsExactly(new OffsetRange(30, localStart));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void objectsThatReturnToAnOutdatedOrEmptyBucketAreReadAgain(boolean isEmpty) throws Exception {
+        Map<String, byte[]> outdated = Map.copyOf(partition.store.objects());
+        partition.write(20);
+        partition.awaitIntactBucket();
+        loseSegments(false);
+        Map<String, byte[]> complete = Map.copyOf(partition.store.objects());
+        partition.store.objects().keySet().removeIf(key -> key.startsWith(DIRECTORY));
+        if (!isEmpty) {
+            partition.store.objects().putAll(outdated);
+        }
+        recover();
+        assertThat(partition.readAll()).hasSize(isEmpty ? 0 : 30);
+
+        complete.forEach(partition.store.objects()::putIfAbsent);
+        partition.changeLeader();
+        until(() -> assertThat(partition.readAll()).isEqualTo(partition.written));
+        assertContinuesAt(80);
+    }
+
+    @Test
+    void anObjectThatWasMissingWithItsSegmentTakesItsPlaceAgain() throws Exception {
+        partition.hosts.stop(1);
+        RemoteSegment second = partition.manifest().segmentAt(15).orElseThrow();
+        Files.delete(segments().get(1));
+        Map<String, byte[]> complete = Map.copyOf(partition.store.objects());
+        partition.store.segments().forEach(partition.store.objects()::remove);
+        recover();
+        assertThat(partition.manifest().segmentAt(15).orElseThrow().isPlaceholder())
+                .isTrue();
+
+        complete.forEach(partition.store.objects()::putIfAbsent);
+        partition.changeLeader();
+        until(() -> assertThat(partition.manifest().segmentAt(15)).contains(second));
+        partition.hosts.configure(partition.id, CONFIG);
+        partition.awaitTiered();
+        assertContinuesAt(30);
     }
 }

@@ -67,7 +67,7 @@ final class Archiver {
         this.epoch = epoch;
         this.node = node;
         this.writer = new ManifestWriter(stored, local, replicated, node::nowMs);
-        this.uploader = new SegmentUploader(stored, epoch, node, local::hasKeyFilters);
+        this.uploader = new SegmentUploader(stored, epoch, node, local);
         this.tail = new LogUploader(local, writer, uploader, node);
         this.checks = new ObjectChecks(stored);
         this.sweeper = new Sweeper(stored, local, writer, uploader, checks, node::expiryMs);

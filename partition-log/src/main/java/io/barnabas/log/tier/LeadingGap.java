@@ -25,26 +25,25 @@ import org.slf4j.LoggerFactory;
 record LeadingGap(StoredPartition stored, LocalLog local, ManifestWriter writer, LogUploader uploader) {
     private static final Logger LOG = LoggerFactory.getLogger(LeadingGap.class);
 
-    /** Removes the offsets that may have been uploaded, so that the gap never replaces a missing or damaged object. */
+    /** Removes the offsets that are known to have been uploaded, so that the gap never replaces a missing or damaged object. */
     void dropUploaded() throws IOException {
         long end = endOffset();
         if (end > local.offsets().localStartOffset()) {
             Manifest manifest = writer.verified();
             long uploadedEnd = SweepRule.uploadedEnd(
-                            manifest, stored.objectsBesideManifest().keySet())
-                    .orElse(end);
+                    manifest, stored.objectsBesideManifest().keySet());
             trimTo(Math.min(end, uploadedEnd));
         }
     }
 
-    /** Moves the offsets that were never uploaded to the store, where readers skip them. They would wait at a hole. */
+    /** Replaces the other offsets by a placeholder in the store, which readers skip. They would wait at a hole. */
     void uploadRest() throws IOException {
         long end = endOffset();
         long uploadedEnd = writer.claimed().endOffset();
         if (uploadedEnd < end) {
             uploader.uploadGapTo(end);
             LOG.warn(
-                    "{}: readers skip {}, which the disk has lost before an upload",
+                    "{}: readers skip {}, which neither the disk nor the remote storage has",
                     local.name(),
                     new OffsetRange(uploadedEnd, end));
         }

@@ -9,22 +9,21 @@ import java.util.Collection;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
 
 /** Uploads the segments of one leader, and remembers which of them the manifest may not list yet. */
 final class SegmentUploader {
     private final StoredPartition stored;
     private final int epoch;
     private final TieredStorage node;
-    private final BooleanSupplier hasKeyFilters;
+    private final LocalLog local;
     private final AtomicLong lastMs = new AtomicLong();
     private final Set<SegmentName> unlisted = ConcurrentHashMap.newKeySet();
 
-    SegmentUploader(StoredPartition stored, int epoch, TieredStorage node, BooleanSupplier hasKeyFilters) {
+    SegmentUploader(StoredPartition stored, int epoch, TieredStorage node, LocalLog local) {
         this.stored = stored;
         this.epoch = epoch;
         this.node = node;
-        this.hasKeyFilters = hasKeyFilters;
+        this.local = local;
     }
 
     /**
@@ -35,7 +34,7 @@ final class SegmentUploader {
     StoredPartition.Indexed upload(long baseOffset, BatchRegion batches, Collection<AbortedTransaction> aborted)
             throws IOException {
         RemoteIndex.Builder builder = new RemoteIndex.Builder(aborted);
-        try (UploadFilters filters = new UploadFilters(node, baseOffset, hasKeyFilters.getAsBoolean())) {
+        try (UploadFilters filters = new UploadFilters(node, baseOffset, local.hasKeyFilters())) {
             batches.scan(node.decompression(), (header, batch, maxTimestamp) -> {
                 builder.add(header, batch, maxTimestamp);
                 filters.add(header, batch);
@@ -46,8 +45,7 @@ final class SegmentUploader {
 
     private StoredPartition.Indexed upload(
             long baseOffset, BatchRegion batches, UploadFilters filters, RemoteIndex index) throws IOException {
-        long nowMs = lastMs.updateAndGet(last -> Math.max(last + 1, node.nowMs()));
-        SegmentName name = new SegmentName(baseOffset, index.chunks().getLast().nextOffset(), epoch, nowMs);
+        SegmentName name = nameOf(baseOffset, index);
         unlisted.add(name);
         try {
             return stored.upload(name, batches, filters::shards, index);
@@ -55,6 +53,16 @@ final class SegmentUploader {
             unlisted.remove(name);
             throw e;
         }
+    }
+
+    /** In a log that is being repaired, batches without records stand for lost ones. */
+    private SegmentName nameOf(long baseOffset, RemoteIndex index) {
+        long nextOffset = index.chunks().getLast().nextOffset();
+        if (index.records() == 0 && local.config().tiering().needsRepair()) {
+            return SegmentName.placeholder(baseOffset, nextOffset, epoch);
+        }
+        long nowMs = lastMs.updateAndGet(last -> Math.max(last + 1, node.nowMs()));
+        return new SegmentName(baseOffset, nextOffset, epoch, nowMs);
     }
 
     void settled(StoredPartition.Indexed uploaded) {

@@ -170,7 +170,7 @@ final class Sweeper {
         for (RemoteSegment damaged : checks.damagedIn(rest)) {
             rest = SweepRule.withoutDamaged(rest, damaged, local.rangeOf(manifest), usable);
         }
-        return rest;
+        return SweepRule.withoutSuperseded(rest, usable);
     }
 
     /** Reads the indexes of the objects that fill holes. An object with a damaged index makes way for older ones. */

@@ -47,6 +47,11 @@ public record RemoteSegment(
                 expiredMs);
     }
 
+    /** See {@link SegmentName#isPlaceholder}. */
+    public boolean isPlaceholder() {
+        return name.isPlaceholder();
+    }
+
     /** The size of the whole object. */
     public long objectBytes() {
         return (long) recordBytes + filterBytes + indexBytes;

@@ -13,14 +13,28 @@ import java.util.regex.Pattern;
  * @param baseOffset the first offset that the object stands for; its first batch may begin before or after it
  * @param nextOffset the offset after its last record
  * @param leaderEpoch the epoch of the leader that uploaded it
- * @param uploadedMs when the upload began, in milliseconds since 1970
+ * @param uploadedMs when the upload began, in milliseconds since 1970; 0 for a {@linkplain #isPlaceholder placeholder}
  */
 public record SegmentName(long baseOffset, long nextOffset, int leaderEpoch, long uploadedMs) {
-    /** Orders names by when they were uploaded. */
-    public static final Comparator<SegmentName> BY_AGE =
-            Comparator.comparingInt(SegmentName::leaderEpoch).thenComparingLong(SegmentName::uploadedMs);
+    /** Orders names by when they were uploaded, placeholders first. */
+    public static final Comparator<SegmentName> BY_AGE = Comparator.comparing(
+                    (SegmentName name) -> !name.isPlaceholder())
+            .thenComparingInt(SegmentName::leaderEpoch)
+            .thenComparingLong(SegmentName::uploadedMs);
 
     private static final Pattern NAME = Pattern.compile("(0\\d{19})-(\\d{1,19})-(\\d{1,10})-(\\d{1,18})\\.segment");
+
+    public static SegmentName placeholder(long baseOffset, long nextOffset, int leaderEpoch) {
+        return new SegmentName(baseOffset, nextOffset, leaderEpoch, 0);
+    }
+
+    /**
+     * Whether the object has no records, and only lets readers skip offsets that a recovery found nowhere. The store may have been
+     * incomplete then, so a placeholder is no reason to delete another object, and makes way for one that returns.
+     */
+    public boolean isPlaceholder() {
+        return uploadedMs == 0;
+    }
 
     /** Reads a name; empty when it is not that of a segment. */
     public static Optional<SegmentName> parse(String name) {

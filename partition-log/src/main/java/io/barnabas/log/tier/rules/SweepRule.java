@@ -6,7 +6,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -25,7 +24,8 @@ public final class SweepRule {
      */
     public static Set<SegmentName> garbage(Manifest manifest, Collection<SegmentName> objects) {
         Set<SegmentName> listed = listed(manifest);
-        List<OffsetRange> holes = manifest.holesFrom(manifest.oldestStartOffset());
+        List<OffsetRange> holes =
+                manifest.without(RemoteSegment::isPlaceholder).holesFrom(manifest.oldestStartOffset());
         return objects.stream()
                 .filter(name -> !listed.contains(name)
                         && name.leaderEpoch() <= manifest.stamp().leaderEpoch()
@@ -88,21 +88,26 @@ public final class SweepRule {
                 .map(hole -> new OffsetRange(hole.from(), Math.min(hole.to(), local.to())));
     }
 
-    /**
-     * Returns the offset from which nothing was uploaded or deleted. It is empty if nothing in the store reaches the manifest's
-     * end: the store is then empty or outdated, and may have lost later objects too.
-     */
-    public static OptionalLong uploadedEnd(Manifest manifest, Collection<SegmentName> objects) {
+    /** Returns the end of all uploads that the store shows. Its manifest may be older than its objects. */
+    public static long uploadedEnd(Manifest manifest, Collection<SegmentName> objects) {
+        return unlisted(manifest, objects).mapToLong(SegmentName::nextOffset).reduce(manifest.endOffset(), Math::max);
+    }
+
+    /** Returns a manifest without the placeholders for which an object has returned. {@link #fillings} then closes their holes. */
+    public static Manifest withoutSuperseded(Manifest manifest, Collection<SegmentName> objects) {
+        Set<RemoteSegment> superseded = unlisted(manifest, objects)
+                .flatMap(name ->
+                        manifest
+                                .between(Math.max(name.baseOffset(), manifest.startOffset()), name.nextOffset())
+                                .stream())
+                .filter(RemoteSegment::isPlaceholder)
+                .collect(Collectors.toSet());
+        return manifest.without(superseded::contains);
+    }
+
+    private static Stream<SegmentName> unlisted(Manifest manifest, Collection<SegmentName> objects) {
         Set<SegmentName> listed = listed(manifest);
-        long end = manifest.start().movedMs() > 0 ? manifest.startOffset() : -1;
-        if (!manifest.segments().isEmpty()) {
-            end = Math.max(end, manifest.segments().getLast().toOffset());
-        }
-        end = objects.stream()
-                .filter(name -> !listed.contains(name))
-                .mapToLong(SegmentName::nextOffset)
-                .reduce(end, Math::max);
-        return end < manifest.endOffset() ? OptionalLong.empty() : OptionalLong.of(end);
+        return objects.stream().filter(name -> !name.isPlaceholder() && !listed.contains(name));
     }
 
     /** An object, and the offsets that are to be read from it. */

@@ -13,13 +13,17 @@ public final class TieredRetention {
 
     /**
      * Returns the log start offset by {@code retention.ms} and {@code retention.bytes}. Records that are both local and
-     * remote count once.
+     * remote count once. A placeholder has no age, and expires with the segment behind it.
      *
      * @param pending the local segments, or parts of them, from the manifest's end on; at least the open one
      */
     public static long logStart(
             RetentionRule rule, Manifest manifest, List<SegmentFacts> pending, long highWatermark, long nowMs) {
-        List<SegmentFacts> all = Stream.concat(manifest.live().stream().map(RemoteSegment::facts), pending.stream())
+        List<SegmentFacts> all = Stream.concat(
+                        manifest.live().stream()
+                                .filter(one -> !one.isPlaceholder())
+                                .map(RemoteSegment::facts),
+                        pending.stream())
                 .toList();
         return rule.startAfter(all, manifest.startOffset(), highWatermark, nowMs);
     }

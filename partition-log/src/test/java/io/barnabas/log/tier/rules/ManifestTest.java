@@ -129,9 +129,23 @@ class ManifestTest {
     }
 
     @Test
+    void aPlaceholderIsNoCopyAndExpiresOnlyWithTheRecordsBehindIt() {
+        RemoteSegment placeholder = new RemoteSegment(SegmentName.placeholder(0, 10, 2), 0, 10, 61, 0, -1, 0);
+        Manifest manifest = plus(plus(Manifest.empty(0), placeholder), segment(10, 20, 2, 5_000, 1))
+                .stamped(2, 5_000, 20, false);
+        List<SegmentFacts> open = List.of(new SegmentFacts(20, 20, 0, -1, 5_000));
+        RetentionRule rule = new RetentionRule(1_000, -1);
+
+        assertThat(SweepRule.garbage(manifest, List.of(new SegmentName(0, 5, 1, 1))))
+                .isEmpty();
+        assertThat(TieredRetention.logStart(rule, manifest, open, 20, 6_000)).isZero();
+        assertThat(TieredRetention.logStart(rule, manifest, open, 20, 6_001)).isEqualTo(20);
+    }
+
+    @Test
     void objectsOfALaterLeaderAreNoGarbage() {
         Manifest manifest = plus(Manifest.empty(0), segment(0, 10, 1, 1, 1)).stamped(1, 1, 10, false);
-        SegmentName own = new SegmentName(0, 5, 1, 0);
+        SegmentName own = new SegmentName(0, 5, 1, 1);
 
         assertThat(SweepRule.garbage(manifest, List.of(own, new SegmentName(0, 10, 2, 2))))
                 .containsExactly(own);

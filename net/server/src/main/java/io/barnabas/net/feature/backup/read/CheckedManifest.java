@@ -64,7 +64,7 @@ record CheckedManifest(
         spare.removeIf(name -> name.nextOffset() > then.endOffset()
                 && (isBeforeRecovery || name.leaderEpoch() < now.stamp().leaderEpoch()));
         long end = spare.stream().mapToLong(SegmentName::nextOffset).max().orElse(0);
-        Manifest intact = then.without(unreadable::containsKey);
+        Manifest intact = SweepRule.withoutSuperseded(then.without(unreadable::containsKey), spare);
         Manifest filled = directory.fill(intact.reaching(end), spare);
         long uploadedMs = filled.from(then.endOffset()).stream()
                 .mapToLong(segment -> segment.name().uploadedMs())

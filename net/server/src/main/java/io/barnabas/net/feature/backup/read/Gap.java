@@ -4,7 +4,7 @@ package io.barnabas.net.feature.backup.read;
  * Offsets of a partition that a restore cannot bring back.
  *
  * @param to the offset after the last one; {@link #UNKNOWN} when nothing tells whether there were any
- * @param isLoss whether the store should have them; otherwise they were not uploaded yet
+ * @param isLoss whether the store should have them; otherwise they were not uploaded yet, or a recovery has given them up
  */
 public record Gap(long from, long to, boolean isLoss, String reason) {
     public static final long UNKNOWN = Long.MAX_VALUE;

@@ -94,6 +94,12 @@ public final class PartitionBackup implements RecordSource {
                             reason));
             lost(hole.from(), hole.to(), "no object contains these records");
         }
+        for (RemoteSegment segment : manifest.live()) {
+            if (segment.isPlaceholder()) {
+                long from = Math.max(segment.fromOffset(), startOffset);
+                gaps.put(from, new Gap(from, segment.toOffset(), false, "given up by a recovery"));
+            }
+        }
     }
 
     /** Notes the part of some offsets that is not noted yet. */

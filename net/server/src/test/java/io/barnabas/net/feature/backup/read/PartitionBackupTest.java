@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.fail;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.barnabas.log.rules.BatchHeader;
+import io.barnabas.log.segment.Pending;
 import io.barnabas.log.store.ArchivedObjectException;
 import io.barnabas.log.store.ObjectStore;
 import io.barnabas.log.tier.RemoteBytes;
@@ -63,8 +64,22 @@ class PartitionBackupTest {
             index.add(BatchHeader.parse(batch, 0), batch, TIME_MS + offset);
             bytes.write(batch.array(), 0, batch.limit());
         }
+        return list(new SegmentName(from, to, 0, manifest.stamp().revision() + 1), bytes, index, highWatermark);
+    }
+
+    private void uploadPlaceholder(long from, long to) throws IOException {
+        BatchHeader empty = Pending.empty(from, to - 1, 0).header();
+        RemoteIndex.Builder index = new RemoteIndex.Builder(List.of());
+        index.add(empty, empty.withoutRecords(), -1);
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        bytes.write(empty.withoutRecords().array());
+        list(SegmentName.placeholder(from, to, 1), bytes, index, to);
+    }
+
+    private SegmentName list(
+            SegmentName name, ByteArrayOutputStream bytes, RemoteIndex.Builder index, long highWatermark)
+            throws IOException {
         bytes.write(RemoteBytes.of(index.build()));
-        SegmentName name = new SegmentName(from, to, 0, manifest.stamp().revision());
         store.put(stored.directory() + name, ObjectStore.Content.of(bytes.toByteArray()));
         manifest = manifest.with(
                         stored.describe(name, bytes.size()).orElseThrow().segment(), List.of())
@@ -108,6 +123,21 @@ class PartitionBackupTest {
         PartitionBackup earlier = new PartitionBackup(stored, OptionalLong.of(TIME_MS + 2), 0, false);
         assertThat(earlier.gaps()).isEmpty();
         assertThat(offsets(earlier.reader(1))).containsExactly(1L, 2L);
+    }
+
+    @Test
+    void aPlaceholderIsReportedAsFarAsNoObjectHasReturned() throws IOException {
+        upload(0, 2, 2);
+        upload(3, 5, 5);
+        uploadPlaceholder(2, 8);
+        upload(8, 9, 9);
+
+        PartitionBackup backup = new PartitionBackup(stored, OptionalLong.empty(), 0, false);
+
+        assertThat(offsets(backup.reader(0))).containsExactly(0L, 1L, 3L, 4L, 8L);
+        assertThat(backup.gaps())
+                .containsExactly(
+                        new Gap(2, 3, false, "given up by a recovery"), new Gap(5, 8, false, "given up by a recovery"));
     }
 
     @Test
@@ -203,7 +233,7 @@ class PartitionBackupTest {
     /** Writes the offsets 0 and 1 as the only object, with an index that has a correct checksum. */
     private void uploadWithIndex(byte[] records, RemoteIndex.Chunk chunk) throws IOException {
         Path object = Files.createDirectories(root.resolve(stored.directory()))
-                .resolve(new SegmentName(0, 2, 0, 0).toString());
+                .resolve(new SegmentName(0, 2, 0, 1).toString());
         Files.write(object, records);
         Files.write(
                 object,
