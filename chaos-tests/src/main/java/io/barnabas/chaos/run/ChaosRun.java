@@ -15,7 +15,6 @@ import io.barnabas.chaos.rules.plan.Powers;
 import io.barnabas.chaos.rules.plan.Scenario;
 import io.barnabas.chaos.rules.plan.Scenarios;
 import io.barnabas.chaos.rules.plan.Schedule;
-import io.barnabas.chaos.rules.plan.Step;
 import io.barnabas.chaos.run.load.BacklogLoad;
 import io.barnabas.chaos.run.load.DelayedLoad;
 import io.barnabas.chaos.run.load.HealthPoller;
@@ -302,11 +301,10 @@ public final class ChaosRun {
 
     private void runOn(ChaosCluster cluster, Optional<Bucket> bucket, Plan plan, Recorder recorder, LiveFigures figures)
             throws InterruptedException {
-        boolean balances = plan.steps().stream()
-                .anyMatch(step -> step instanceof Step.Begin begin && begin.what() instanceof Fault.OfBalancer);
-        // A topic with one replica can be created while a node is down, but does not survive a node that is lost for
-        // good.
-        int churnReplicas = balances ? BalanceTrial.REPLICAS : 1;
+        boolean balances = plan.has(Fault.OfBalancer.class);
+        // With few replicas, a topic can be created while nodes are down. It must still survive the plan.
+        int fewestReplicas = plan.has(Fault.DestroysReplicas.class) ? 2 : 1;
+        int churnReplicas = balances ? BalanceTrial.REPLICAS : fewestReplicas;
         LoadContext context = new LoadContext(
                 recorder, cluster.bootstrap(), cluster::addresses, options.seed(), ease(), churnReplicas);
         List<Workload> workloads = workloads(plan, context);

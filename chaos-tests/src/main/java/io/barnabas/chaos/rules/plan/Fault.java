@@ -57,6 +57,9 @@ public sealed interface Fault {
         }
     }
 
+    /** A fault that destroys replicas, which a partition survives only if it has others. */
+    sealed interface DestroysReplicas extends Fault {}
+
     /** A fault of the links between nodes. */
     sealed interface OfLinks extends Fault {
         @Override
@@ -273,7 +276,7 @@ public sealed interface Fault {
     record DiskStalls(Victim victim, Duration period) implements OfDevices {}
 
     /** Removes the victim and its disk permanently; healed by a new node that takes over its vote and its replicas. */
-    record Replace(Victim victim) implements Fault {
+    record Replace(Victim victim) implements DestroysReplicas {
         @Override
         public Needs needs() {
             return Needs.SPARE;
@@ -281,7 +284,7 @@ public sealed interface Fault {
     }
 
     /** Kills the victim and wipes its disk; healed by formatting the disk and restarting with the same id. */
-    record ReplaceDisk(Victim victim) implements Fault {}
+    record ReplaceDisk(Victim victim) implements DestroysReplicas {}
 
     /**
      * Kills the victim and deletes a file or directory of its data; healed by a restart and a repair of the incomplete
@@ -289,14 +292,14 @@ public sealed interface Fault {
      *
      * @param draw a random number that selects the file or directory
      */
-    record LoseFiles(Victim victim, int draw) implements Fault {}
+    record LoseFiles(Victim victim, int draw) implements DestroysReplicas {}
 
     /**
      * Kills the victim and deletes or damages its journal; healed like {@link LoseFiles}.
      *
      * @param draw a random number that selects the damage
      */
-    record LoseJournal(Victim victim, int draw) implements Fault {}
+    record LoseJournal(Victim victim, int draw) implements DestroysReplicas {}
 
     /**
      * Stops the victim; healed by a restart with the selected release.

@@ -18,4 +18,9 @@ public record Plan(List<Step> steps, Duration length, List<String> scenarios, Li
         scenarios = List.copyOf(scenarios);
         leftOut = List.copyOf(leftOut);
     }
+
+    /** Returns whether the plan has a fault of this type. */
+    public boolean has(Class<? extends Fault> type) {
+        return steps.stream().anyMatch(step -> step instanceof Step.Begin begin && type.isInstance(begin.what()));
+    }
 }
