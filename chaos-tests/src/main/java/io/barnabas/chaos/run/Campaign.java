@@ -86,7 +86,7 @@ final class Campaign {
 
     /**
      * Executes the steps. When the cluster or a command is slow, the later steps of the scenario are postponed, so that
-     * faults keep their durations. A fault that would begin after the end of its turn is skipped, unless none has been injected yet.
+     * faults keep their durations. A fault that would begin after the end of its turn is skipped, unless its scenario has had none.
      */
     private void follow() {
         long shiftedNs = beginNs;
@@ -171,16 +171,10 @@ final class Campaign {
         }
     }
 
-    /** Returns whether a step would begin a fault too late, which is recorded, or heal one that never began. */
+    /** Returns whether a step would begin a fault too late, or heal one that never began. */
     private boolean skips(Step step) {
         return switch (step) {
-            case Step.Begin begin -> {
-                boolean isTooLate = faults.isTooLate(begin, Duration.ofNanos(System.nanoTime() - beginNs));
-                if (isTooLate) {
-                    faults.missed(begin, "its turn ended while the cluster recovered; raise --duration");
-                }
-                yield isTooLate;
-            }
+            case Step.Begin begin -> faults.isTooLate(begin, Duration.ofNanos(System.nanoTime() - beginNs));
             case Step.Heal heal -> !nemesis.isActive(heal.fault());
         };
     }

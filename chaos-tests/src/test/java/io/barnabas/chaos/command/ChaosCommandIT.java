@@ -66,9 +66,7 @@ class ChaosCommandIT {
                         line -> assertThat(line).contains("a new client is served"),
                         line -> assertThat(line).contains("service resumes"),
                         line -> assertThat(line).contains("leadership does not move"));
-        assertThat(run.faults())
-                .as("faults that began; a scenario may lose its turn to one that took long")
-                .isGreaterThan(SCENARIOS.size());
+        assertThat(run.faults()).as("faults that began").isGreaterThan(SCENARIOS.size());
 
         Ended replay = barnabas("chaos", "replay", "--journal", run.journal().toString());
 

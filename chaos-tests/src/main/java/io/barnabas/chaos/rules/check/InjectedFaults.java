@@ -25,13 +25,13 @@ public final class InjectedFaults {
     }
 
     /**
-     * Returns whether a fault is skipped because its turn is over. None is skipped until one has been injected, however slow the
+     * Returns whether a fault is skipped because its turn is over. Each scenario injects at least one, however slow the
      * machine is.
      *
      * @param elapsed the time since the start of the plan
      */
     public boolean isTooLate(Step.Begin begin, Duration elapsed) {
-        return !injected.isEmpty() && elapsed.compareTo(begin.until()) >= 0;
+        return injected.contains(begin.scenario()) && elapsed.compareTo(begin.until()) >= 0;
     }
 
     /** Records that a fault was injected. */

@@ -48,12 +48,14 @@ class InjectedFaultsTest {
     }
 
     @Test
-    void noFaultIsTooLateUntilOneHasBeenInjected() {
+    void noFaultIsTooLateUntilItsScenarioHasHadOne() {
         assertThat(faults.isTooLate(FIRST, LENGTH)).isFalse();
         faults.missed(FIRST, "the command timed out");
         assertThat(faults.isTooLate(SECOND, LENGTH)).isFalse();
 
         faults.injected(FIRST);
+        assertThat(faults.isTooLate(SECOND, LENGTH)).isFalse();
+        faults.injected(SECOND);
 
         assertThat(faults.isTooLate(SECOND, LENGTH)).isTrue();
         assertThat(faults.isTooLate(SECOND, LENGTH.minusMillis(1))).isFalse();
