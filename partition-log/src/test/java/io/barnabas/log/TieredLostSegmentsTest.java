@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.log.rules.LogConfig;
 import io.barnabas.log.rules.OffsetRange;
-import io.barnabas.log.tier.rules.RemoteSegment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,9 +23,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The only replica loses its first segments. Readers skip what was never uploaded, and wait for what the bucket has lost. */
+/** The only replica loses segments. Readers skip what was never uploaded, and wait for what the bucket has lost. */
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("cluster")
 class TieredLostSegmentsTest {
@@ -199,22 +199,27 @@ class TieredLostSegmentsTest {
         assertContinuesAt(80);
     }
 
-    @Test
-    void anObjectThatWasMissingWithItsSegmentTakesItsPlaceAgain() throws Exception {
+    @ParameterizedTest
+    @CsvSource({"1, true", "1, false", "2, true", "2, false"})
+    void anObjectThatWasMissingWithALaterSegmentIsReadAgain(int segment, boolean keepsManifest) throws Exception {
         partition.hosts.stop(1);
-        RemoteSegment second = partition.manifest().segmentAt(15).orElseThrow();
-        Files.delete(segments().get(1));
+        assertThat(segments()).hasSize(3);
+        Files.delete(segments().get(segment));
         Map<String, byte[]> complete = Map.copyOf(partition.store.objects());
         partition.store.segments().forEach(partition.store.objects()::remove);
+        if (!keepsManifest) {
+            partition.store.objects().remove(MANIFEST);
+        }
         recover();
-        assertThat(partition.manifest().segmentAt(15).orElseThrow().isPlaceholder())
-                .isTrue();
+        partition.write(1);
+        partition.awaitIntactBucket();
+        assertThat(partition.readAll())
+                .hasSizeLessThan(30)
+                .contains(partition.written.getFirst(), partition.written.getLast());
 
         complete.forEach(partition.store.objects()::putIfAbsent);
         partition.changeLeader();
-        until(() -> assertThat(partition.manifest().segmentAt(15)).contains(second));
-        partition.hosts.configure(partition.id, CONFIG);
-        partition.awaitTiered();
-        assertContinuesAt(30);
+        until(() -> assertThat(partition.readAll()).isEqualTo(partition.written));
+        assertContinuesAt(31);
     }
 }

@@ -40,19 +40,45 @@ record LogRepair(
         long from = Math.max(shared.from(), manifest.startOffset());
         long to = shared.to() < manifest.endOffset() ? manifest.endOffset() : endOfDifferences(manifest, from);
         if (to > shared.from()) {
-            long replacedTo = Math.min(to, shared.to());
-            if (retention.check(manifest, from, replacedTo) < replacedTo) {
-                throw new IOException("an object is damaged, and is uploaded again from the local log");
-            }
+            requireIntact(manifest, from, Math.min(to, shared.to()));
             if (shared.to() < to) {
                 local.setAside(Math.max(shared.from(), shared.to()), to);
             }
             endTransactionsBelow(to);
             local.extendTo(to);
-            retention.deleteBelow(manifest, to);
-            LOG.warn("{}: the recovered log reads offsets below {} from the remote storage", local.name(), to);
+            deleteBelow(manifest, to);
         }
+        replaceLostSegmentsByPlaceholders();
         replicated.reportRepaired(manifest.startOffset());
+    }
+
+    /** A gap that stayed in the local log would hide an object that returns, and be uploaded in its place. */
+    private void replaceLostSegmentsByPlaceholders() throws IOException {
+        if (local.config().tiering().uploads()) {
+            uploader.uploadThroughLostSegments();
+        }
+        Manifest manifest = writer.claimed();
+        long from = Math.max(local.offsets().localStartOffset(), manifest.startOffset());
+        long stable = local.offsets().lastStableOffset();
+        long to = manifest.from(from).stream()
+                .filter(segment -> segment.isPlaceholder() && segment.toOffset() <= stable)
+                .mapToLong(RemoteSegment::toOffset)
+                .reduce(from, Math::max);
+        if (to > from) {
+            requireIntact(manifest, from, to);
+            deleteBelow(manifest, to);
+        }
+    }
+
+    private void requireIntact(Manifest manifest, long fromOffset, long toOffset) throws IOException {
+        if (retention.check(manifest, fromOffset, toOffset) < toOffset) {
+            throw new IOException("an object is damaged, and is uploaded again from the local log");
+        }
+    }
+
+    private void deleteBelow(Manifest manifest, long offset) throws IOException {
+        retention.deleteBelow(manifest, offset);
+        LOG.warn("{}: the recovered log reads offsets below {} from the remote storage", local.name(), offset);
     }
 
     /**

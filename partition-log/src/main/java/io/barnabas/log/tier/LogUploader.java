@@ -2,6 +2,7 @@ package io.barnabas.log.tier;
 
 import io.barnabas.log.AbortedTransaction;
 import io.barnabas.log.PartitionReplica.Offsets;
+import io.barnabas.log.rules.BatchHeader;
 import io.barnabas.log.rules.LogConfig;
 import io.barnabas.log.rules.OffsetRange;
 import io.barnabas.log.rules.ProducerEntry;
@@ -205,6 +206,21 @@ final class LogUploader {
                 file.append(batch.header().withoutRecords());
             }
             list(before, List.of(uploader.upload(before.endOffset(), file.region(), List.of())));
+        }
+    }
+
+    /** Uploads the log up to the last stable segment that is one batch without records, as a salvage leaves for a lost one. */
+    void uploadThroughLostSegments() throws IOException {
+        long stable = local.offsets().lastStableOffset();
+        long end = local.segments().facts().stream()
+                .filter(segment -> segment.sizeInBytes() == BatchHeader.SIZE && segment.nextOffset() <= stable)
+                .mapToLong(SegmentFacts::nextOffset)
+                .reduce(0, Math::max);
+        for (Manifest before = writer.claimed(); before.endOffset() < end; before = writer.claimed()) {
+            OffsetRange rest = new OffsetRange(before.endOffset(), end);
+            list(
+                    before,
+                    List.of(upload(rest).orElseThrow(() -> new IOException("the local log no longer has " + rest))));
         }
     }
 
