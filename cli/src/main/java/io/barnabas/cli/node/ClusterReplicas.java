@@ -5,7 +5,6 @@ import io.barnabas.cli.shared.CommandFailedException;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.PartitionReassignment;
@@ -25,9 +24,8 @@ final class ClusterReplicas {
     }
 
     Map<TopicPartition, TopicPartitionInfo> partitions() {
-        Set<String> topics = cluster.get(admin.listTopics().names());
         Map<TopicPartition, TopicPartitionInfo> partitions = new HashMap<>();
-        cluster.get(admin.describeTopics(topics).allTopicNames())
+        cluster.allTopics(admin)
                 .forEach((name, topic) -> topic.partitions()
                         .forEach(partition ->
                                 partitions.put(new TopicPartition(name, partition.partition()), partition)));

@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -466,6 +467,21 @@ public final class ClusterClient implements ClusterAccess {
             }
         }
         return offsets;
+    }
+
+    /** Describes all topics, in the order of their names. Those that are deleted meanwhile are left out. */
+    public Map<String, TopicDescription> allTopics(Admin admin) {
+        Map<String, TopicDescription> topics = new TreeMap<>();
+        admin.describeTopics(get(admin.listTopics().names())).topicNameValues().forEach((name, topic) -> {
+            try {
+                topics.put(name, get(topic));
+            } catch (CommandFailedException e) {
+                if (!e.isCausedBy(UnknownTopicOrPartitionException.class)) {
+                    throw e;
+                }
+            }
+        });
+        return topics;
     }
 
     public TopicDescription topic(Admin admin, String name) {

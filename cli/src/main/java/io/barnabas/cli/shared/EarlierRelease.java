@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -71,8 +70,7 @@ record EarlierRelease(ClusterClient cluster, Admin admin, Collection<Node> nodes
     }
 
     private ClusterLayout layout() {
-        Map<String, TopicDescription> topics = new TreeMap<>(cluster.get(
-                admin.describeTopics(cluster.get(admin.listTopics().names())).allTopicNames()));
+        Map<String, TopicDescription> topics = cluster.allTopics(admin);
         Map<String, Map<String, String>> settings = settings(topics.keySet());
         Map<Integer, Map<TopicPartition, ReplicaCondition>> conditions = nodes.stream()
                 .filter(node -> !node.isFenced())

@@ -45,8 +45,7 @@ record ClusterSnapshot(
         Collection<Node> nodes = Verdicts.nodes(cluster, admin);
         Verdict verdict = Verdicts.ask(cluster, admin);
         Map<TopicPartition, Integer> leaders = new HashMap<>();
-        cluster.get(admin.describeTopics(cluster.get(admin.listTopics().names()))
-                        .allTopicNames())
+        cluster.allTopics(admin)
                 .forEach((name, topic) -> topic.partitions().stream()
                         .filter(partition -> partition.leader() != null)
                         .forEach(partition -> leaders.put(

@@ -11,7 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
@@ -48,9 +47,7 @@ final class TopicListCommand implements Runnable {
     @Override
     public void run() {
         try (Admin admin = cluster.admin()) {
-            Map<String, TopicDescription> topics = new TreeMap<>(cluster.get(
-                    admin.describeTopics(cluster.get(admin.listTopics().names()))
-                            .allTopicNames()));
+            Map<String, TopicDescription> topics = cluster.allTopics(admin);
             Set<String> affected = underReplicated ? affected(Verdicts.ask(cluster, admin)) : Set.of();
             List<Map<String, Object>> rows = new ArrayList<>();
             topics.forEach((name, topic) -> {

@@ -85,8 +85,7 @@ final class OpenTransactions {
 
     private Collection<TopicPartition> partitions() {
         List<TopicPartition> partitions = new ArrayList<>();
-        cluster.get(admin.describeTopics(cluster.get(admin.listTopics().names()))
-                        .allTopicNames())
+        cluster.allTopics(admin)
                 .forEach((name, topic) -> topic.partitions().stream()
                         .filter(partition -> partition.leader() != null)
                         .forEach(partition -> partitions.add(new TopicPartition(name, partition.partition()))));
