@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -18,6 +19,9 @@ import java.util.stream.IntStream;
 final class Disks {
 
     private final ChaosCluster cluster;
+    private final Bucket bucket;
+    /** The keys that the bucket had when each copy was taken. */
+    private final Map<Path, Set<String>> uploadedBefore = new HashMap<>();
 
     /** The keys of the records that each node has had, and that the operator has not given back. */
     private final Map<Integer, Set<String>> taken = new HashMap<>();
@@ -27,8 +31,9 @@ final class Disks {
     private final Set<Integer> withoutMetadata = new TreeSet<>();
     private final StoredKeys stored = new StoredKeys();
 
-    Disks(ChaosCluster cluster) {
+    Disks(ChaosCluster cluster, Bucket bucket) {
         this.cluster = cluster;
+        this.bucket = bucket;
     }
 
     /** Whether the operator has ever replaced or damaged the node's disk. */
@@ -62,10 +67,23 @@ final class Disks {
                     "-a",
                     cluster.node(node).data().toString(),
                     copy(node, name).toString());
+            uploadedBefore.put(copy(node, name), bucket.keys());
         }
     }
 
+    /**
+     * Puts back an old copy of a node's disk. Its logs then end where they did at that time, so they also lose the newer
+     * records that tiering has meanwhile moved from the disk to the bucket.
+     */
     void restoreCopy(int node, String name) {
+        Set<String> tiered =
+                bucket.keysBelow(StoredKeys.localStarts(cluster.node(node).data()));
+        tiered.removeAll(Objects.requireNonNull(uploadedBefore.get(copy(node, name))));
+        taken.computeIfAbsent(node, _ -> new HashSet<>()).addAll(tiered);
+        replaceByCopy(node, name);
+    }
+
+    private void replaceByCopy(int node, String name) {
         withoutMetadata.add(node);
         change(node, () -> {
             cluster.loseDisk(node);
@@ -82,7 +100,7 @@ final class Disks {
     /** Puts back a node's real disk. The replicas that the node has got meanwhile are lost, even if that disk has older ones. */
     void restoreRealDisk(int node, String name) {
         Set<String> removed = keysOn(node);
-        restoreCopy(node, name);
+        replaceByCopy(node, name);
         taken.computeIfAbsent(node, _ -> new HashSet<>()).addAll(removed);
     }
 
