@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.apache.kafka.common.TopicPartition;
 
 /** Replaces and damages the disks of stopped nodes, and notes which records lose a copy by that. For one thread. */
 final class Disks {
@@ -72,15 +73,24 @@ final class Disks {
     }
 
     /**
-     * Puts back an old copy of a node's disk. Its logs then end where they did at that time, so they also lose the newer
-     * records that tiering has meanwhile moved from the disk to the bucket.
+     * Puts back an old copy of a node's disk. A partition that has no other replica then ends where it did at that time.
+     *
+     * @return the keys of the newer records of such partitions that tiering has moved from the disk to the bucket
      */
-    void restoreCopy(int node, String name) {
-        Set<String> tiered =
-                bucket.keysBelow(StoredKeys.localStarts(cluster.node(node).data()));
+    Set<String> restoreCopy(int node, String name) {
+        Map<TopicPartition, Long> starts = localStartsOn(node);
+        IntStream.rangeClosed(1, RandomPlan.MAX_NODES)
+                .filter(other -> other != node)
+                .forEach(other -> starts.keySet().removeAll(localStartsOn(other).keySet()));
+        Set<String> tiered = bucket.keysBelow(starts);
         tiered.removeAll(Objects.requireNonNull(uploadedBefore.get(copy(node, name))));
-        taken.computeIfAbsent(node, _ -> new HashSet<>()).addAll(tiered);
         replaceByCopy(node, name);
+        tiered.removeAll(keysOn(node));
+        return tiered;
+    }
+
+    private Map<TopicPartition, Long> localStartsOn(int node) {
+        return StoredKeys.localStarts(cluster.node(node).data());
     }
 
     private void replaceByCopy(int node, String name) {

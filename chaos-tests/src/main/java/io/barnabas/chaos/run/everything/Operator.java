@@ -161,11 +161,7 @@ final class Operator {
             }
             case RESTORE_COPY -> {
                 clusters.ledger().expectLoss();
-                if (restore(node, SNAPSHOT)) {
-                    clusters.ledger()
-                            .excuses
-                            .add(new Excuse(Excuse.Kind.OUTDATED_DISK, Excuse.ALL_TOPICS, Long.MAX_VALUE));
-                }
+                restore(node, SNAPSHOT);
             }
             case LOSE_DIRECTORY -> {
                 machines.cutPower(List.of(node), draw());
@@ -184,17 +180,15 @@ final class Operator {
         machines.freeDisk(node);
     }
 
-    private boolean restore(int node, String copy) {
-        boolean exists = disks.hasCopy(node, copy);
-        if (exists) {
+    private void restore(int node, String copy) {
+        if (disks.hasCopy(node, copy)) {
             takeDown(node);
             if (copy.equals(REAL_DISK)) {
                 disks.restoreRealDisk(node, copy);
             } else {
-                disks.restoreCopy(node, copy);
+                clusters.ledger().excuses.add(Excuse.outdatedDisk(disks.restoreCopy(node, copy)));
             }
             machines.start(node);
         }
-        return exists;
     }
 }

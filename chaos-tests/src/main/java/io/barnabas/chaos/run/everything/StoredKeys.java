@@ -42,7 +42,7 @@ final class StoredKeys {
         return inFiles(logDirectory, _ -> true);
     }
 
-    /** Returns the base offset of the first segment of each replica of a stopped node. */
+    /** Returns the base offset of the first segment of each replica of a node, which may run. */
     static Map<TopicPartition, Long> localStarts(Path logDirectory) {
         Map<TopicPartition, Long> starts = new HashMap<>();
         Map<String, Object> replica = new HashMap<>();
