@@ -7,8 +7,10 @@ import static io.barnabas.log.TieredPartition.MANIFEST;
 import static io.barnabas.log.TieredPartition.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.log.directory.SetAsideLog;
 import io.barnabas.log.rules.LogConfig;
 import io.barnabas.log.rules.OffsetRange;
+import io.barnabas.log.tier.rules.RemoteSegment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -148,6 +150,56 @@ class TieredLostSegmentsTest {
         partition.store.objects().put(MANIFEST, outdated);
         recover();
         assertContinuesAt(80);
+    }
+
+    @Test
+    void anObjectBeyondAnOutdatedManifestReplacesALaterSegmentBeforeTheLeaderServes() throws Exception {
+        byte[] outdated = partition.store.objects().get(MANIFEST);
+        partition.write(30);
+        partition.awaitIntactBucket();
+        partition.hosts.stop(1);
+        Files.delete(segments().reversed().get(1));
+        partition.store.objects().put(MANIFEST, outdated);
+        partition.store.before((call, _) -> {
+            if (call.equals("list") && partition.starts.isRepaired()) {
+                throw new IOException("no sweep may complete the repair");
+            }
+        });
+
+        recover();
+
+        assertThat(partition.readAll()).isEqualTo(partition.written);
+    }
+
+    @Test
+    void aSegmentThatReturnsToAnInterruptedRepairIsSetAside() throws Exception {
+        partition.hosts.stop(1);
+        Path segment = segments().get(1);
+        byte[] records = Files.readAllBytes(segment);
+        Files.delete(segment);
+        partition.store.segments().forEach(partition.store.objects()::remove);
+        partition.store.before((call, _) -> {
+            if (call.equals("list") && hasPlaceholder()) {
+                throw new IOException("the bucket is away");
+            }
+        });
+        beginRecovery();
+        until(() -> assertThat(hasPlaceholder()).isTrue());
+        partition.hosts.stop(1);
+        partition.store.fail();
+        Files.write(segment, records);
+
+        recover();
+
+        assertThat(partition.hosts.host(1).setAside().list())
+                .filteredOn(kept -> kept.reason() == SetAsideLog.Reason.OVERWRITTEN)
+                .singleElement()
+                .satisfies(kept -> assertThat(kept.path().resolve("log").resolve(segment.getFileName()))
+                        .hasBinaryContent(records));
+    }
+
+    private boolean hasPlaceholder() throws IOException {
+        return partition.manifest().segments().stream().anyMatch(RemoteSegment::isPlaceholder);
     }
 
     @Test

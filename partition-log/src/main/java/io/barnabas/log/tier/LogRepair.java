@@ -27,9 +27,7 @@ record LogRepair(
 
     void run(RemoteStorageConfig config) throws IOException {
         gap.dropUploaded();
-        for (boolean isComplete = false; !isComplete; ) {
-            isComplete = sweeper.compare(config).isComplete();
-        }
+        listAllObjects(config);
         gap.uploadRest();
         // Where the store has lost objects, the local records are the best that is left.
         for (boolean hasHole = true; hasHole; ) {
@@ -49,7 +47,15 @@ record LogRepair(
             deleteBelow(manifest, to);
         }
         replaceLostSegmentsByPlaceholders();
+        // An object beyond the end of an outdated manifest must replace its placeholder before a reader skips that.
+        listAllObjects(config);
         replicated.reportRepaired(manifest.startOffset());
+    }
+
+    private void listAllObjects(RemoteStorageConfig config) throws IOException {
+        for (boolean isComplete = false; !isComplete; ) {
+            isComplete = sweeper.compare(config).isComplete();
+        }
     }
 
     /** A gap that stayed in the local log would hide an object that returns, and be uploaded in its place. */
@@ -77,6 +83,13 @@ record LogRepair(
     }
 
     private void deleteBelow(Manifest manifest, long offset) throws IOException {
+        long from = Math.max(local.offsets().localStartOffset(), manifest.startOffset());
+        for (RemoteSegment segment : manifest.between(from, offset)) {
+            // A placeholder is no copy. Since it was written, the lost file or another replica may have returned.
+            if (segment.isPlaceholder()) {
+                local.setAside(Math.max(from, segment.fromOffset()), segment.toOffset());
+            }
+        }
         retention.deleteBelow(manifest, offset);
         LOG.warn("{}: the recovered log reads offsets below {} from the remote storage", local.name(), offset);
     }
