@@ -51,7 +51,7 @@ final class QueueMember implements AutoCloseable {
         this.group = group;
         this.partition = partition;
         this.client = ledger.newClient();
-        this.leaders = new TopicLeaders(bootstrap, partition.topic());
+        this.leaders = new TopicLeaders(bootstrap, partition.topic(), client);
     }
 
     /**

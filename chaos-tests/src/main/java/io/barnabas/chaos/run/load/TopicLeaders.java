@@ -27,6 +27,12 @@ final class TopicLeaders implements AutoCloseable {
     record Leader(int node, int epoch) {}
 
     TopicLeaders(String bootstrap, String topic) {
+        this(bootstrap, topic, 0);
+    }
+
+    /** @param first selects the node that is asked first. Clients that give up after one attempt must vary it. */
+    TopicLeaders(String bootstrap, String topic, int first) {
+        this.asked = first;
         this.topic = topic;
         this.bootstrap =
                 List.of(bootstrap.split(",")).stream().map(NodeConnection::new).toList();
