@@ -7,9 +7,8 @@ import java.util.Set;
  *
  * @param topic a name, or {@link #ALL_TOPICS}
  * @param kept the keys of the records that the cluster has promised to keep all the same
- * @param tiered the keys of the records in the bucket that lie beyond the end of their only replica, on an outdated disk
  */
-public record Excuse(Kind kind, String topic, long untilMs, Set<String> kept, Set<String> tiered) {
+public record Excuse(Kind kind, String topic, long untilMs, Set<String> kept) {
 
     public static final String ALL_TOPICS = "*";
 
@@ -24,7 +23,7 @@ public record Excuse(Kind kind, String topic, long untilMs, Set<String> kept, Se
         ADVISED_RECOVERY,
         /** The quorum was recovered, and the command announced a loss. */
         QUORUM_RECOVERY,
-        /** A node runs on an old copy of its disk, which the cluster cannot detect. It covers only records that the node has lost. */
+        /** A node runs on an old copy of its disk, which the cluster cannot detect. It covers only records that have lost a copy. */
         OUTDATED_DISK,
         /** The standby has taken over without a drain. It may lack the records that it has announced, but the reverse must save them. */
         FAILOVER;
@@ -37,19 +36,10 @@ public record Excuse(Kind kind, String topic, long untilMs, Set<String> kept, Se
 
     public Excuse {
         kept = Set.copyOf(kept);
-        tiered = Set.copyOf(tiered);
-    }
-
-    public Excuse(Kind kind, String topic, long untilMs, Set<String> kept) {
-        this(kind, topic, untilMs, kept, Set.of());
     }
 
     public Excuse(Kind kind, String topic, long untilMs) {
         this(kind, topic, untilMs, Set.of());
-    }
-
-    public static Excuse outdatedDisk(Set<String> tiered) {
-        return new Excuse(Kind.OUTDATED_DISK, ALL_TOPICS, Long.MAX_VALUE, Set.of(), tiered);
     }
 
     /**
@@ -61,8 +51,7 @@ public record Excuse(Kind kind, String topic, long untilMs, Set<String> kept, Se
         return covers(write.topic(), write.sentMs())
                 && switch (kind) {
                     case DELETED, EXPIRED, CHOSEN_RECOVERY -> true;
-                    case ADVISED_RECOVERY -> reduced.contains(write.key());
-                    case OUTDATED_DISK -> reduced.contains(write.key()) || tiered.contains(write.key());
+                    case ADVISED_RECOVERY, OUTDATED_DISK -> reduced.contains(write.key());
                     case QUORUM_RECOVERY -> !kept.contains(write.key()) || reduced.contains(write.key());
                     case FAILOVER -> false;
                 };

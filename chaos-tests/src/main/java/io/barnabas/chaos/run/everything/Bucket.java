@@ -10,11 +10,8 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.function.ToLongFunction;
 import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 
 /** A shared directory as remote storage, which can be unmounted. */
@@ -44,26 +41,9 @@ record Bucket(Path directory) {
 
     /** Returns the keys of the records in all objects. */
     Set<String> keys() {
-        return keys(_ -> Long.MAX_VALUE);
-    }
-
-    /** Returns the keys of the records of these partitions that are below these offsets. */
-    Set<String> keysBelow(Map<TopicPartition, Long> ends) {
-        return keys(object -> ends.getOrDefault(partitionOf(object), 0L));
-    }
-
-    /** An object's path ends with {@code TOPIC/ID/PARTITION/NAME}. */
-    private static TopicPartition partitionOf(Path object) {
-        int names = object.getNameCount();
-        return new TopicPartition(
-                object.getName(names - 4).toString(),
-                Integer.parseInt(object.getName(names - 2).toString()));
-    }
-
-    private Set<String> keys(ToLongFunction<Path> end) {
         Set<String> keys = new HashSet<>();
         for (Path place : List.of(directory, unmounted().toPath())) {
-            StoredKeys.forEachFile(place.toFile(), ".segment", object -> read(object, end.applyAsLong(object), keys));
+            StoredKeys.forEachFile(place.toFile(), ".segment", object -> read(object, keys));
         }
         return keys;
     }
@@ -75,12 +55,12 @@ record Bucket(Path directory) {
         return keys;
     }
 
-    private static void read(Path object, long end, Set<String> keys) {
+    private static void read(Path object, Set<String> keys) {
         try {
             for (var batch : MemoryRecords.readableRecords(ByteBuffer.wrap(Files.readAllBytes(object)))
                     .batches()) {
                 for (var record : batch) {
-                    if (!batch.isControlBatch() && record.hasKey() && record.offset() < end) {
+                    if (!batch.isControlBatch() && record.hasKey()) {
                         keys.add(StandardCharsets.UTF_8.decode(record.key()).toString());
                     }
                 }

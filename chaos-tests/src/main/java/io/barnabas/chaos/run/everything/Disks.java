@@ -9,20 +9,15 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.apache.kafka.common.TopicPartition;
 
 /** Replaces and damages the disks of stopped nodes, and notes which records lose a copy by that. For one thread. */
 final class Disks {
 
     private final ChaosCluster cluster;
-    private final Bucket bucket;
-    /** The keys that the bucket had when each copy was taken. */
-    private final Map<Path, Set<String>> uploadedBefore = new HashMap<>();
 
     /** The keys of the records that each node has had, and that the operator has not given back. */
     private final Map<Integer, Set<String>> taken = new HashMap<>();
@@ -32,9 +27,8 @@ final class Disks {
     private final Set<Integer> withoutMetadata = new TreeSet<>();
     private final StoredKeys stored = new StoredKeys();
 
-    Disks(ChaosCluster cluster, Bucket bucket) {
+    Disks(ChaosCluster cluster) {
         this.cluster = cluster;
-        this.bucket = bucket;
     }
 
     /** Whether the operator has ever replaced or damaged the node's disk. */
@@ -68,32 +62,10 @@ final class Disks {
                     "-a",
                     cluster.node(node).data().toString(),
                     copy(node, name).toString());
-            uploadedBefore.put(copy(node, name), bucket.keys());
         }
     }
 
-    /**
-     * Puts back an old copy of a node's disk. A partition that has no other replica then ends where it did at that time.
-     *
-     * @return the keys of the newer records of such partitions that tiering has moved from the disk to the bucket
-     */
-    Set<String> restoreCopy(int node, String name) {
-        Map<TopicPartition, Long> starts = localStartsOn(node);
-        IntStream.rangeClosed(1, RandomPlan.MAX_NODES)
-                .filter(other -> other != node)
-                .forEach(other -> starts.keySet().removeAll(localStartsOn(other).keySet()));
-        Set<String> tiered = bucket.keysBelow(starts);
-        tiered.removeAll(Objects.requireNonNull(uploadedBefore.get(copy(node, name))));
-        replaceByCopy(node, name);
-        tiered.removeAll(keysOn(node));
-        return tiered;
-    }
-
-    private Map<TopicPartition, Long> localStartsOn(int node) {
-        return StoredKeys.localStarts(cluster.node(node).data());
-    }
-
-    private void replaceByCopy(int node, String name) {
+    void restoreCopy(int node, String name) {
         withoutMetadata.add(node);
         change(node, () -> {
             cluster.loseDisk(node);
@@ -110,7 +82,7 @@ final class Disks {
     /** Puts back a node's real disk. The replicas that the node has got meanwhile are lost, even if that disk has older ones. */
     void restoreRealDisk(int node, String name) {
         Set<String> removed = keysOn(node);
-        replaceByCopy(node, name);
+        restoreCopy(node, name);
         taken.computeIfAbsent(node, _ -> new HashSet<>()).addAll(removed);
     }
 

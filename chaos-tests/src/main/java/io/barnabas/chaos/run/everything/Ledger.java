@@ -130,7 +130,7 @@ final class Ledger {
         for (Excuse excuse : List.copyOf(excuses)) {
             if (List.of(kinds).contains(excuse.kind()) && excuse.untilMs() == Long.MAX_VALUE) {
                 excuses.remove(excuse);
-                excuses.add(new Excuse(excuse.kind(), excuse.topic(), nowMs(), excuse.kept(), excuse.tiered()));
+                excuses.add(new Excuse(excuse.kind(), excuse.topic(), nowMs(), excuse.kept()));
             }
         }
     }

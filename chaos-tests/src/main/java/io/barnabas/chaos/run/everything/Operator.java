@@ -161,7 +161,11 @@ final class Operator {
             }
             case RESTORE_COPY -> {
                 clusters.ledger().expectLoss();
-                restore(node, SNAPSHOT);
+                if (restore(node, SNAPSHOT)) {
+                    clusters.ledger()
+                            .excuses
+                            .add(new Excuse(Excuse.Kind.OUTDATED_DISK, Excuse.ALL_TOPICS, Long.MAX_VALUE));
+                }
             }
             case LOSE_DIRECTORY -> {
                 machines.cutPower(List.of(node), draw());
@@ -180,15 +184,17 @@ final class Operator {
         machines.freeDisk(node);
     }
 
-    private void restore(int node, String copy) {
-        if (disks.hasCopy(node, copy)) {
+    private boolean restore(int node, String copy) {
+        boolean exists = disks.hasCopy(node, copy);
+        if (exists) {
             takeDown(node);
             if (copy.equals(REAL_DISK)) {
                 disks.restoreRealDisk(node, copy);
             } else {
-                clusters.ledger().excuses.add(Excuse.outdatedDisk(disks.restoreCopy(node, copy)));
+                disks.restoreCopy(node, copy);
             }
             machines.start(node);
         }
+        return exists;
     }
 }

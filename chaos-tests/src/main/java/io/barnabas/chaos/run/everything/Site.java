@@ -21,10 +21,10 @@ record Site(
                     "the scenario needs root, network namespaces and loop devices, but has " + cluster.description());
         }
         Machines machines = new Machines(cluster, ledger, commentary);
+        Disks disks = new Disks(cluster);
         Terminal terminal = new Terminal(cluster, directory.resolve("commands"), commentary);
         Bucket bucket =
                 new Bucket(Files.createDirectories(directory.resolve("bucket")).toAbsolutePath());
-        Disks disks = new Disks(cluster, bucket);
         return new Site(
                 cluster,
                 machines,

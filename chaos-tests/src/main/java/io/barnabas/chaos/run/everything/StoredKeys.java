@@ -13,7 +13,6 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import org.apache.kafka.common.TopicPartition;
 
 /** Reads the keys of the records in log directories, and notes their producer ids. For one thread. */
 final class StoredKeys {
@@ -40,28 +39,6 @@ final class StoredKeys {
     /** Returns the keys in the segments of a node, which may run, and in all that it has set aside. */
     Set<String> inAllFiles(Path logDirectory) {
         return inFiles(logDirectory, _ -> true);
-    }
-
-    /** Returns the base offset of the first segment of each replica of a node, which may run. */
-    static Map<TopicPartition, Long> localStarts(Path logDirectory) {
-        Map<TopicPartition, Long> starts = new HashMap<>();
-        Map<String, Object> replica = new HashMap<>();
-        try {
-            OfflineLogs.at(logDirectory).dump(false, 0, Long.MAX_VALUE, (kind, fields) -> {
-                if (kind.equals("partition")) {
-                    replica.clear();
-                    replica.putAll(fields);
-                } else if (kind.equals("segment")
-                        && replica.get("topic") instanceof String topic
-                        && replica.get("partition") instanceof Integer partition
-                        && fields.get("base_offset") instanceof Long base) {
-                    starts.putIfAbsent(new TopicPartition(topic, partition), base);
-                }
-            });
-        } catch (IOException e) {
-            // The disk is empty.
-        }
-        return starts;
     }
 
     private Set<String> inFiles(Path logDirectory, Predicate<Path> selected) {

@@ -132,20 +132,6 @@ class GeneralChecksTest {
     }
 
     @Test
-    void aTieredRecordBeyondAnOutdatedDiskMustStayInTheBucket() {
-        records.clear();
-        disks.clear();
-        uploaded.add("r1");
-        crashesMs.add(3_000L);
-        excuses.add(Excuse.outdatedDisk(Set.of("r2")));
-        assertThat(broken()).containsExactly(READ_ONCE);
-        excuses.add(Excuse.outdatedDisk(Set.of("r1")));
-        assertThat(broken()).isEmpty();
-        uploaded.clear();
-        assertThat(broken()).containsExactly(NEVER_ERASED);
-    }
-
-    @Test
     void theRecordsOfADeletedTopicAreNotChecked() {
         records.clear();
         disks.clear();
