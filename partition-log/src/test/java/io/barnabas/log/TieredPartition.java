@@ -48,7 +48,11 @@ final class TieredPartition implements AutoCloseable {
     final List<String> written = new ArrayList<>();
 
     TieredPartition(Path directory, int replicas, LogConfig config) throws IOException {
-        hosts = new LocalHosts(directory, replicas, FlushMode.ASYNC);
+        this(directory, replicas, config, FlushMode.ASYNC);
+    }
+
+    TieredPartition(Path directory, int replicas, LogConfig config, FlushMode flushMode) throws IOException {
+        hosts = new LocalHosts(directory, replicas, flushMode);
         use(0, -1);
         id = hosts.create("t", config);
     }

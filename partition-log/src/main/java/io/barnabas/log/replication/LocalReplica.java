@@ -1,6 +1,7 @@
 package io.barnabas.log.replication;
 
 import io.barnabas.log.AppendRefusal;
+import io.barnabas.log.FlushMode;
 import io.barnabas.log.LedPartition;
 import io.barnabas.log.PartitionSpec;
 import io.barnabas.log.TrimOutcome;
@@ -14,6 +15,7 @@ import io.barnabas.log.rules.LogConfig;
 import io.barnabas.log.segment.SegmentLog;
 import io.barnabas.log.segment.SegmentLogConfig;
 import io.barnabas.log.tier.LocalLog;
+import io.barnabas.log.tier.OutdatedLogCheck;
 import io.barnabas.log.tier.RemoteLog;
 import io.barnabas.log.upkeep.KeptReplica;
 import io.barnabas.log.upkeep.ReplicaScrub;
@@ -225,6 +227,7 @@ final class LocalReplica implements DelegatingReplica, KeptReplica {
     // Called by the node.
 
     void configure(PartitionSpec spec) {
+        boolean isFirst = preference.isEmpty();
         boolean neededRepair = config.tiering().needsRepair();
         if (!spec.config().equals(config)) {
             config = spec.config();
@@ -241,12 +244,24 @@ final class LocalReplica implements DelegatingReplica, KeptReplica {
                 environment.elected().accept(this);
             }
         });
-        if (!mayStand) {
-            lane.execute(() -> mayStand = true);
+        if (isFirst) {
+            var _ = checkLog(spec).thenRun(() -> lane.execute(() -> mayStand = true));
         }
     }
 
-    /** Whether the lane has taken the metadata's epoch and members. An earlier election would use an outdated epoch. */
+    /** With {@code log.flush=async}, any loss of power may shorten the log, and the replica goes on with the rest. */
+    private CompletableFuture<Void> checkLog(PartitionSpec spec) {
+        boolean electsItself =
+                self().filter(self -> spec.members().isMajority(self::equals)).isPresent();
+        return electsItself && environment.flushMode() != FlushMode.ASYNC
+                ? new OutdatedLogCheck(local, environment.tier()).run()
+                : CompletableFuture.completedFuture(null);
+    }
+
+    /**
+     * Whether the lane has taken the metadata's epoch and members, and the {@link OutdatedLogCheck} has ended. An earlier election
+     * could use an epoch or offsets again.
+     */
     boolean mayStand() {
         return mayStand;
     }

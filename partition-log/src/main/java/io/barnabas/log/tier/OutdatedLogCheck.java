@@ -1,0 +1,82 @@
+package io.barnabas.log.tier;
+
+import io.barnabas.log.LostDataException;
+import io.barnabas.log.PartitionReplica.EpochEnd;
+import io.barnabas.log.PartitionReplica.Offsets;
+import io.barnabas.log.RemoteStorageConfig;
+import io.barnabas.log.rules.LogConfig;
+import io.barnabas.log.tier.rules.Manifest;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Compares the log of a partition's only voter with the manifest, before its first election. No other replica can show that it
+ * is on an old copy of its disk. As leader it would give up the newer uploads, and use their offsets again.
+ */
+public record OutdatedLogCheck(LocalLog local, TieredStorage node) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(OutdatedLogCheck.class);
+
+    /** An outage of the store must not keep the partition offline. */
+    private static final long TIMEOUT_SECONDS = 10;
+
+    /** Stops the replica if its log is outdated. Completes normally in any case, and has no effect after that. */
+    public CompletableFuture<Void> run() {
+        LogConfig.Tiering tiering = local.config().tiering();
+        // Below feature level 5, a recovery does not take records from the store, so the replica would stop again.
+        Optional<RemoteStorageConfig> config =
+                node.config().filter(present -> present.starts().isAvailable());
+        if (!tiering.isEnabled() || tiering.needsRepair() || config.isEmpty()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return CompletableFuture.supplyAsync(() -> read(config.get(), tiering.directory()), node.downloads())
+                .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                .thenAccept(found -> found.filter(this::continuesLog).ifPresent(this::stop))
+                .exceptionally(error -> {
+                    Throwable cause = error.getCause();
+                    LOG.warn(
+                            "{} starts without comparing its log with the remote storage: {}",
+                            local.name(),
+                            cause instanceof TimeoutException ? "no answer in time" : String.valueOf(cause));
+                    return null;
+                });
+    }
+
+    /** Returns the manifest, unless it may belong to a history that the operator has given up. */
+    private Optional<Manifest> read(RemoteStorageConfig config, String directory) {
+        try {
+            return StoredPartition.of(config.store(), directory, local.partition())
+                    .manifest()
+                    .map(StoredPartition.Current::manifest)
+                    .filter(manifest ->
+                            manifest.stamp().writtenMs() >= config.starts().rivalGivenUpMs());
+        } catch (IOException e) {
+            throw new CompletionException(e);
+        }
+    }
+
+    /** Whether the uploads go beyond the log, and agree with its last record. A recovery then loses nothing of either. */
+    private boolean continuesLog(Manifest manifest) {
+        Offsets offsets = local.offsets();
+        long end = offsets.logEndOffset();
+        if (manifest.endOffset() <= end) {
+            return false;
+        }
+        int epoch = manifest.epochOf(end - 1);
+        return epoch < 0
+                || offsets.localStartOffset() == end
+                || local.endOf(epoch).equals(new EpochEnd(epoch, end));
+    }
+
+    private void stop(Manifest manifest) {
+        String reason = "ends at offset " + local.offsets().logEndOffset() + ", but its uploads end at offset "
+                + manifest.endOffset() + ", so its disk may be an old copy";
+        local.fail(reason, new LostDataException(reason));
+    }
+}

@@ -1,0 +1,157 @@
+package io.barnabas.log;
+
+import static io.barnabas.log.TieredPartition.CONFIG;
+import static io.barnabas.log.TieredPartition.until;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.barnabas.log.tier.rules.Manifest;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The only replica of a tiered partition starts on an old copy of its disk. */
+@Execution(ExecutionMode.CONCURRENT)
+@Tag("cluster")
+class TieredOldDiskTest {
+
+    @TempDir
+    Path directory;
+
+    private TieredPartition partition;
+
+    /** Leaves the node stopped, with a copy of its disk that lacks the last 30 records. All are uploaded. */
+    private void putBackCopy(int copiedRecords, FlushMode flushMode) throws IOException {
+        partition = new TieredPartition(directory, 1, CONFIG, flushMode);
+        partition.write(copiedRecords);
+        partition.hosts.stop(1);
+        TestFolders.copy(partition.hosts.directory(1), directory.resolve("copy"));
+        partition.hosts.start(1);
+        partition.write(30);
+        partition.awaitTiered();
+        swapDisk("real", "copy");
+    }
+
+    private void swapDisk(String removed, String inserted) throws IOException {
+        partition.hosts.stop(1);
+        Files.move(partition.hosts.directory(1), directory.resolve(removed));
+        Files.move(directory.resolve(inserted), partition.hosts.directory(1));
+    }
+
+    private PartitionReplica start() throws IOException {
+        return partition.hosts.start(1).replica(partition.id).orElseThrow();
+    }
+
+    private static void awaitStop(PartitionReplica replica) {
+        until(() -> assertThat(replica.leadership().local()
+                        || replica.status().failure().isPresent())
+                .isTrue());
+        assertThat(replica.status().failure().orElse("")).contains("old copy", ReplicaStatus.NEEDS_REPAIR);
+    }
+
+    @AfterEach
+    void close() {
+        partition.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 5, 25})
+    void theReplicaStopsAndItsRecoveryKeepsAllUploadedRecords(int copiedRecords) throws Exception {
+        putBackCopy(copiedRecords, FlushMode.SYNC);
+        awaitStop(start());
+
+        partition.hosts.configure(partition.id, CONFIG.with(CONFIG.tiering().needingRepair()));
+        partition.hosts.recover(1, partition.id);
+        until(() -> assertThat(partition.starts.isRepaired()).isTrue());
+        partition.hosts.configure(partition.id, CONFIG);
+        partition.changeLeader();
+        partition.write(5);
+
+        assertThat(partition.readAll()).isEqualTo(partition.written);
+    }
+
+    @Test
+    void theRealDiskCanStillBePutBack() throws Exception {
+        putBackCopy(5, FlushMode.SYNC);
+        Manifest before = partition.manifest();
+        awaitStop(start());
+        assertThat(partition.manifest().segments()).isEqualTo(before.segments());
+
+        swapDisk("copy", "real");
+        start();
+
+        assertThat(partition.readAll()).isEqualTo(partition.written);
+    }
+
+    @Test
+    void theReplicaIsNotElectedWhileASlowBucketIsRead() throws Exception {
+        putBackCopy(5, FlushMode.SYNC);
+        CompletableFuture<Void> answer = new CompletableFuture<>();
+        partition.store.before((call, key) -> answer.join());
+        PartitionReplica replica = start();
+
+        await().during(Duration.ofSeconds(1)).until(() -> !replica.leadership().local());
+        answer.complete(null);
+
+        awaitStop(replica);
+    }
+
+    @Test
+    void aBucketThatHangsDoesNotKeepThePartitionOffline() throws Exception {
+        putBackCopy(5, FlushMode.SYNC);
+        CompletableFuture<Void> answer = new CompletableFuture<>();
+        partition.store.before((call, key) -> answer.join());
+        try {
+            start();
+
+            assertThat(partition.send(Batches.of("new"))).isInstanceOf(AppendOutcome.Appended.class);
+        } finally {
+            answer.complete(null);
+        }
+    }
+
+    @Test
+    void aLogThatHasGoneOnWithOtherRecordsKeepsThem() throws Exception {
+        putBackCopy(5, FlushMode.SYNC);
+        partition.hosts.skipEpochsTo(10);
+        partition.store.fail("get");
+        start();
+        partition.written.subList(5, 35).clear();
+        partition.write(3);
+        partition.hosts.stop(1);
+        partition.store.fail();
+
+        start();
+
+        assertThat(partition.readAll()).isEqualTo(partition.written);
+    }
+
+    @Test
+    void theUploadsOfARivalThatWasGivenUpStopNothing() throws Exception {
+        putBackCopy(5, FlushMode.SYNC);
+        partition.starts.giveUpRival();
+
+        start();
+
+        assertThat(partition.readAll()).isEqualTo(partition.written.subList(0, 5));
+    }
+
+    @Test
+    void aLogThatIsNotSyncedGoesOn() throws Exception {
+        putBackCopy(5, FlushMode.ASYNC);
+
+        start();
+
+        assertThat(partition.readAll()).isEqualTo(partition.written.subList(0, 5));
+    }
+}
