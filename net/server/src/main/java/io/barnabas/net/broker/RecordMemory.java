@@ -13,17 +13,20 @@ import io.barnabas.log.MemoryShare;
  * @param reading batches while they are examined, and the copies of their current record
  * @param fetching takes the place of {@code reading} for reads through a leader, which may be frozen
  * @param scheduled the bookkeeping of delayed deliveries; no thread waits for it
+ * @param scheduleIndexes the indexes of schedule topics, which move to the disk when it is used up
  */
 public record RecordMemory(
         MemoryShare writing,
         MemoryShare reading,
         MemoryShare fetching,
         DecompressionBudget decompression,
-        MemoryShare scheduled) {
+        MemoryShare scheduled,
+        MemoryShare scheduleIndexes) {
 
     private static final double FOR_WRITING = 0.08;
     private static final double FOR_READING = 0.05;
     private static final double FOR_SCHEDULED = 0.03;
+    private static final double FOR_SCHEDULE_INDEXES = 0.02;
 
     /** Creates the shares of a heap. */
     public static RecordMemory of(long heap, DecompressionBudget decompression) {
@@ -32,12 +35,13 @@ public record RecordMemory(
                 new MemoryShare("reading records", (long) (heap * FOR_READING)),
                 new MemoryShare("fetching records", (long) (heap * FOR_READING)),
                 decompression,
-                new MemoryShare("scheduled records", (long) (heap * FOR_SCHEDULED)));
+                new MemoryShare("scheduled records", (long) (heap * FOR_SCHEDULED)),
+                new MemoryShare("indexes of scheduled records", (long) (heap * FOR_SCHEDULE_INDEXES)));
     }
 
     /** The bytes of all shares except {@code decompression}, which is shared with the logs. */
     public long size() {
-        return writing.size() + reading.size() + fetching.size() + scheduled.size();
+        return writing.size() + reading.size() + fetching.size() + scheduled.size() + scheduleIndexes.size();
     }
 
     /** The decompressed size of the largest record of an ordinary topic that the node holds whole. */

@@ -3,17 +3,18 @@ package io.barnabas.net.feature.delay;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.feature.delay.rules.MemoryAccount;
 import io.barnabas.net.feature.delay.rules.Schedule;
-import java.io.IOException;
 
 /** A {@link Schedule} with its files and its memory, and the log from which it is filled. For one thread at a time. */
-record ScheduleIndex(RocksStore store, MemoryAccount account, Schedule schedule, ScheduleLog log)
+record ScheduleIndex(SpillingStore store, MemoryAccount account, Schedule schedule, ScheduleLog log)
         implements AutoCloseable {
 
     /** @param takesOver whether delivered records are kept for a takeover */
-    static ScheduleIndex empty(Scheduler.Shared shared, Term term, boolean takesOver) throws IOException {
+    static ScheduleIndex empty(Scheduler.Shared shared, Term term, boolean takesOver) {
         Broker broker = shared.broker();
-        RocksStore store =
-                new RocksStore(shared.directory().resolve(term.scheduleId().toString()), shared.memory());
+        SpillingStore store = new SpillingStore(
+                shared.directory().resolve(term.scheduleId().toString()),
+                shared.memory(),
+                broker.recordMemory().scheduleIndexes());
         MemoryAccount account = new MemoryAccount(broker.recordMemory().scheduled());
         Schedule schedule = new Schedule(store, term.partitions(), takesOver, account);
         return new ScheduleIndex(

@@ -17,6 +17,7 @@ import io.barnabas.net.feature.delay.rules.Delivery;
 import io.barnabas.net.feature.delay.rules.Dispatcher;
 import io.barnabas.net.feature.delay.rules.Listing;
 import io.barnabas.net.feature.delay.rules.Note;
+import io.barnabas.net.feature.delay.rules.Rounds;
 import io.barnabas.net.feature.delay.rules.Schedule;
 import io.barnabas.net.feature.delay.rules.Scheduled;
 import io.barnabas.net.feature.delay.rules.Takeover;
@@ -187,8 +188,9 @@ final class Scheduler {
             isLoaded = true;
             reporter.loaded();
             Dispatcher dispatcher = new Dispatcher(schedule, Trimmer.Limits.DEFAULT, this::queuesIntents);
+            Rounds rounds = new Rounds(dispatcher);
             while (true) {
-                pause(step(log, schedule, dispatcher));
+                pause(Math.min(step(log, schedule, dispatcher, rounds), rounds.waitMs(elapsedMs())));
             }
         } finally {
             isLoaded = false;
@@ -266,10 +268,11 @@ final class Scheduler {
     }
 
     /** Does all that can be done now, and returns the time to wait. */
-    private long step(ScheduleLog log, Schedule schedule, Dispatcher dispatcher) {
+    private long step(ScheduleLog log, Schedule schedule, Dispatcher dispatcher, Rounds rounds) {
         for (Runnable result; (result = results.poll()) != null; ) {
             result.run();
         }
+        rounds.run(elapsedMs(), nowMs()).forEach(this::finished);
         boolean hasRead = read(log);
         dispatcher.appliedTo(log.position());
         if (dispatcher.needsProducerId()) {
@@ -278,7 +281,7 @@ final class Scheduler {
         for (Delivery delivery : dispatcher.start()) {
             inBackground(() -> {
                 target.deliver(delivery, ids -> load(schedule, ids));
-                return () -> finished(dispatcher.finished(delivery, nowMs()));
+                return () -> rounds.finished(delivery);
             });
         }
         for (int partition : dispatcher.prepare(nowMs())) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.barnabas.log.AppendOutcome;
+import io.barnabas.log.MemoryShare;
 import io.barnabas.log.PartitionReplica;
 import io.barnabas.metadata.ProducerIds;
 import io.barnabas.net.broker.connection.testing.FakeBroker;
@@ -47,6 +48,9 @@ class FollowerIndexTest {
     @BeforeEach
     void follow() {
         broker = new FakeBroker(directory);
+        // So the index has files, whose removal is checked.
+        MemoryShare heap = broker.recordMemory().scheduleIndexes();
+        heap.take(heap.size());
         broker.createTopic("logs", 2);
         log = broker.fake("logs", 0);
         other = broker.fake("logs", 1);

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -58,6 +59,9 @@ public final class Dispatcher {
 
     /** The part of {@link #MAX_QUEUED_INTENTS} that each busy partition uses. */
     private final Map<Integer, Integer> queued = new HashMap<>();
+
+    /** The partitions whose due records did not fit into one intent at their last proposal. */
+    private final BitSet backlogs = new BitSet();
 
     private final BooleanSupplier queuesIntents;
     private final int maxIntentRecords;
@@ -143,7 +147,9 @@ public final class Dispatcher {
             return;
         }
         queued.remove(partition);
-        List<Place> places = fit(waiting.due(partition, nowMs, maxIntentRecords), true);
+        List<Place> due = waiting.due(partition, nowMs, maxIntentRecords);
+        List<Place> places = fit(due, true);
+        backlogs.set(partition, places.size() < due.size() || places.size() == maxIntentRecords);
         while (!places.isEmpty()) {
             addIntent(partition, fromOffset, places.stream().map(Place::id).toList());
             if (!mayQueue()) {
@@ -208,6 +214,12 @@ public final class Dispatcher {
             }
         });
         return deliveries;
+    }
+
+    /** Whether more records were due than the intent of a writer has taken. */
+    boolean hasBacklog(Note.Writer writer) {
+        return backlogs.get(writer.partition())
+                || schedule.openIntents().after(writer).isPresent();
     }
 
     private boolean isInherited(Note.Writer writer) {

@@ -210,7 +210,7 @@ public final class Schedule {
         if (known != null) {
             store.put(
                     Table.DELIVERED.key(id),
-                    ByteBuffer.wrap(known)
+                    ByteBuffer.wrap(known.clone())
                             .putInt(outcome.writer().partition())
                             .putLong(outcome.fromOffset())
                             .array());

@@ -3,7 +3,10 @@ package io.barnabas.net.feature.delay.rules;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A map of byte strings in unsigned order, for one thread. It need not survive a restart. Failures are unchecked. */
+/**
+ * A map of byte strings in unsigned order, for one thread. It need not survive a restart. Failures are unchecked. Callers must not
+ * change an array that they have passed or received.
+ */
 public interface SortedStore {
 
     byte @Nullable [] get(byte[] key);

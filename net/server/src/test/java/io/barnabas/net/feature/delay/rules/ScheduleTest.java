@@ -16,6 +16,8 @@ import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ScheduleTest {
 
@@ -23,7 +25,15 @@ class ScheduleTest {
 
     private final MemoryShare memory = new MemoryShare("test", 1 << 20);
     private final MemoryAccount account = new MemoryAccount(memory);
-    private final MemoryStore store = new MemoryStore();
+    private long listedKeys;
+    private final SortedStore store = new HeapStore() {
+        @Override
+        public List<byte[]> keys(byte[] from, byte[] to, int limit) {
+            List<byte[]> keys = super.keys(from, to, limit);
+            listedKeys += keys.size();
+            return keys;
+        }
+    };
     private final Schedule schedule = new Schedule(store, 4, false, account);
     private long offset;
 
@@ -73,7 +83,7 @@ class ScheduleTest {
                 .singleElement()
                 .isInstanceOfSatisfying(
                         Note.Intent.class, intent -> assertThat(intent.ids()).containsExactly(0L, 1L, 2L));
-        assertThat(store.listedKeys()).isLessThan(10);
+        assertThat(listedKeys).isLessThan(10);
     }
 
     @Test
@@ -119,11 +129,50 @@ class ScheduleTest {
         assertThat(schedule.dueCount(T, 1_000)).isEqualTo(500);
     }
 
+    /** Takes one step in each millisecond, with writes that take no time. Returns the sizes of the deliveries. */
+    private List<Integer> deliverInRounds(long durationMs) {
+        Dispatcher dispatcher = new Dispatcher(schedule, new Trimmer.Limits(Long.MAX_VALUE, 0, 0, 0, 0), () -> false);
+        dispatcher.useProducerId(7);
+        Rounds rounds = new Rounds(dispatcher);
+        List<Integer> sizes = new ArrayList<>();
+        for (long ms = 0; ms < durationMs; ms++) {
+            rounds.run(ms, T + ms);
+            for (int partition : dispatcher.prepare(T + ms)) {
+                dispatcher.prepared(partition, 0, T + ms);
+            }
+            apply(dispatcher.nextBatch(ms));
+            dispatcher.appended(offset);
+            dispatcher.appliedTo(offset);
+            for (Delivery delivery : dispatcher.start()) {
+                sizes.add(delivery.missing());
+                delivery.stored(0);
+                rounds.finished(delivery);
+            }
+        }
+        return sizes;
+    }
+
+    @Test
+    void aSteadyStreamIsDeliveredInRoundsAndItsFirstRecordsAtOnce() {
+        IntStream.range(0, 62).forEach(i -> produce("a", T + i));
+
+        assertThat(deliverInRounds(100)).containsExactly(1, 1, 20, 20, 20);
+        assertThat(schedule.waitingCount()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 3000", "200000, 6"})
+    void aBacklogDoesNotWaitForTheNextRound(int keyBytes, int records) {
+        IntStream.range(0, records).forEach(_ -> produce("a".repeat(keyBytes), T));
+
+        assertThat(deliverInRounds(Rounds.INTERVAL_MS)).hasSize(6).containsOnly(records / 6);
+    }
+
     @Test
     void largeRecordsAreNotHeldWhileTheyWaitForTheirDelivery() {
         int partitions = 40;
         int bytes = 1 << 20;
-        Schedule wide = new Schedule(new MemoryStore(), partitions, false, account);
+        Schedule wide = new Schedule(new HeapStore(), partitions, false, account);
         Header at = new RecordHeader(ScheduleHeaders.AT, Utils.utf8(Long.toString(T)));
         while (offset < partitions) {
             wide.apply(new StoredRecord(offset++, T, null, new byte[bytes], List.of(at)));

@@ -255,7 +255,7 @@ final class SimulatedCluster {
     private final class Leader {
         private final Node node = nodes.get(random.nextInt(nodes.size()));
         private final Schedule schedule =
-                new Schedule(new MemoryStore(), PARTITIONS, true, new MemoryAccount(new MemoryShare("test", 4_000)));
+                new Schedule(new HeapStore(), PARTITIONS, true, new MemoryAccount(new MemoryShare("test", 4_000)));
         private final Dispatcher dispatcher =
                 new Dispatcher(schedule, LIMITS, () -> stableOffset < log.size(), maxIntentRecords);
         private final List<Runnable> pending = new ArrayList<>();

@@ -21,7 +21,7 @@ class TakeoverTest {
     private static final long END = 100_000;
 
     private final Schedule schedule =
-            new Schedule(new MemoryStore(), 1, true, new MemoryAccount(new MemoryShare("test", 1 << 20)));
+            new Schedule(new HeapStore(), 1, true, new MemoryAccount(new MemoryShare("test", 1 << 20)));
     private final Takeover takeover = new Takeover(schedule, "new");
     private final Map<Long, Origin> topic = new HashMap<>();
     private long offset;
