@@ -5,6 +5,7 @@ import static io.barnabas.log.TieredPartition.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.barnabas.log.directory.SetAsideLog.Reason;
 import io.barnabas.log.tier.rules.Manifest;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,13 +31,17 @@ class TieredOldDiskTest {
 
     private TieredPartition partition;
 
-    /** Leaves the node stopped, with a copy of its disk that lacks the last 30 records. All are uploaded. */
-    private void putBackCopy(int copiedRecords, FlushMode flushMode) throws IOException {
+    private void takeCopy(int copiedRecords, FlushMode flushMode) throws IOException {
         partition = new TieredPartition(directory, 1, CONFIG, flushMode);
         partition.write(copiedRecords);
         partition.hosts.stop(1);
         TestFolders.copy(partition.hosts.directory(1), directory.resolve("copy"));
-        partition.hosts.start(1);
+    }
+
+    /** Leaves the node stopped, with a copy of its disk that lacks the last 30 records. All are uploaded. */
+    private void putBackCopy(int copiedRecords, FlushMode flushMode) throws IOException {
+        takeCopy(copiedRecords, flushMode);
+        start();
         partition.write(30);
         partition.awaitTiered();
         swapDisk("real", "copy");
@@ -59,6 +64,13 @@ class TieredOldDiskTest {
         assertThat(replica.status().failure().orElse("")).contains("old copy", ReplicaStatus.NEEDS_REPAIR);
     }
 
+    private void recover() {
+        partition.hosts.configure(partition.id, CONFIG.with(CONFIG.tiering().needingRepair()));
+        partition.hosts.recover(1, partition.id);
+        until(() -> assertThat(partition.starts.isRepaired()).isTrue());
+        partition.hosts.configure(partition.id, CONFIG);
+    }
+
     @AfterEach
     void close() {
         partition.close();
@@ -70,14 +82,53 @@ class TieredOldDiskTest {
         putBackCopy(copiedRecords, FlushMode.SYNC);
         awaitStop(start());
 
-        partition.hosts.configure(partition.id, CONFIG.with(CONFIG.tiering().needingRepair()));
-        partition.hosts.recover(1, partition.id);
-        until(() -> assertThat(partition.starts.isRepaired()).isTrue());
-        partition.hosts.configure(partition.id, CONFIG);
+        recover();
+        assertThat(partition.hosts.host(1).setAside().list()).noneMatch(kept -> kept.reason() == Reason.OVERWRITTEN);
         partition.changeLeader();
         partition.write(5);
 
         assertThat(partition.readAll()).isEqualTo(partition.written);
+    }
+
+    @Test
+    void anIdlePartitionThatHasForgottenItsLeadersUploadsAgainAfterItsRecovery() throws Exception {
+        takeCopy(25, FlushMode.SYNC);
+        start();
+        partition.awaitTiered();
+        int epoch = partition.changeLeader().leadership().epoch();
+        until(() -> assertThat(partition.manifest().stamp().leaderEpoch()).isEqualTo(epoch));
+        swapDisk("real", "copy");
+        awaitStop(start());
+
+        recover();
+        partition.write(5);
+
+        partition.awaitIntactBucket();
+        assertThat(partition.readAll()).isEqualTo(partition.written);
+    }
+
+    @Test
+    void recordsThatACopyHasOverwrittenInTheSameEpochAreSetAside() throws Exception {
+        takeCopy(2, FlushMode.SYNC);
+        partition.store.fail("get");
+        start();
+        partition.write(3);
+        int epoch = partition.leader().leadership().epoch();
+        swapDisk("real", "copy");
+        partition.store.fail();
+        start();
+        partition.write(5);
+        assertThat(partition.leader().leadership().epoch()).isEqualTo(epoch);
+        partition.awaitIntactBucket();
+        swapDisk("copy", "real");
+        awaitStop(start());
+
+        recover();
+
+        assertThat(partition.hosts.host(1).setAside().list())
+                .filteredOn(kept -> kept.reason() == Reason.OVERWRITTEN)
+                .extracting(kept -> kept.committed().orElseThrow().endOffset())
+                .containsExactly(5L);
     }
 
     @Test

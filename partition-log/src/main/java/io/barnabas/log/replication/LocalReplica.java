@@ -251,11 +251,14 @@ final class LocalReplica implements DelegatingReplica, KeptReplica {
 
     /** With {@code log.flush=async}, any loss of power may shorten the log, and the replica goes on with the rest. */
     private CompletableFuture<Void> checkLog(PartitionSpec spec) {
-        boolean electsItself =
-                self().filter(self -> spec.members().isMajority(self::equals)).isPresent();
-        return electsItself && environment.flushMode() != FlushMode.ASYNC
-                ? new OutdatedLogCheck(local, environment.tier()).run()
-                : CompletableFuture.completedFuture(null);
+        ReplicaDriver running = running();
+        if (running == null
+                || environment.flushMode() == FlushMode.ASYNC
+                || !spec.members().isMajority(running.state().self()::equals)) {
+            return CompletableFuture.completedFuture(null);
+        }
+        int knownEpoch = Math.max(spec.epoch(), running.state().stored().currentEpoch());
+        return new OutdatedLogCheck(local, environment.tier(), knownEpoch).run();
     }
 
     /**

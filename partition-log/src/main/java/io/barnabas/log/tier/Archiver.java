@@ -73,7 +73,14 @@ final class Archiver {
         this.sweeper = new Sweeper(stored, local, writer, uploader, checks, node::expiryMs);
         this.localRetention = new LocalRetention(stored, local, checks, replicated);
         this.repair = new LogRepair(
-                local, new LeadingGap(stored, local, writer, tail), sweeper, tail, writer, localRetention, replicated);
+                stored,
+                local,
+                new LeadingGap(stored, local, writer, tail),
+                sweeper,
+                tail,
+                writer,
+                localRetention,
+                replicated);
         this.caughtUpMs = node.nowMs();
     }
 

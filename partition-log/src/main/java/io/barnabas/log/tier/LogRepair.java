@@ -1,11 +1,15 @@
 package io.barnabas.log.tier;
 
 import io.barnabas.log.RemoteStorageConfig;
+import io.barnabas.log.rules.BatchHeader;
 import io.barnabas.log.rules.OffsetRange;
 import io.barnabas.log.rules.ProducerEntry;
 import io.barnabas.log.tier.rules.Manifest;
 import io.barnabas.log.tier.rules.RemoteSegment;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,6 +20,7 @@ import org.slf4j.LoggerFactory;
  * set aside first: the uploads may be those of a rival history. The repair can be interrupted and repeated.
  */
 record LogRepair(
+        StoredPartition stored,
         LocalLog local,
         LeadingGap gap,
         Sweeper sweeper,
@@ -39,7 +44,9 @@ record LogRepair(
         long to = shared.to() < manifest.endOffset() ? manifest.endOffset() : endOfDifferences(manifest, from);
         if (to > shared.from()) {
             requireIntact(manifest, from, Math.min(to, shared.to()));
-            if (shared.to() < to) {
+            if (endsWithOtherBatch(manifest, from, Math.min(to, shared.to()))) {
+                local.setAside(from, to);
+            } else if (shared.to() < to) {
                 local.setAside(Math.max(shared.from(), shared.to()), to);
             }
             endTransactionsBelow(to);
@@ -50,6 +57,31 @@ record LogRepair(
         // An object beyond the end of an outdated manifest must replace its placeholder before a reader skips that.
         listAllObjects(config);
         replicated.reportRepaired(manifest.startOffset());
+    }
+
+    /**
+     * Whether the last local batch between two offsets differs from the uploaded one, unless that may be compacted. The epochs do
+     * not show this if two copies of a single node's disk have run, because both elect leaders of the same epochs.
+     */
+    private boolean endsWithOtherBatch(Manifest manifest, long fromOffset, long toOffset) throws IOException {
+        AtomicReference<BatchHeader> last = new AtomicReference<>();
+        local.segments().scan(Math.max(fromOffset, manifest.cleanedTo()), toOffset, (batch, _) -> {
+            if (batch.recordCount() > 0) {
+                last.set(batch);
+            }
+        });
+        BatchHeader own = last.get();
+        if (own == null) {
+            return false;
+        }
+        RemoteBatches batches = new RemoteBatches(stored, manifest);
+        batches.seek(own.baseOffset());
+        return Optional.of(batches.next(Long.MAX_VALUE))
+                .filter(ByteBuffer::hasRemaining)
+                .map(chunk -> BatchHeader.parse(chunk, 0))
+                .filter(uploaded -> uploaded.recordCount() > 0 && uploaded.baseOffset() < own.nextOffset())
+                .filter(uploaded -> uploaded.crc() != own.crc())
+                .isPresent();
     }
 
     private void listAllObjects(RemoteStorageConfig config) throws IOException {

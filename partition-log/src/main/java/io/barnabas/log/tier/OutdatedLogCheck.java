@@ -18,8 +18,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Compares the log of a partition's only voter with the manifest, before its first election. No other replica can show that it
  * is on an old copy of its disk. As leader it would give up the newer uploads, and use their offsets again.
+ *
+ * @param knownEpoch the highest leader epoch that the replica or the metadata knows
  */
-public record OutdatedLogCheck(LocalLog local, TieredStorage node) {
+public record OutdatedLogCheck(LocalLog local, TieredStorage node, int knownEpoch) {
 
     private static final Logger LOG = LoggerFactory.getLogger(OutdatedLogCheck.class);
 
@@ -61,11 +63,15 @@ public record OutdatedLogCheck(LocalLog local, TieredStorage node) {
         }
     }
 
-    /** Whether the uploads go beyond the log, and agree with its last record. A recovery then loses nothing of either. */
+    /**
+     * Whether the manifest has the log's last record, by its epoch, and is newer than the log: it has more records, or is of a
+     * leader that this node has forgotten. A log that has gone on with other records keeps them.
+     */
     private boolean continuesLog(Manifest manifest) {
         Offsets offsets = local.offsets();
         long end = offsets.logEndOffset();
-        if (manifest.endOffset() <= end) {
+        if (manifest.endOffset() < end
+                || (manifest.endOffset() == end && manifest.stamp().leaderEpoch() <= knownEpoch)) {
             return false;
         }
         int epoch = manifest.epochOf(end - 1);
@@ -75,8 +81,9 @@ public record OutdatedLogCheck(LocalLog local, TieredStorage node) {
     }
 
     private void stop(Manifest manifest) {
-        String reason = "ends at offset " + local.offsets().logEndOffset() + ", but its uploads end at offset "
-                + manifest.endOffset() + ", so its disk may be an old copy";
+        String reason = "ends at offset " + local.offsets().logEndOffset() + " in epoch " + knownEpoch
+                + ", but its uploads end at offset " + manifest.endOffset() + " in epoch "
+                + manifest.stamp().leaderEpoch() + ", so its disk may be an old copy";
         local.fail(reason, new LostDataException(reason));
     }
 }
