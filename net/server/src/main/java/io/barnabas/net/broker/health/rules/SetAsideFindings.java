@@ -38,12 +38,15 @@ final class SetAsideFindings {
         return storage.backup()
                 .map(StorageCondition.Backup::kept)
                 .filter(kept -> !kept.isEmpty())
-                .map(kept -> Finding.of(
-                        Severity.WARNING,
-                        Finding.Kind.SET_ASIDE,
-                        "The remote storage keeps directories that no topic uses, and that may hold the last copy of records: "
-                                + String.join(", ", kept)
-                                + (kept.size() < StorageCondition.Backup.MAX_KEPT ? "." : ", and perhaps more."),
-                        "Restore their records, or delete the directories; see docs/operate/back-up.md"));
+                .map(
+                        kept -> Finding.of(
+                                Severity.WARNING,
+                                Finding.Kind.SET_ASIDE,
+                                "The remote storage keeps directories that no topic uses, and that may hold the last copy of records: "
+                                        + String.join(", ", kept)
+                                        + (kept.size() < StorageCondition.Backup.MAX_KEPT
+                                                ? "."
+                                                : ", and perhaps more."),
+                                "Restore the records that you need, and then delete the directories; see docs/operate/back-up.md"));
     }
 }
