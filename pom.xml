@@ -48,7 +48,9 @@
       Tests run little code for long, so the optimizing compiler takes more time than it saves. With the default sizes, loading and
       compiling classes would cause full collections.
     -->
-    <test.java>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=512m -Xms512m</test.java>
+    <test.java>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=512m -Xms512m ${test.pages}</test.java>
+    <!-- Huge pages save page faults in each new heap. Only Linux knows the option, and it warns if they are switched off. -->
+    <test.pages>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</test.pages>
     <!-- More options for the JVMs that tests start for nodes and commands. -->
     <test.node.java/>
     <!-- What a module's tests need of the locale. -->
@@ -570,6 +572,10 @@
               <!-- So would the spaces for classes and compiled code. -->
               <arg>-J-XX:MetaspaceSize=256m</arg>
               <arg>-J-XX:ReservedCodeCacheSize=512m</arg>
+              <!-- As in test.pages. -->
+              <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
+              <arg>-J-XX:+UseTransparentHugePages</arg>
+              <arg>-J-Xlog:pagesize=off</arg>
               <!-- What annotation processors generate has digits that a compiler reads, whatever the system's are. -->
               <arg>-J-Duser.language=en</arg>
             </compilerArgs>
