@@ -13,9 +13,11 @@ import io.barnabas.net.broker.offsets.OffsetsView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.OffsetNotAvailableException;
 import org.apache.kafka.common.message.ListOffsetsRequestData;
@@ -46,9 +48,11 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestDa
     private static final long LATEST_TIERED = -5;
     private static final long EARLIEST_PENDING_UPLOAD = -6;
 
+    private final Broker broker;
     private final Partitions partitions;
 
     public ListOffsetsHandler(Broker broker) {
+        this.broker = broker;
         this.partitions = new Partitions(broker);
     }
 
@@ -56,6 +60,7 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestDa
     public CompletionStage<ListOffsetsResponseData> handle(RequestContext context, ListOffsetsRequestData request) {
         ListOffsetsResponseData response = new ListOffsetsResponseData();
         List<CompletableFuture<?>> queries = new ArrayList<>();
+        LeadershipCheck leadership = new LeadershipCheck(broker);
         NamedPartitions twice = twice(request);
         IsolationLevel isolation = IsolationLevel.forId(request.isolationLevel());
         for (ListOffsetsTopic topic : request.topics()) {
@@ -68,12 +73,26 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestDa
                 if (twice.contains(topic.name(), partition.partitionIndex())) {
                     answer.setErrorCode(Errors.INVALID_REQUEST.code());
                 } else {
-                    queries.add(query(context, isolation, topic.name(), partition, answer));
+                    queries.add(query(context, isolation, topic.name(), partition, answer, leadership));
                 }
             }
         }
         return CompletableFuture.allOf(queries.toArray(CompletableFuture[]::new))
-                .thenApply(done -> response);
+                .thenCombine(leadership.run(), (_, unconfirmed) -> without(unconfirmed, response));
+    }
+
+    /** Replaces the offsets of partitions that may have another leader, whose log may have moved on. */
+    private static ListOffsetsResponseData without(Set<TopicPartition> unconfirmed, ListOffsetsResponseData response) {
+        for (ListOffsetsTopicResponse topic : response.topics()) {
+            topic.partitions()
+                    .replaceAll(
+                            answer -> unconfirmed.contains(new TopicPartition(topic.name(), answer.partitionIndex()))
+                                    ? new ListOffsetsPartitionResponse()
+                                            .setPartitionIndex(answer.partitionIndex())
+                                            .setErrorCode(Errors.NOT_LEADER_OR_FOLLOWER.code())
+                                    : answer);
+        }
+        return response;
     }
 
     /** Returns the partitions that the request names more than once; as in Kafka, it gets no offsets for them. */
@@ -95,7 +114,8 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestDa
             IsolationLevel isolation,
             String topic,
             ListOffsetsPartition partition,
-            ListOffsetsPartitionResponse answer) {
+            ListOffsetsPartitionResponse answer,
+            LeadershipCheck leadership) {
         Partitions.Lookup lookup = partitions.leader(
                 context.access(),
                 Operation.DESCRIBE,
@@ -112,6 +132,9 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestDa
         if (query.isEmpty()) {
             answer.setErrorCode(Errors.UNSUPPORTED_VERSION.code());
             return CompletableFuture.completedFuture(null);
+        }
+        if (lookup instanceof Partitions.Lookup.Led led) {
+            leadership.add(led, partition.partitionIndex());
         }
         CompletableFuture<TimestampOffset> search = lookup instanceof Partitions.Lookup.View(OffsetsView view)
                 ? view.offsetFor(partition.partitionIndex(), query.get())
