@@ -107,8 +107,9 @@ class TieredOldDiskTest {
         assertThat(partition.readAll()).isEqualTo(partition.written);
     }
 
-    @Test
-    void recordsThatACopyHasOverwrittenInTheSameEpochAreSetAside() throws Exception {
+    @ParameterizedTest
+    @ValueSource(ints = {3, 5})
+    void recordsThatACopyHasOverwrittenInTheSameEpochAreSetAside(int otherRecords) throws Exception {
         takeCopy(2, FlushMode.SYNC);
         partition.store.fail("get");
         start();
@@ -117,9 +118,11 @@ class TieredOldDiskTest {
         swapDisk("real", "copy");
         partition.store.fail();
         start();
-        partition.write(5);
+        partition.write(otherRecords);
         assertThat(partition.leader().leadership().epoch()).isEqualTo(epoch);
         partition.awaitIntactBucket();
+        partition.changeLeader();
+        until(() -> assertThat(partition.manifest().stamp().leaderEpoch()).isGreaterThan(epoch));
         swapDisk("copy", "real");
         awaitStop(start());
 

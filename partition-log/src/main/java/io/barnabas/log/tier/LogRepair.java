@@ -41,10 +41,13 @@ record LogRepair(
         Manifest manifest = writer.claimed();
         OffsetRange shared = local.rangeOf(manifest);
         long from = Math.max(shared.from(), manifest.startOffset());
-        long to = shared.to() < manifest.endOffset() ? manifest.endOffset() : endOfDifferences(manifest, from);
+        boolean hasForked = endsWithOtherBatch(manifest, from, shared.to());
+        long to = hasForked || shared.to() < manifest.endOffset()
+                ? manifest.endOffset()
+                : endOfDifferences(manifest, from);
         if (to > shared.from()) {
             requireIntact(manifest, from, Math.min(to, shared.to()));
-            if (endsWithOtherBatch(manifest, from, Math.min(to, shared.to()))) {
+            if (hasForked) {
                 local.setAside(from, to);
             } else if (shared.to() < to) {
                 local.setAside(Math.max(shared.from(), shared.to()), to);
@@ -74,6 +77,7 @@ record LogRepair(
         if (own == null) {
             return false;
         }
+        requireIntact(manifest, own.baseOffset(), own.baseOffset() + 1);
         RemoteBatches batches = new RemoteBatches(stored, manifest);
         batches.seek(own.baseOffset());
         return Optional.of(batches.next(Long.MAX_VALUE))
