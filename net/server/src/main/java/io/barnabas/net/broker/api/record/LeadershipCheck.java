@@ -31,8 +31,8 @@ final class LeadershipCheck {
 
     private static final short VERSION = 4;
 
-    /** The client's later requests wait too, so it is soon sent to look for the leader again. */
-    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+    /** Shorter than {@code PartitionEnds} waits, which would otherwise also miss the other partitions of the request. */
+    private static final Duration TIMEOUT = Duration.ofMillis(1_500);
 
     /** @param confirming the nodes that know no newer epoch */
     private record Claim(PartitionMembers members, Set<Integer> confirming) {
@@ -52,6 +52,7 @@ final class LeadershipCheck {
 
     private final Broker broker;
     private final Map<TopicPartition, Claim> unconfirmed = new HashMap<>();
+    private final Set<TopicPartition> fenced = new HashSet<>();
     private final Map<Integer, OffsetForLeaderEpochRequestData> requests = new HashMap<>();
 
     LeadershipCheck(Broker broker) {
@@ -105,14 +106,18 @@ final class LeadershipCheck {
     }
 
     /**
-     * Counts a node's answer, and returns whether all partitions are confirmed. A replica that does not run counts too, so that
+     * Counts a node's answer, and returns whether all partitions are decided. A replica that does not run counts too, so that
      * consumers can start on a new partition, and on one whose followers have full disks.
      */
     private synchronized boolean count(int node, OffsetForLeaderEpochResponseData response) {
         for (var topic : response.topics()) {
             for (var answer : topic.partitions()) {
-                Claim claim = unconfirmed.get(new TopicPartition(topic.topic(), answer.partition()));
-                if (claim != null && answer.errorCode() != Errors.FENCED_LEADER_EPOCH.code()) {
+                TopicPartition partition = new TopicPartition(topic.topic(), answer.partition());
+                Claim claim = unconfirmed.get(partition);
+                if (answer.errorCode() == Errors.FENCED_LEADER_EPOCH.code()) {
+                    fenced.add(partition);
+                    unconfirmed.remove(partition);
+                } else if (claim != null) {
                     claim.confirming().add(node);
                 }
             }
@@ -122,6 +127,8 @@ final class LeadershipCheck {
     }
 
     private synchronized Set<TopicPartition> remaining() {
-        return new HashSet<>(unconfirmed.keySet());
+        Set<TopicPartition> remaining = new HashSet<>(fenced);
+        remaining.addAll(unconfirmed.keySet());
+        return remaining;
     }
 }

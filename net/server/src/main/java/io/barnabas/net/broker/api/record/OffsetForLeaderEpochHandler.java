@@ -19,6 +19,7 @@ import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData.OffsetFor
 import org.apache.kafka.common.message.OffsetForLeaderEpochResponseData;
 import org.apache.kafka.common.message.OffsetForLeaderEpochResponseData.EpochEndOffset;
 import org.apache.kafka.common.message.OffsetForLeaderEpochResponseData.OffsetForLeaderTopicResult;
+import org.apache.kafka.common.protocol.Errors;
 
 /**
  * OffsetForLeaderEpoch: returns the end offset of a leader epoch, by which a client detects that the log was truncated
@@ -59,6 +60,11 @@ public final class OffsetForLeaderEpochHandler
                 topic,
                 partition.partition(),
                 partition.currentLeaderEpoch())) {
+            // A replica that does not run knows no epoch, but the metadata may. The LeadershipCheck relies on this.
+            case Partitions.Lookup.Not not
+            when partition.currentLeaderEpoch() >= 0
+                    && partition.currentLeaderEpoch() < not.leader().epoch() ->
+                answer.setErrorCode(Errors.FENCED_LEADER_EPOCH.code());
             case Partitions.Lookup.Not not -> answer.setErrorCode(not.error().code());
             case Partitions.Lookup.View(OffsetsView view) ->
                 partition.leaderEpoch() == OffsetsTopic.LEADER_EPOCH

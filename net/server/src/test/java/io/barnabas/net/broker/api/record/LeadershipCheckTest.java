@@ -92,8 +92,19 @@ class LeadershipCheckTest {
 
     @Test
     void aPartitionThatHasANewerEpochGetsNoOffset() throws Exception {
-        connect(false);
+        connect(true);
         follower.fake("t", 1).lead(new Leadership(3, 2, false));
+
+        assertThat(endOffsets()).containsExactly("NONE 0", "NOT_LEADER_OR_FOLLOWER -1");
+    }
+
+    @Test
+    void aNodeWithoutTheReplicaRejectsAnEpochThatIsOldInTheMetadata() throws Exception {
+        connect(true);
+        follower.quorum()
+                .apply(new MetadataCommand.LeadersElected(
+                        List.of(new MetadataCommand.ElectedLeader(new UUID(1, 0), 1, 3, 2))));
+        follower.partitions().remove(follower.fake("t", 1).partitionId()).join();
 
         assertThat(endOffsets()).containsExactly("NONE 0", "NOT_LEADER_OR_FOLLOWER -1");
     }
