@@ -1,6 +1,7 @@
 package io.barnabas.net.broker.api.group;
 
 import io.barnabas.metadata.rules.access.Operation;
+import io.barnabas.metadata.rules.group.GroupError;
 import io.barnabas.metadata.rules.group.GroupRequest;
 import io.barnabas.metadata.rules.group.GroupResponse;
 import io.barnabas.net.broker.Broker;
@@ -130,6 +131,11 @@ public final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequestDa
                 read,
                 GroupResponse.OffsetsRead.class,
                 done -> fetched.with(done.offsets(), requireStable ? done.unstable() : Set.of()),
-                failed -> fetched.refused(KafkaErrors.of(failed.error())));
+                failed -> fetched.refused(errorOf(failed.error())));
+    }
+
+    /** Older Java consumers fail on COORDINATOR_NOT_AVAILABLE in this response, instead of looking again (KAFKA-17279). */
+    static Errors errorOf(GroupError error) {
+        return error == GroupError.COORDINATOR_NOT_AVAILABLE ? Errors.NOT_COORDINATOR : KafkaErrors.of(error);
     }
 }

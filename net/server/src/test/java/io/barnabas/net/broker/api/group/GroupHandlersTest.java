@@ -149,6 +149,12 @@ class GroupHandlersTest extends ServedBrokerTest {
     }
 
     @Test
+    void anOffsetFetchWithoutACoordinatorGetsAnErrorThatOldConsumersRetry() {
+        assertThat(OffsetFetchHandler.errorOf(GroupError.COORDINATOR_NOT_AVAILABLE))
+                .isEqualTo(Errors.NOT_COORDINATOR);
+    }
+
+    @Test
     void aWaitingJoinIsAnsweredWhenTheOthersHaveJoined() throws IOException {
         JoinGroupResponseData first = join(4, "readers");
         try (KafkaSocket second = served.connect()) {
