@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.barnabas.log.directory.SetAsideLog.Reason;
+import io.barnabas.log.rules.LogConfig;
 import io.barnabas.log.tier.rules.Manifest;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -86,6 +87,26 @@ class TieredOldDiskTest {
         assertThat(partition.hosts.host(1).setAside().list()).noneMatch(kept -> kept.reason() == Reason.OVERWRITTEN);
         partition.changeLeader();
         partition.write(5);
+
+        assertThat(partition.readAll()).isEqualTo(partition.written);
+    }
+
+    @Test
+    void aLogThatBeginsInsideItsLastBatchIsRecovered() throws Exception {
+        partition = new TieredPartition(directory, 1, CONFIG.with(LogConfig.Tiering.OFF), FlushMode.SYNC);
+        partition.send(Batches.of("trimmed", "kept"));
+        assertThat(partition.leader().trimTo(1).join()).isEqualTo(new TrimOutcome.Trimmed(1));
+        partition.written.add("1=kept");
+        partition.hosts.configure(partition.id, CONFIG);
+        partition.hosts.stop(1);
+        TestFolders.copy(partition.hosts.directory(1), directory.resolve("copy"));
+        start();
+        partition.write(3);
+        partition.awaitIntactBucket();
+        swapDisk("real", "copy");
+
+        awaitStop(start());
+        recover();
 
         assertThat(partition.readAll()).isEqualTo(partition.written);
     }

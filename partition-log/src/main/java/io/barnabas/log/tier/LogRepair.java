@@ -77,9 +77,11 @@ record LogRepair(
         if (own == null) {
             return false;
         }
-        requireIntact(manifest, own.baseOffset(), own.baseOffset() + 1);
+        // After a trim inside the batch, no segment has its base offset.
+        long offset = Math.max(own.baseOffset(), fromOffset);
+        requireIntact(manifest, offset, offset + 1);
         RemoteBatches batches = new RemoteBatches(stored, manifest);
-        batches.seek(own.baseOffset());
+        batches.seek(offset);
         return Optional.of(batches.next(Long.MAX_VALUE))
                 .filter(ByteBuffer::hasRemaining)
                 .map(chunk -> BatchHeader.parse(chunk, 0))
