@@ -83,7 +83,8 @@ public record OutdatedLogCheck(LocalLog local, TieredStorage node, int knownEpoc
     private void stop(Manifest manifest) {
         String reason = "ends at offset " + local.offsets().logEndOffset() + " in epoch " + knownEpoch
                 + ", but its uploads end at offset " + manifest.endOffset() + " in epoch "
-                + manifest.stamp().leaderEpoch() + ", so its disk may be an old copy";
+                + manifest.stamp().leaderEpoch() + ", so its disk may be an old copy"
+                + " (first read docs/operate/tiered-storage.md#an-old-copy-of-a-disk)";
         local.fail(reason, new LostDataException(reason));
     }
 }
