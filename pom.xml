@@ -13,8 +13,9 @@
   <modules>
     <module>chaos-tests/seeds</module>
     <module>net/tasks</module>
-    <module>metadata-quorum</module>
+    <!-- Maven starts modules in this order, and the longest chain of modules begins here. -->
     <module>partition-log</module>
+    <module>metadata-quorum</module>
     <module>net/testing</module>
     <module>net/registry</module>
     <module>net/transport</module>
