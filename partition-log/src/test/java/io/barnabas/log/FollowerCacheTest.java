@@ -73,7 +73,10 @@ class FollowerCacheTest {
         write(partition, 30_000, 80);
 
         await().atMost(DEADLINE).until(() -> evicted.containsKey(3));
-        hosts.close();
+        // This is more than a journal holds, so the leader must also sync what node 3 has evicted.
+        write(partition, 30_000, 80);
+        // Node 1 keeps running: a node that stops no longer leads, and its last checkpoint may evict.
+        hosts.stop(2);
         assertThat(evicted).containsOnlyKeys(3);
     }
 
