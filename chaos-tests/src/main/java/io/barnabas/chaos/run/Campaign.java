@@ -144,6 +144,8 @@ final class Campaign {
     private void awaitCalm() {
         await(victims::electPreferredLeaders, CALMING);
         await(() -> probes.orElseThrow().hasEnded(_ -> true, System.nanoTime() - PROMPT_NS), CALMING);
+        // An election that the history shows only after the next fault has begun would count as caused by that fault.
+        probes.orElseThrow().recordLeaders();
     }
 
     /** Waits until the clients that are at work now have been served, or have passed the limit. */

@@ -147,18 +147,32 @@ public final class ProbeLoad implements Workload {
         int client = ledger.newClient();
         try (TopicLeaders leaders = new TopicLeaders(context.bootstrap(), NAME)) {
             while (!workers.stopped()) {
-                long operation = ledger.invoked(client, new Call.Leaders(NAME));
-                leaders.learn();
-                List<Answer.Leaders.Leader> known = leaders.known().entrySet().stream()
-                        .map(one -> new Answer.Leaders.Leader(
-                                one.getKey(),
-                                one.getValue().node(),
-                                one.getValue().epoch()))
-                        .toList();
-                ledger.answered(operation, new Answer.Leaders(known));
+                askNextNode(client, leaders);
                 workers.pause(BETWEEN_QUESTIONS);
             }
         }
+    }
+
+    /** Writes the present leaders of the partitions to the history. It asks every node, since some may lag. */
+    public void recordLeaders() {
+        int client = ledger.newClient();
+        try (TopicLeaders leaders = new TopicLeaders(context.bootstrap(), NAME)) {
+            for (int i = 0; i < nodes; i++) {
+                askNextNode(client, leaders);
+            }
+        }
+    }
+
+    private void askNextNode(int client, TopicLeaders leaders) {
+        long operation = ledger.invoked(client, new Call.Leaders(NAME));
+        leaders.learn();
+        List<Answer.Leaders.Leader> known = leaders.known().entrySet().stream()
+                .map(one -> new Answer.Leaders.Leader(
+                        one.getKey(),
+                        one.getValue().node(),
+                        one.getValue().epoch()))
+                .toList();
+        ledger.answered(operation, new Answer.Leaders(known));
     }
 
     private void watchQuorum() throws InterruptedException {
