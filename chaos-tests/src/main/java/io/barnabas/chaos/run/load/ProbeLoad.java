@@ -168,9 +168,7 @@ public final class ProbeLoad implements Workload {
         leaders.learn();
         List<Answer.Leaders.Leader> known = leaders.known().entrySet().stream()
                 .map(one -> new Answer.Leaders.Leader(
-                        one.getKey(),
-                        one.getValue().node(),
-                        one.getValue().epoch()))
+                        one.getKey(), one.getValue().node(), one.getValue().epoch()))
                 .toList();
         ledger.answered(operation, new Answer.Leaders(known));
     }
