@@ -234,11 +234,4 @@ final class ClientParts {
         }
         return listeners;
     }
-
-    void openListeners(List<KafkaListener> listeners) throws NodeStartException {
-        synchronized (stopSteps) {
-            stopSteps.requireStarting();
-            listeners.forEach(KafkaListener::open);
-        }
-    }
 }

@@ -138,6 +138,8 @@ public final class Node implements AutoCloseable {
     public void close() {
         startup.beginStop();
         Thread stopper = Thread.ofPlatform().daemon().name("node-stop").start(stopSteps::run);
+        // An interrupt that has ended the start must not end the wait for the stop too.
+        boolean isInterrupted = Thread.interrupted();
         try {
             if (stopper.join(STOP_TIMEOUT)) {
                 LOG.info("node {} stopped", config.nodeId());
@@ -148,9 +150,12 @@ public final class Node implements AutoCloseable {
                         STOP_TIMEOUT);
             }
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+            isInterrupted = true;
         } finally {
             stopped.countDown();
+            if (isInterrupted) {
+                Thread.currentThread().interrupt();
+            }
         }
     }
 

@@ -94,7 +94,21 @@ final class NodeStartup {
         HiddenListener.validationError(config.raft()).ifPresent(LOG::warn);
 
         DataDirectories directories = DataDirectories.open(config);
-        stopSteps.add("the data directories", directories::close);
+        try {
+            startParts(directories, begun);
+        } finally {
+            // Added only now, because a stop must not unlock the directories while this thread still works in them.
+            stopSteps.addLast("the data directories", directories::close);
+        }
+        synchronized (stopSteps) {
+            stopSteps.requireStarting();
+            serving = true;
+        }
+    }
+
+    private void startParts(DataDirectories directories, long begun)
+            throws IOException, NodeStartException, InterruptedException {
+        stopSteps.requireStarting();
         NodeRecovery recovery = NodeRecovery.open(directories, owner::giveWayToRecovery);
         ScheduledExecutorService control = context.startThread("node-control");
         clients.requireFreePorts();
@@ -142,7 +156,7 @@ final class NodeStartup {
         // The ports are bound only when the quorum answers: clients whose connection is refused go to other nodes,
         // those that are kept waiting do not.
         for (KafkaListener listener : listeners) {
-            listener.bind();
+            stopSteps.whileStarting(listener::bind);
         }
         await(member.join(config.heartbeatInterval()));
         recovery.registered();
@@ -165,7 +179,7 @@ final class NodeStartup {
         } else {
             new RecoveredOffsets(broker).limitToReturnedLogs();
         }
-        clients.openListeners(listeners);
+        stopSteps.whileStarting(() -> listeners.forEach(KafkaListener::open));
         LOG.info(
                 "node {} serves {} after {} ms",
                 config.nodeId(),
@@ -177,7 +191,7 @@ final class NodeStartup {
         }
         for (Feature feature : services.features()) {
             stopSteps.add(feature.getClass().getSimpleName(), feature::stop);
-            feature.start();
+            stopSteps.whileStarting(feature::start);
         }
         site.open(pages);
         if (config.http().registry().isPresent()) {
@@ -185,9 +199,6 @@ final class NodeStartup {
         }
         stopSteps.add("leadership", () -> handOver(quorum, host, member));
         stopSteps.add("the announcement of the stop", () -> services.events().announceStop(owner.stopCause()));
-        synchronized (stopSteps) {
-            serving = true;
-        }
     }
 
     /** Counts the files that the node keeps open, and refuses the start when the system allows fewer. */

@@ -16,7 +16,7 @@ final class StopSteps {
     private final Object turn = new Object();
     private boolean begun;
 
-    /** Undoes one step of the start. */
+    /** Opens or closes a part. */
     @FunctionalInterface
     interface Action {
         void run() throws IOException;
@@ -28,6 +28,21 @@ final class StopSteps {
     synchronized void add(String name, Action action) throws NodeStartException {
         steps.push(new Step(name, action));
         requireStarting();
+    }
+
+    /** Adds a step that runs after all others, whether or not the stop has begun. */
+    synchronized void addLast(String name, Action action) {
+        steps.addLast(new Step(name, action));
+    }
+
+    /** Opens a part whose step was added earlier. No step runs meanwhile, because it would find nothing to close. */
+    void whileStarting(Action opening) throws IOException, NodeStartException {
+        // The first check avoids waiting for a stop that hangs.
+        requireStarting();
+        synchronized (turn) {
+            requireStarting();
+            opening.run();
+        }
     }
 
     synchronized void requireStarting() throws NodeStartException {

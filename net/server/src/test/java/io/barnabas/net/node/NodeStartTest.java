@@ -1,21 +1,27 @@
 package io.barnabas.net.node;
 
+import static io.barnabas.net.node.Node.start;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.barnabas.net.common.kafkaclient.KafkaConnection;
+import io.barnabas.net.node.data.DataDirectory;
+import io.barnabas.net.node.recovery.RecoveryProgress;
 import io.barnabas.seeds.OwnPorts;
+import java.io.OutputStream;
 import java.net.ConnectException;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.Node;
@@ -95,6 +101,41 @@ class NodeStartTest {
                     .isInstanceOf(ConnectException.class);
             starting.interrupt();
             starting.join();
+        }
+    }
+
+    /** The start is held while it reads a file, which is a named pipe here. */
+    @Test
+    void aStopLeavesTheDirectoriesLockedUntilTheStartHasEnded() throws Exception {
+        try (LocalNodes nodes = new LocalNodes(directory, 1)) {
+            Path data = nodes.config(1).metadataDir();
+            Path pipe = data.resolve("recovery-pending");
+            assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor())
+                    .isZero();
+            CompletableFuture<AutoCloseable> node = new CompletableFuture<>();
+            FutureTask<?> start = new FutureTask<>(() -> start(nodes.config(1), RecoveryProgress.NONE, node::complete));
+            Thread.ofPlatform().daemon().start(start);
+
+            try (OutputStream _ = Files.newOutputStream(pipe)) {
+                node.get().close();
+                assertThat(DataDirectory.isInUse(data)).isTrue();
+            }
+
+            assertThatThrownBy(start::get).hasMessageContaining("stopped during startup");
+            assertThat(DataDirectory.isInUse(data)).isFalse();
+        }
+    }
+
+    @Test
+    void anInterruptedThreadWaitsForTheStop() throws Exception {
+        try (LocalNodes nodes = new LocalNodes(directory, 1)) {
+            nodes.start(1);
+
+            Thread.currentThread().interrupt();
+            nodes.stop(1);
+
+            assertThat(Thread.interrupted()).isTrue();
+            assertThat(DataDirectory.isInUse(nodes.config(1).metadataDir())).isFalse();
         }
     }
 
