@@ -332,13 +332,14 @@ final class Membership {
 
     /** Fences this node so that clients are not sent here any more; completes when that was tried. */
     CompletableFuture<Void> leave() {
+        // Not on the control thread, which drops its queued work when the node stops.
+        NodeStartException stopped = new NodeStartException("the node was stopped during startup");
+        reached.completeExceptionally(stopped);
+        joined.completeExceptionally(stopped);
         return CompletableFuture.supplyAsync(
                         () -> {
                             State before = state;
                             state = State.LEFT;
-                            NodeStartException stopped = new NodeStartException("the node was stopped during startup");
-                            reached.completeExceptionally(stopped);
-                            joined.completeExceptionally(stopped);
                             return before == State.MEMBER
                                     ? quorum.propose(new MetadataCommand.FenceNode(registration.nodeId(), epoch))
                                     : CompletableFuture.<CommandResult>completedFuture(null);

@@ -72,6 +72,19 @@ class MembershipTest {
         assertThat(membership.isCutOff()).isFalse();
     }
 
+    @Test
+    void leavingEndsTheWaitsOfAStartEvenIfTheControlThreadNeverRunsAgain() {
+        control.submit(() -> new CompletableFuture<>().get());
+        Membership starting = membership();
+        CompletableFuture<Void> reached = starting.reach();
+        CompletableFuture<Void> joined = starting.join(HEARTBEAT);
+
+        starting.leave();
+
+        assertThat(reached).isCompletedExceptionally();
+        assertThat(joined).isCompletedExceptionally();
+    }
+
     /** Groups would wait for one that has yet to learn that they are its own. */
     @Test
     void oneThatWasAwayLearnsWhatChangedBeforeItRegisters() throws Exception {
