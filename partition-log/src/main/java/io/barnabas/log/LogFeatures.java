@@ -14,6 +14,7 @@ import java.util.function.BooleanSupplier;
  * @param formerBatches whether snapshots may have the last batches of each producer under former leaders
  * @param highWatermarks whether recovery points may have the high watermark
  * @param evictedProducers whether snapshots may leave out the producers that were evicted to files
+ * @param removedOffsets whether replicas store and compare how far tombstones and transaction markers were removed
  */
 public record LogFeatures(
         boolean recoveryPoints,
@@ -23,9 +24,10 @@ public record LogFeatures(
         BooleanSupplier keyFilters,
         BooleanSupplier formerBatches,
         BooleanSupplier highWatermarks,
-        BooleanSupplier evictedProducers) {
+        BooleanSupplier evictedProducers,
+        BooleanSupplier removedOffsets) {
 
     /** The features of the newest level. */
-    public static final LogFeatures ALL =
-            new LogFeatures(true, () -> true, () -> true, () -> true, () -> true, () -> true, () -> true, () -> true);
+    public static final LogFeatures ALL = new LogFeatures(
+            true, () -> true, () -> true, () -> true, () -> true, () -> true, () -> true, () -> true, () -> true);
 }

@@ -195,7 +195,8 @@ final class LocalHosts implements AutoCloseable {
                         () -> keyFilters,
                         () -> true,
                         () -> haveRecoveryPoints,
-                        () -> evictedProducers),
+                        () -> evictedProducers,
+                        () -> true),
                 time,
                 new TaskRunner()));
         running.put(id, host);

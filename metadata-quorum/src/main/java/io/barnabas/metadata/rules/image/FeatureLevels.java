@@ -10,7 +10,7 @@ public final class FeatureLevels {
     public static final String NAME = "barnabas.metadata.version";
 
     public static final int OLDEST = 1;
-    public static final int NEWEST = 9;
+    public static final int NEWEST = 10;
 
     private FeatureLevels() {}
 
@@ -83,7 +83,9 @@ public final class FeatureLevels {
         /** Recovery epochs have ancestors, and the metadata has commands that begin a new history. */
         HISTORIES(9, "precautions after a recovery, a failover or a restore"),
         /** Nodes probe each other's ports, which earlier releases do not answer. */
-        NETWORK_PROBES(9, "detection of failed routes between nodes");
+        NETWORK_PROBES(9, "detection of failed routes between nodes"),
+        /** Replicas store and compare how far compaction has removed tombstones and transaction markers. */
+        REMOVED_OFFSETS(10, "removal of tombstones while a replica is away");
 
         private final int level;
         private final String words;

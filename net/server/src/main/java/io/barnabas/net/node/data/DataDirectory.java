@@ -276,7 +276,8 @@ public final class DataDirectory implements AutoCloseable {
                 () -> has(Feature.KEY_FILTERS),
                 () -> has(Feature.FORMER_BATCHES),
                 () -> has(Feature.STORED_HIGH_WATERMARKS),
-                () -> has(Feature.EVICTED_PRODUCERS));
+                () -> has(Feature.EVICTED_PRODUCERS),
+                () -> has(Feature.REMOVED_OFFSETS));
     }
 
     private boolean has(Feature feature) {
