@@ -4,7 +4,7 @@
 #   port   the first node's client port: PORT, or a free one. The ports from port + 10 to port + 39 are for the script's own servers.
 #
 # When the script ends, its nodes and background jobs are stopped by pid and the directory is removed. If it fails, the ends of the
-# nodes' logs are printed first.
+# nodes' logs are printed first. An internal error in a node's log fails the script.
 . "$(dirname "${BASH_SOURCE[0]}")/common.bash"
 
 # Prints a client port around which the ports of a cluster are unused. Consoles are just below it, and schema registries 1,011 below.
@@ -79,7 +79,7 @@ start_single_node() {
 }
 
 clean_up() {
-  local status=$? log job
+  local status=$? log job errors
   if [ "$status" != 0 ]; then
     for log in "$work"/cluster/node-*/node.log "$work"/*/node.log; do
       [ -e "$log" ] || continue
@@ -91,7 +91,9 @@ clean_up() {
     { kill -9 "$job" && wait "$job"; } 2>/dev/null || true
   done
   [ ! -d "$work/cluster" ] || stop_cluster || true
+  errors=$(grep -rsa -A 20 -m 3 --include='node.log*' 'Internal error in ' "$work" || true)
   rm -rf "$work"
+  [ -z "$errors" ] || fail "a node has had an internal error:"$'\n'"$errors"
 }
 
 # The launcher builds the distribution now if it has to, and not within a step that has a timeout.

@@ -130,6 +130,13 @@ groups:
         annotations:
           summary: "A background task of a node keeps failing, or is stuck"
           description: "'barnabas status' shows the node, the task and its last error."
+      - alert: NodeHadInternalError
+        expr: sum(barnabas_health_findings{kind="internal_error"}) > 0
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "A node has had an internal error, which indicates a bug"
+          description: "'barnabas status' shows the node. Its log has the stack trace."
       - alert: FilesAreSetAside
         expr: sum(barnabas_health_findings{kind="set_aside"}) > 0
         for: 1h

@@ -3,6 +3,7 @@ package io.barnabas.metadata;
 import io.barnabas.metadata.MembershipMark.State;
 import io.barnabas.metadata.VoterPolls.Answer;
 import io.barnabas.metadata.rules.MetadataCommand;
+import io.barnabas.tasks.InternalErrors;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -168,7 +169,9 @@ final class Admission {
             Thread.currentThread().interrupt();
         } catch (IOException | RuntimeException e) {
             if (!Thread.currentThread().isInterrupted()) {
-                LOG.error("this node cannot take part in the metadata quorum", e);
+                if (!InternalErrors.reportIfUnexpected("joining the metadata quorum", e)) {
+                    LOG.error("this node cannot take part in the metadata quorum", e);
+                }
                 config.storageFailed().accept(String.valueOf(e.getMessage()));
             }
         }

@@ -2,6 +2,7 @@ package io.barnabas.metadata;
 
 import io.barnabas.metadata.MetadataQuorum.Subscription;
 import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.tasks.InternalErrors;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -61,7 +62,9 @@ final class ImagePublisher implements AutoCloseable {
         try {
             subscriber.accept(image);
         } catch (RuntimeException e) {
-            LOG.error("a subscriber failed on metadata image {}", image.index(), e);
+            if (!InternalErrors.reportIfUnexpected("a subscriber to the metadata", e)) {
+                LOG.error("a subscriber failed on metadata image {}", image.index(), e);
+            }
         }
     }
 

@@ -5,6 +5,7 @@ import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.MetadataRules;
 import io.barnabas.metadata.rules.Outcome;
 import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.tasks.InternalErrors;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.NoSuchFileException;
@@ -222,6 +223,15 @@ final class MetadataStateMachine extends BaseStateMachine {
 
     @Override
     public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
+        try {
+            return apply(transaction);
+        } catch (RuntimeException | Error e) {
+            InternalErrors.reportIfUnexpected("the metadata state machine", e);
+            throw e;
+        }
+    }
+
+    private CompletableFuture<Message> apply(TransactionContext transaction) {
         LogEntryProto entry = transaction.getLogEntry();
         MetadataCommand command = command(transaction, entry);
         Outcome outcome = MetadataRules.apply(image, command, entry.getIndex());
@@ -294,7 +304,12 @@ final class MetadataStateMachine extends BaseStateMachine {
             return -1;
         }
         long begunNs = System.nanoTime();
-        storage.save(applied, ImageCodec.encode(image), groups::checkpoint);
+        try {
+            storage.save(applied, ImageCodec.encode(image), groups::checkpoint);
+        } catch (RuntimeException | Error e) {
+            InternalErrors.reportIfUnexpected("a metadata snapshot", e);
+            throw e;
+        }
         bytesSinceSnapshot = 0;
         long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begunNs);
         if (tookMs > SLOW_SNAPSHOT_MS) {

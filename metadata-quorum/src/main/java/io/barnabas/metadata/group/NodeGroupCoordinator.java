@@ -20,6 +20,7 @@ import io.barnabas.metadata.rules.transaction.TransactionMachine;
 import io.barnabas.metadata.rules.transaction.TransactionRequest;
 import io.barnabas.metadata.rules.transaction.TransactionResponse;
 import io.barnabas.metadata.rules.transaction.TransactionSummary;
+import io.barnabas.tasks.InternalErrors;
 import io.barnabas.tasks.Task;
 import io.barnabas.tasks.TaskRunner;
 import java.time.Duration;
@@ -241,7 +242,9 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
         try {
             step.run();
         } catch (RuntimeException e) {
-            LOG.error("group shard {} failed; reloading it", shard.number(), e);
+            if (!InternalErrors.reportIfUnexpected("group shard " + shard.number(), e)) {
+                LOG.error("group shard {} failed; reloading it", shard.number(), e);
+            }
             renew(Set.of(shard));
         }
     }
@@ -347,7 +350,9 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
                 records.scanTransactions(shard.number(), transactions::replay);
                 execute(() -> loaded(shard, groups, transactions));
             } catch (RuntimeException e) {
-                LOG.error("the groups of shard {} cannot be read; retrying in {} ms", shard.number(), RETRY_MS, e);
+                if (!InternalErrors.reportIfUnexpected("loading group shard " + shard.number(), e)) {
+                    LOG.error("the groups of shard {} cannot be read; retrying in {} ms", shard.number(), RETRY_MS, e);
+                }
                 execute(() -> renew(Set.of(shard)));
             } finally {
                 loading.release();
@@ -469,7 +474,9 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
             try {
                 task.run();
             } catch (RuntimeException e) {
-                LOG.error("a task of the group coordinator failed", e);
+                if (!InternalErrors.reportIfUnexpected("the group coordinator", e)) {
+                    LOG.error("a task of the group coordinator failed", e);
+                }
             }
         };
     }

@@ -187,13 +187,9 @@ public final class RunningTask {
         failures = Math.min(failures + 1, FAILURES);
         String text = failure.toString();
         error = text.substring(0, Math.min(text.length(), MAX_ERROR_LENGTH));
-        if (nowNs - loggedNs >= LOG_PAUSE_NS) {
+        if (!InternalErrors.reportIfUnexpected(task.name(), failure) && nowNs - loggedNs >= LOG_PAUSE_NS) {
             loggedNs = nowNs;
-            // A step declares the failures that it expects; all others are faults.
-            boolean isExpected = failure instanceof Exception && !(failure instanceof RuntimeException);
-            LOG.atLevel(isExpected ? Level.WARN : Level.ERROR)
-                    .setCause(failure)
-                    .log("{} failed, and will be retried", task.name());
+            LOG.warn("{} failed, and will be retried", task.name(), failure);
         }
     }
 
@@ -214,7 +210,7 @@ public final class RunningTask {
     }
 
     private Throwable stopped() {
-        return new IllegalStateException(task.name() + " has stopped");
+        return new NotAvailableException(task.name() + " has stopped");
     }
 
     private static void complete(CompletableFuture<Void> request, @Nullable Throwable failure) {

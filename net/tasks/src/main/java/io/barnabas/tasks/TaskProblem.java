@@ -12,6 +12,10 @@ import org.jspecify.annotations.Nullable;
 public record TaskProblem(
         String task, long durationMs, @Nullable String error) {
 
-    /** The problems of one node. */
-    public record All(List<TaskProblem> problems) {}
+    /**
+     * The problems of one node.
+     *
+     * @param internalErrors null from a node of release 0.3.0
+     */
+    public record All(List<TaskProblem> problems, InternalErrors.@Nullable Summary internalErrors) {}
 }

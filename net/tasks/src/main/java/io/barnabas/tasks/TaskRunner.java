@@ -4,9 +4,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the periodic tasks of one node. No failure ends a task: it is logged, and the task runs again. {@code ArchitectureTest}
@@ -16,6 +18,7 @@ public final class TaskRunner {
 
     private final Set<RunningTask> running = ConcurrentHashMap.newKeySet();
     private final LongSupplier clockNs;
+    private final long earlierErrors = InternalErrors.total().count();
 
     public TaskRunner() {
         this(System::nanoTime);
@@ -29,8 +32,17 @@ public final class TaskRunner {
     /** Creates threads for tasks that share them with each other or with other work. Their owner shuts them down. */
     public static ScheduledExecutorService newThreads(String name, int count) {
         Thread.Builder threads = Thread.ofPlatform().daemon();
-        ScheduledThreadPoolExecutor executor = new ScheduledThreadPoolExecutor(
-                count, (count == 1 ? threads.name(name) : threads.name(name + "-", 0)).factory());
+        ScheduledThreadPoolExecutor executor =
+                new ScheduledThreadPoolExecutor(
+                        count, (count == 1 ? threads.name(name) : threads.name(name + "-", 0)).factory()) {
+                    /** This executor keeps the exception of a task in a future, even for {@code execute}, where nobody can read it. */
+                    @Override
+                    protected void afterExecute(Runnable task, @Nullable Throwable thrown) {
+                        if (task instanceof Future<?> future && future.state() == Future.State.FAILED) {
+                            InternalErrors.uncaught(Thread.currentThread(), future.exceptionNow());
+                        }
+                    }
+                };
         executor.setRemoveOnCancelPolicy(true);
         executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         return executor;
@@ -59,5 +71,11 @@ public final class TaskRunner {
                 .flatMap(task -> task.problem().stream())
                 .sorted(Comparator.comparing(TaskProblem::task))
                 .toList();
+    }
+
+    /** Returns the internal errors of this process since the node began to start. */
+    public InternalErrors.Summary internalErrors() {
+        InternalErrors.Summary total = InternalErrors.total();
+        return new InternalErrors.Summary(total.count() - earlierErrors, total.last());
     }
 }

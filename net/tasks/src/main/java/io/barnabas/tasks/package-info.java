@@ -1,4 +1,4 @@
-/** Runs the periodic background tasks of a node, and knows which of them fail or hang. */
+/** Runs the periodic background tasks of a node, knows which of them fail or hang, and counts internal errors. */
 @NullMarked
 package io.barnabas.tasks;
 

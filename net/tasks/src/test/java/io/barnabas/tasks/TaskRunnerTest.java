@@ -3,6 +3,7 @@ package io.barnabas.tasks;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.barnabas.seeds.PlantsInternalError;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -18,6 +19,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
+@PlantsInternalError({"deep", "no pause", "no condition"})
 class TaskRunnerTest {
 
     private static final Duration SHORT = Duration.ofMillis(1);

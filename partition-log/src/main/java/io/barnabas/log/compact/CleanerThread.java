@@ -6,6 +6,7 @@ import io.barnabas.log.ThreadPools;
 import io.barnabas.log.TimeOfDay;
 import io.barnabas.log.rules.CleanPlan;
 import io.barnabas.log.segment.CorruptLogException;
+import io.barnabas.tasks.InternalErrors;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
@@ -90,7 +91,9 @@ public final class CleanerThread implements AutoCloseable {
             try {
                 worked = cleanDue();
             } catch (RuntimeException e) {
-                LOG.warn("looking for logs to clean failed and will be retried", e);
+                if (!InternalErrors.reportIfUnexpected("the log cleaner", e)) {
+                    LOG.warn("looking for logs to clean failed and will be retried", e);
+                }
             }
             if (!worked) {
                 backOff();
@@ -171,7 +174,9 @@ public final class CleanerThread implements AutoCloseable {
         } catch (IOException | RuntimeException e) {
             failed(log, nowMs);
             log.cleaningFailed(e);
-            LOG.warn("{}: cleaning failed; the log is unchanged and cleaning will be retried later", log.name(), e);
+            if (!InternalErrors.reportIfUnexpected("compacting " + log.name(), e)) {
+                LOG.warn("{}: cleaning failed; the log is unchanged and cleaning will be retried later", log.name(), e);
+            }
         }
     }
 

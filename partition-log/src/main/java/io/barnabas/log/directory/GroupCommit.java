@@ -1,5 +1,6 @@
 package io.barnabas.log.directory;
 
+import io.barnabas.tasks.InternalErrors;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,6 +72,7 @@ final class GroupCommit<T> implements AutoCloseable {
             }
             done.forEach(each -> each.complete(null));
         } catch (IOException | RuntimeException e) {
+            InternalErrors.reportIfUnexpected("storing the state of replicas", e);
             done.forEach(each -> each.completeExceptionally(e));
         }
     }

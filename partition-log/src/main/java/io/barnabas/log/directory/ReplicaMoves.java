@@ -2,6 +2,7 @@ package io.barnabas.log.directory;
 
 import io.barnabas.log.compact.IoThrottle;
 import io.barnabas.log.segment.SegmentFiles;
+import io.barnabas.tasks.InternalErrors;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -115,7 +116,9 @@ public final class ReplicaMoves implements AutoCloseable {
             moves.remove(partitionId);
             move.done().complete(null);
         } catch (IOException | RuntimeException e) {
-            LOG.warn("replica {} could not be moved from {} to {}", partitionId, source, move.target(), e);
+            if (!InternalErrors.reportIfUnexpected("moving replica " + partitionId, e)) {
+                LOG.warn("replica {} could not be moved from {} to {}", partitionId, source, move.target(), e);
+            }
             directories.check(move.target());
             moves.remove(partitionId);
             move.done().completeExceptionally(e);

@@ -1,5 +1,6 @@
 package io.barnabas.log.directory;
 
+import io.barnabas.tasks.NotAvailableException;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -131,7 +132,7 @@ final class ReplicaPlaces implements Closeable {
     private void append(List<Change> together) throws IOException {
         FileChannel open = channel;
         if (open == null) {
-            throw new IllegalStateException(file + " is not open");
+            throw new NotAvailableException(file + " is not open");
         }
         StringBuilder text = new StringBuilder();
         for (Change change : together) {

@@ -1,5 +1,6 @@
 package io.barnabas.log.index;
 
+import io.barnabas.tasks.InternalErrors;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -194,6 +195,7 @@ final class IndexWriter implements Closeable {
                         ordered.change().apply();
                         ordered.done().complete(null);
                     } catch (RocksDBException | RuntimeException e) {
+                        InternalErrors.reportIfUnexpected("the index writer", e);
                         ordered.done().completeExceptionally(e);
                     }
                 }

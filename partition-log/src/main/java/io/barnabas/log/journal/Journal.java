@@ -1,6 +1,7 @@
 package io.barnabas.log.journal;
 
 import io.barnabas.log.metrics.LogMetrics;
+import io.barnabas.tasks.InternalErrors;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.HashSet;
@@ -148,6 +149,7 @@ final class Journal {
                                 metrics.checkpoint.recordSince(begunNs);
                                 due = null;
                             } else {
+                                InternalErrors.reportIfUnexpected("a checkpoint of " + disk.journal(), error);
                                 LOG.warn(
                                         "a checkpoint of {} failed and will be retried: {}",
                                         disk.journal(),

@@ -1,6 +1,7 @@
 package io.barnabas.log.replication;
 
 import io.barnabas.log.journal.DiskWriter;
+import io.barnabas.tasks.InternalErrors;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
@@ -122,7 +123,9 @@ final class Lane implements Executor {
         try {
             task.run();
         } catch (RuntimeException | Error e) {
-            LOG.error("a task of a lane failed", e);
+            if (!InternalErrors.reportIfUnexpected("a lane", e)) {
+                LOG.error("a task of a lane failed", e);
+            }
         }
     }
 

@@ -19,6 +19,7 @@ import io.barnabas.log.tier.OutdatedLogCheck;
 import io.barnabas.log.tier.RemoteLog;
 import io.barnabas.log.upkeep.KeptReplica;
 import io.barnabas.log.upkeep.ReplicaScrub;
+import io.barnabas.tasks.InternalErrors;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -304,7 +305,9 @@ final class LocalReplica implements DelegatingReplica, KeptReplica {
         try {
             log.close();
         } catch (IOException | RuntimeException e) {
-            LOG.warn("{}: closing its log failed", this, e);
+            if (!InternalErrors.reportIfUnexpected("closing " + this, e)) {
+                LOG.warn("{}: closing its log failed", this, e);
+            }
         }
     }
 

@@ -2,6 +2,8 @@ package io.barnabas.log.replication;
 
 import io.barnabas.log.segment.CorruptLogException;
 import io.barnabas.log.segment.DiskFault;
+import io.barnabas.tasks.ExpectedFailure;
+import io.barnabas.tasks.InternalErrors;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -56,6 +58,12 @@ final class ReplicaFailures {
     private boolean stop(ReplicaFailure failure, @Nullable Throwable cause) {
         if (replica.isClosed() || !first.compareAndSet(null, failure)) {
             return false;
+        }
+        if (cause instanceof ExpectedFailure) {
+            // Whoever can meet such a failure has to handle it. It is no reason to stop a replica.
+            InternalErrors.report(replica.toString(), cause);
+        } else {
+            InternalErrors.reportIfUnexpected(replica.toString(), cause);
         }
         LOG.error(
                 "{} {}. The replica is stopped; the node and its other partitions keep running. Run"

@@ -4,6 +4,7 @@ import io.barnabas.log.TopicSize;
 import io.barnabas.log.directory.LogDirectories;
 import io.barnabas.log.directory.LogDirectory;
 import io.barnabas.log.directory.Volumes;
+import io.barnabas.tasks.InternalErrors;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -84,7 +85,9 @@ final class SpaceMonitor implements AutoCloseable {
                     pauseMs = Math.clamp(measure() / BYTES_PER_MS, SHORTEST_PAUSE_MS, LONGEST_PAUSE_MS);
                     afterEach.run();
                 } catch (RuntimeException e) {
-                    LOG.error("checking the free disk space failed and will be retried", e);
+                    if (!InternalErrors.reportIfUnexpected("checking the free disk space", e)) {
+                        LOG.error("checking the free disk space failed and will be retried", e);
+                    }
                 }
             }
         } catch (InterruptedException e) {

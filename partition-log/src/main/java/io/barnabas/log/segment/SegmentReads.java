@@ -1,5 +1,6 @@
 package io.barnabas.log.segment;
 
+import io.barnabas.tasks.ExpectedFailure;
 import java.io.IOException;
 import java.util.List;
 
@@ -87,9 +88,8 @@ final class SegmentReads {
         List<Segment> all = segments.get();
         long start = all.getFirst().baseOffset();
         if (offset < start) {
-            throw new IllegalArgumentException(
-                    "log " + all.getFirst().file().path().getParent() + " starts at offset " + start
-                            + " and does not contain offset " + offset);
+            throw new TrimmedException("log " + all.getFirst().file().path().getParent() + " starts at offset " + start
+                    + " and does not contain offset " + offset);
         }
         return all.get(indexOf(all, offset));
     }
@@ -107,5 +107,15 @@ final class SegmentReads {
             }
         }
         return low;
+    }
+
+    /** A read below the log's start, which retention can move at any time. */
+    private static final class TrimmedException extends IllegalArgumentException implements ExpectedFailure {
+
+        private static final long serialVersionUID = 1;
+
+        TrimmedException(String message) {
+            super(message);
+        }
     }
 }

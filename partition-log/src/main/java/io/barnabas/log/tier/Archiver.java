@@ -14,6 +14,7 @@ import io.barnabas.log.segment.DiskFault;
 import io.barnabas.log.store.ObjectStore;
 import io.barnabas.log.tier.rules.Manifest;
 import io.barnabas.log.tier.rules.TieredRetention;
+import io.barnabas.tasks.InternalErrors;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.List;
@@ -226,6 +227,7 @@ final class Archiver {
         } catch (CorruptLogException e) {
             local.fail("the upload found that " + e.getMessage(), e);
         } catch (IOException | RuntimeException e) {
+            InternalErrors.reportIfUnexpected("tiering " + local.name(), e);
             failed(e);
         } finally {
             stepping.unlock();

@@ -12,6 +12,7 @@ import io.barnabas.log.directory.LogDirectoryStatus;
 import io.barnabas.log.rules.SpaceStage;
 import io.barnabas.log.segment.ScratchSegment;
 import io.barnabas.log.tier.rules.RemoteIndex;
+import io.barnabas.tasks.InternalErrors;
 import io.barnabas.tasks.Task;
 import io.barnabas.tasks.TaskRunner;
 import java.io.IOException;
@@ -126,8 +127,10 @@ public final class TieredStorage implements AutoCloseable {
             try {
                 log.tick(present);
             } catch (IOException | RuntimeException e) {
-                // The replica has stopped, or was trimmed, in the middle of the tick.
-                LOG.debug("{}: tiering failed and will be retried", log, e);
+                if (!InternalErrors.reportIfUnexpected("tiering " + log, e)) {
+                    // The replica has stopped, or was trimmed, in the middle of the tick.
+                    LOG.debug("{}: tiering failed and will be retried", log, e);
+                }
             }
             if (log.isBusy()) {
                 busy.add(log);

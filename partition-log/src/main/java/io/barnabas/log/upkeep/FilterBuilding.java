@@ -1,5 +1,6 @@
 package io.barnabas.log.upkeep;
 
+import io.barnabas.tasks.InternalErrors;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.HashMap;
@@ -53,7 +54,9 @@ final class FilterBuilding implements AutoCloseable {
         try {
             return replica.updateFilters() && !waits(System.nanoTime() - begunNs);
         } catch (IOException | RuntimeException e) {
-            LOG.warn("{}: building a key filter failed; retrying in a minute", replica, e);
+            if (!InternalErrors.reportIfUnexpected("building a key filter of " + replica, e)) {
+                LOG.warn("{}: building a key filter failed; retrying in a minute", replica, e);
+            }
             failedAtNs.put(replica, System.nanoTime());
             return false;
         }

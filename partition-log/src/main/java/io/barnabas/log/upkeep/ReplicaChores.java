@@ -13,6 +13,7 @@ import io.barnabas.log.compact.CleanerThread;
 import io.barnabas.log.rules.LogConfig;
 import io.barnabas.log.rules.RetentionRule;
 import io.barnabas.log.segment.SegmentLog;
+import io.barnabas.tasks.InternalErrors;
 import io.barnabas.tasks.Task;
 import io.barnabas.tasks.TaskRunner;
 import java.time.Duration;
@@ -214,7 +215,9 @@ public final class ReplicaChores implements AutoCloseable {
                 replica.trimTo(start);
             }
         } catch (RuntimeException e) {
-            LOG.warn("{}: retention failed and will be retried", replica, e);
+            if (!InternalErrors.reportIfUnexpected("the retention of " + replica, e)) {
+                LOG.warn("{}: retention failed and will be retried", replica, e);
+            }
         }
     }
 

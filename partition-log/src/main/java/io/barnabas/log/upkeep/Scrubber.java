@@ -4,6 +4,7 @@ import io.barnabas.log.ScrubConfig;
 import io.barnabas.log.compact.IoThrottle;
 import io.barnabas.log.rules.ScrubSchedule;
 import io.barnabas.log.rules.ScrubSchedule.Candidate;
+import io.barnabas.tasks.InternalErrors;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -73,7 +74,9 @@ final class Scrubber implements AutoCloseable {
         try {
             replica.scrub().run(this::read);
         } catch (RuntimeException e) {
-            LOG.warn("{}: scrubbing failed and will be retried", replica, e);
+            if (!InternalErrors.reportIfUnexpected("scrubbing " + replica, e)) {
+                LOG.warn("{}: scrubbing failed and will be retried", replica, e);
+            }
             waits(TimeUnit.MILLISECONDS.toNanos(LONGEST_WAIT_MS));
         }
     }

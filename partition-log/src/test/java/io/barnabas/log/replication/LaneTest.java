@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.log.metrics.LogMetrics;
+import io.barnabas.seeds.PlantsInternalError;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /** A lane and its outbox, on an event loop that runs when the test says so. */
+@PlantsInternalError("expected by the test")
 class LaneTest {
 
     private record Sent(int node, boolean hasRecords, ByteBuffer frame) {}

@@ -1,10 +1,14 @@
 package io.barnabas.chaos.manual.site;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.barnabas.cli.shared.FileTree;
+import io.barnabas.seeds.NodeLogs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -51,7 +55,11 @@ public final class SiteExtension implements ParameterResolver, AfterEachCallback
                 Files.createDirectories(TRANSCRIPTS)
                         .resolve(context.getRequiredTestMethod().getName() + ".txt"),
                 opened.site().transcript());
+        List<String> errors =
+                new ArrayList<>(NodeLogs.internalErrorsIn(opened.site().transcript()));
+        errors.addAll(NodeLogs.internalErrorsBelow(opened.directory()));
         FileTree.delete(opened.directory());
+        assertThat(errors).as("internal errors of the nodes").isEmpty();
         if (context.getExecutionException().isEmpty()) {
             opened.site().checkComplete();
         }

@@ -1,7 +1,9 @@
 package io.barnabas.net.admin;
 
+import io.barnabas.tasks.ExpectedFailure;
+
 /** Thrown when an admin request is not carried out. The message is for the operator. */
-public final class AdminException extends RuntimeException {
+public final class AdminException extends RuntimeException implements ExpectedFailure {
 
     static final int INVALID = 400;
     static final int DENIED = 403;

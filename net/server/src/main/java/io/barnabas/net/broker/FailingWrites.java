@@ -4,6 +4,7 @@ import io.barnabas.log.AppendOutcome;
 import io.barnabas.log.AppendRefusal;
 import io.barnabas.log.PartitionReplica;
 import io.barnabas.net.Causes;
+import io.barnabas.tasks.InternalErrors;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -74,7 +75,9 @@ public final class FailingWrites {
      */
     public AppendOutcome.Refused failed(PartitionReplica replica, Throwable error) {
         String reason = Causes.message(error);
-        if (add(replica, reason, LONG, ANY_OFFSET)) {
+        boolean isInternal =
+                InternalErrors.reportIfUnexpected("a write to " + replica.topic() + ":" + replica.partition(), error);
+        if (add(replica, reason, LONG, ANY_OFFSET) && !isInternal) {
             LOG.error("a write to {}:{} has failed", replica.topic(), replica.partition(), Causes.of(error));
         }
         return new AppendOutcome.Refused(AppendRefusal.STORAGE_FAILED, reason);

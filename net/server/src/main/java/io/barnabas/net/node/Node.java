@@ -4,6 +4,7 @@ import io.barnabas.net.Causes;
 import io.barnabas.net.node.data.DataDirectoryException;
 import io.barnabas.net.node.recovery.RecoveryProgress;
 import io.barnabas.net.node.settings.NodeConfig;
+import io.barnabas.tasks.InternalErrors;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;
@@ -82,6 +83,7 @@ public final class Node implements AutoCloseable {
     /** As {@link #runForeground(NodeConfig)}, with a task that runs once the node serves on all its ports. */
     public static void runForeground(NodeConfig config, Runnable onServing)
             throws NodeStartException, InterruptedException {
+        InternalErrors.watchThreads();
         Consumer<Node> stopOnSignal = node -> Runtime.getRuntime().addShutdownHook(new Thread(node::close, "stop"));
         Node node = start(config, RecoveryProgress.NONE, stopOnSignal);
         onServing.run();
@@ -96,6 +98,7 @@ public final class Node implements AutoCloseable {
     }
 
     private void startOrClose() throws NodeStartException, InterruptedException {
+        EventLoopErrors.watch();
         boolean started = false;
         try {
             startup.run();
@@ -113,6 +116,7 @@ public final class Node implements AutoCloseable {
                 stopSteps.requireStarting();
             }
             if (e instanceof RuntimeException unexpected) {
+                InternalErrors.reportIfUnexpected("the start of the node", unexpected);
                 throw unexpected;
             }
             throw new NodeStartException(Causes.message(e), e);

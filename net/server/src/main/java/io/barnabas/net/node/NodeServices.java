@@ -133,8 +133,8 @@ public final class NodeServices {
                 .admin()
                 .serve(
                         AdminApis.TASK_PROBLEMS,
-                        (_, _) -> CompletableFuture.completedFuture(
-                                new TaskProblem.All(broker.tasks().problems())));
+                        (_, _) -> CompletableFuture.completedFuture(new TaskProblem.All(
+                                broker.tasks().problems(), broker.tasks().internalErrors())));
         extensions
                 .admin()
                 .serve(

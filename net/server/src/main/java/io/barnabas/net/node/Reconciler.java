@@ -12,6 +12,7 @@ import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.net.node.rules.ErasureRule;
 import io.barnabas.net.node.rules.ReconcilePlan;
 import io.barnabas.net.node.rules.ReconcilePlan.Action;
+import io.barnabas.tasks.InternalErrors;
 import io.barnabas.tasks.Task;
 import io.barnabas.tasks.TaskRunner;
 import java.time.Duration;
@@ -206,6 +207,7 @@ final class Reconciler implements AutoCloseable {
             planSoon();
         }
         if (error != null) {
+            InternalErrors.reportIfUnexpected(describe(action), error);
             LOG.warn("{} failed and will be retried: {}", describe(action), error.toString());
             if (failed.isEmpty()) {
                 runAfter(RETRY_AFTER, this::retry);
@@ -250,7 +252,9 @@ final class Reconciler implements AutoCloseable {
         try {
             task.run();
         } catch (RuntimeException e) {
-            LOG.error("reconciling failed", e);
+            if (!InternalErrors.reportIfUnexpected("the reconciler", e)) {
+                LOG.error("reconciling failed", e);
+            }
         }
     }
 

@@ -1,5 +1,6 @@
 package io.barnabas.net.node;
 
+import io.barnabas.tasks.InternalErrors;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -66,7 +67,9 @@ final class StopSteps {
                 try {
                     step.action().run();
                 } catch (IOException | RuntimeException e) {
-                    LOG.warn("stopping {} failed", step.name(), e);
+                    if (!InternalErrors.reportIfUnexpected("stopping " + step.name(), e)) {
+                        LOG.warn("stopping {} failed", step.name(), e);
+                    }
                 }
             }
         }

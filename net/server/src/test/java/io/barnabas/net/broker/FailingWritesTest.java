@@ -7,6 +7,7 @@ import io.barnabas.log.AppendRefusal;
 import io.barnabas.log.PartitionReplica.Acks;
 import io.barnabas.net.broker.connection.testing.FakeReplica;
 import io.barnabas.net.broker.connection.testing.Requests;
+import io.barnabas.seeds.PlantsInternalError;
 import java.nio.file.Path;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@PlantsInternalError("no codec")
 class FailingWritesTest {
 
     private long nowS;

@@ -1,6 +1,7 @@
 package io.barnabas.net.raft;
 
 import io.barnabas.net.Causes;
+import io.barnabas.tasks.InternalErrors;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ConnectTimeoutException;
@@ -170,7 +171,8 @@ final class LinkOpener {
     void report(Throwable cause) {
         if (GarbageException.arrived(cause)) {
             report("node " + peer + " at " + address + ": " + cause.getMessage());
-        } else if (!(cause instanceof IOException)) {
+        } else if (!(cause instanceof IOException)
+                && !InternalErrors.reportIfUnexpected("the connection to node " + peer, cause)) {
             LOG.warn("connection to node {} at {} is closed", peer, address, cause);
         }
     }

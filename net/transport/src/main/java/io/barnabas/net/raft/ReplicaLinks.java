@@ -2,6 +2,7 @@ package io.barnabas.net.raft;
 
 import io.barnabas.log.replication.ReplicaNetwork;
 import io.barnabas.net.PeerRpc;
+import io.barnabas.tasks.InternalErrors;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -123,6 +124,7 @@ public final class ReplicaLinks implements ReplicaNetwork, PeerRpc {
         long id = frame.number8();
         answerOf(from, frame.rest()).whenComplete((answer, error) -> {
             frame.handled();
+            InternalErrors.reportIfUnexpected("a request from another node", error);
             Throwable failure = error == null && isTooLarge(answer) ? tooLarge("answer", answer) : error;
             channel.writeAndFlush(
                     failure == null

@@ -3,6 +3,7 @@ package io.barnabas.net.raft;
 import io.barnabas.net.Causes;
 import io.barnabas.net.RefusalLog;
 import io.barnabas.net.raft.Frames.AppendAnswer;
+import io.barnabas.tasks.InternalErrors;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
@@ -92,7 +93,8 @@ final class RequestReceiver {
         if (GarbageException.arrived(cause)) {
             REFUSALS.refused(
                     "Raft requests that cannot be read", channel.remoteAddress(), message + ": " + cause.getMessage());
-        } else if (!(cause instanceof IOException)) {
+        } else if (!(cause instanceof IOException)
+                && !InternalErrors.reportIfUnexpected("a connection from another node", cause)) {
             REFUSALS.failed("Raft requests fail with " + cause.getClass().getName(), message, cause);
         }
         channel.close();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.log.replication.ReplicaNetwork;
 import io.barnabas.seeds.OwnPorts;
+import io.barnabas.seeds.PlantsInternalError;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("cluster")
+@PlantsInternalError("a fault of the answerer")
 class ReplicaLinksTest {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(3);

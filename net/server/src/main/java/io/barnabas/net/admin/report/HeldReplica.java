@@ -1,6 +1,7 @@
 package io.barnabas.net.admin.report;
 
 import io.barnabas.net.admin.field.Tags;
+import io.barnabas.tasks.NotAvailableException;
 import java.nio.LongBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,7 +67,7 @@ public record HeldReplica(
             int node, String topic, DescribeLogDirsPartition described, Optional<String> offline) {
         LongBuffer identity = Tags.REPLICA_IDENTITY
                 .numbers(described, 4)
-                .orElseThrow(() -> new IllegalStateException("node " + node + " runs an earlier release; upgrade it"));
+                .orElseThrow(() -> new NotAvailableException("node " + node + " runs an earlier release; upgrade it"));
         ReplicaRemains remains = ReplicaRemains.of(described);
         return new HeldReplica(
                 node,

@@ -14,6 +14,7 @@ import io.barnabas.net.broker.connection.RequestContext;
 import io.barnabas.net.broker.events.rules.Event;
 import io.barnabas.net.common.security.access.Access;
 import io.barnabas.net.common.text.Controls;
+import io.barnabas.tasks.InternalErrors;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -180,7 +181,9 @@ public final class AdminDispatcher {
         if (failure instanceof AdminException refusal) {
             return refusal;
         }
-        LOG.error("the admin request '{}' failed", api, failure);
+        if (!InternalErrors.reportIfUnexpected("the admin request '" + api + "'", failure)) {
+            LOG.error("the admin request '{}' failed", api, failure);
+        }
         return AdminException.refused("the request has failed on node " + broker.nodeId() + "; see its log");
     }
 

@@ -15,6 +15,7 @@ import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.net.Causes;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.KafkaErrors;
+import io.barnabas.tasks.InternalErrors;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.protocol.Errors;
@@ -137,7 +138,9 @@ public final class Proposals {
             return new Answer.Failed(
                     Errors.REQUEST_TIMED_OUT, cause.getMessage() + "; the change may or may not take effect");
         }
-        LOG.error("proposing {} failed", what, cause);
+        if (!InternalErrors.reportIfUnexpected("a change of the metadata", cause)) {
+            LOG.error("proposing {} failed", what, cause);
+        }
         return new Answer.Failed(Errors.UNKNOWN_SERVER_ERROR, "the change failed; see the node's log");
     }
 }

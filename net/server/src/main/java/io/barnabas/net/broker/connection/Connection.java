@@ -10,6 +10,7 @@ import io.barnabas.net.frame.ArrivedFrame;
 import io.barnabas.net.frame.FrameMemory;
 import io.barnabas.net.frame.FrameReader;
 import io.barnabas.net.frame.RefusedFrameException;
+import io.barnabas.tasks.InternalErrors;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
@@ -354,7 +355,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         ApiKeys key = request.api().key();
         if (cause instanceof DropConnectionException) {
             refused("connections closed after " + key, channel, Causes.message(cause));
-        } else {
+        } else if (!InternalErrors.reportIfUnexpected(key + " version " + request.version(), cause)) {
             REFUSALS.failed(
                     key + " fails with " + cause.getClass().getName(),
                     key + " version " + request.version() + " from "
@@ -427,7 +428,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
             refused("connections with a failed TLS handshake", channel, Causes.message(wrong));
         } else if (cause instanceof IOException) {
             LOG.debug("connection from {} broke", channel.channel().remoteAddress(), cause);
-        } else {
+        } else if (!InternalErrors.reportIfUnexpected("a client connection", cause)) {
             REFUSALS.failed(
                     "connections fail with " + cause.getClass().getName(),
                     "connection from " + channel.channel().remoteAddress() + " failed",

@@ -22,6 +22,7 @@ import io.barnabas.net.broker.health.rules.TransactionFindings;
 import io.barnabas.net.broker.health.rules.Verdict;
 import io.barnabas.net.common.config.BalanceKeys;
 import io.barnabas.net.common.security.access.Access;
+import io.barnabas.tasks.InternalErrors;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -111,6 +112,7 @@ public final class HealthCheck {
                         asked.stream().flatMap(found -> found.join().stream()).toList();
                 wanted.complete(new Seen(cluster, ofFeatures, transactions.hanging(cluster.reports())));
             } catch (InterruptedException | RuntimeException e) {
+                InternalErrors.reportIfUnexpected("the health check", e);
                 wanted.completeExceptionally(e);
             }
         }

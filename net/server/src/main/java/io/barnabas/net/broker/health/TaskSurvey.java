@@ -8,13 +8,15 @@ import io.barnabas.net.broker.health.rules.Finding;
 import io.barnabas.net.broker.health.rules.Observation;
 import io.barnabas.net.broker.health.rules.Severity;
 import io.barnabas.net.common.text.Controls;
+import io.barnabas.tasks.InternalErrors;
 import io.barnabas.tasks.TaskProblem;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
-/** Asks the live nodes which of their background tasks keep failing or hang. */
+/** Asks the live nodes which of their background tasks keep failing or hang, and for their internal errors. */
 public record TaskSurvey(Broker broker) implements FindingSource {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
@@ -35,8 +37,11 @@ public record TaskSurvey(Broker broker) implements FindingSource {
         return broker.peers()
                 .ask(node, AdminApis.TASK_PROBLEMS, Nothing.INSTANCE, TIMEOUT)
                 .orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-                .thenApply(all -> all.problems().stream()
-                        .map(problem -> finding(node.id(), problem))
+                .thenApply(all -> Stream.concat(
+                                all.problems().stream().map(problem -> finding(node.id(), problem)),
+                                Stream.ofNullable(all.internalErrors())
+                                        .filter(errors -> errors.count() > 0)
+                                        .map(errors -> finding(node.id(), errors)))
                         .toList())
                 .exceptionally(_ -> List.of());
     }
@@ -54,6 +59,19 @@ public record TaskSurvey(Broker broker) implements FindingSource {
                 error == null
                         ? "Check the node's disks and network, and restart it if the task does not continue"
                         : "It is retried. The node's log has the details",
+                List.of(node),
+                List.of());
+    }
+
+    private static Finding finding(int node, InternalErrors.Summary errors) {
+        String count = errors.count() == 1 ? "an internal error" : errors.count() + " internal errors";
+        return new Finding(
+                Severity.WARNING,
+                Finding.Kind.INTERNAL_ERROR,
+                "Node " + node + " has had " + count + " since it started, most recently "
+                        + Controls.line(errors.last()) + ".",
+                "This is a bug. Search the node's log for \"Internal error\", and report the stack trace."
+                        + " Restarting the node clears this warning",
                 List.of(node),
                 List.of());
     }

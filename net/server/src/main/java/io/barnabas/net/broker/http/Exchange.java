@@ -3,6 +3,7 @@ package io.barnabas.net.broker.http;
 import io.barnabas.net.Causes;
 import io.barnabas.net.ConnectionLimit;
 import io.barnabas.net.common.security.login.Identity;
+import io.barnabas.tasks.InternalErrors;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -116,7 +117,9 @@ final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
             Thread.currentThread().interrupt();
             return refusal(uri, 503, "the node is stopping");
         } catch (IOException | RuntimeException e) {
-            LOG.warn("{} {} of {} failed", method, uri, remote, e);
+            if (!InternalErrors.reportIfUnexpected(method + " " + uri, e)) {
+                LOG.warn("{} {} of {} failed", method, uri, remote, e);
+            }
             return refusal(uri, 500, "the request failed; see the node's log");
         }
     }
@@ -206,7 +209,9 @@ final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
         } catch (IOException e) {
             LOG.debug("an HTTP client disconnected", e);
         } catch (RuntimeException e) {
-            LOG.warn("a response was interrupted", e);
+            if (!InternalErrors.reportIfUnexpected("an HTTP response", e)) {
+                LOG.warn("a response was interrupted", e);
+            }
         }
         channel.close();
         return false;

@@ -42,6 +42,11 @@ public enum Metric {
             Type.GAUGE,
             "barnabas_metadata_applied_index",
             "Index of the last metadata log entry that this node has applied."),
+    INTERNAL_ERRORS(
+            Subject.NODE,
+            Type.COUNTER,
+            "barnabas_internal_errors",
+            "Unexpected exceptions, which indicate a bug. The log has their stack traces."),
     FEATURE_LEVEL(Subject.NODE, Type.GAUGE, "barnabas_feature_level", "Feature level of the cluster."),
     FEATURE_LEVEL_NEWEST(
             Subject.NODE,

@@ -221,6 +221,9 @@ public final class NodeMetrics {
         all.add(gauge(Metric.METADATA_APPLIED_INDEX, broker.quorum().appliedIndex()));
         all.add(gauge(Metric.FEATURE_LEVEL, view.image().featureLevel()));
         all.add(gauge(Metric.FEATURE_LEVEL_NEWEST, FeatureLevels.NEWEST));
+        Family errors = new Family(Metric.INTERNAL_ERRORS);
+        errors.add((double) broker.tasks().internalErrors().count());
+        all.add(errors.snapshot());
         long live = view.image().nodes().values().stream()
                 .filter(node -> !node.fenced())
                 .count();

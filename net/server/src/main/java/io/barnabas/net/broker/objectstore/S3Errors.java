@@ -3,6 +3,7 @@ package io.barnabas.net.broker.objectstore;
 import io.barnabas.log.store.ArchivedObjectException;
 import io.barnabas.net.Causes;
 import io.barnabas.net.common.text.Words;
+import io.barnabas.tasks.ExpectedFailure;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
@@ -24,7 +25,7 @@ final class S3Errors {
     private S3Errors() {}
 
     /** A failure to get credentials, whose message is complete. */
-    static final class CredentialsException extends RuntimeException {
+    static final class CredentialsException extends RuntimeException implements ExpectedFailure {
         CredentialsException(String message, @Nullable Throwable cause) {
             super(message, cause);
         }

@@ -5,6 +5,8 @@ import io.barnabas.metadata.GroupLog;
 import io.barnabas.metadata.GroupLog.Entry;
 import io.barnabas.metadata.rules.image.OffsetsTopic;
 import io.barnabas.net.Causes;
+import io.barnabas.tasks.InternalErrors;
+import io.barnabas.tasks.NotAvailableException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -119,7 +121,7 @@ final class BatchLoader {
     synchronized void add(TimeSearch search) {
         if (hasEnded || searches.size() >= MAX_TIME_SEARCHES) {
             search.result()
-                    .completeExceptionally(new IllegalStateException(
+                    .completeExceptionally(new NotAvailableException(
                             "too many searches by time are waiting, or the node is stopping"));
         } else {
             searches.add(search);
@@ -165,7 +167,7 @@ final class BatchLoader {
         scanned.clear();
         takeSearches()
                 .forEach(search ->
-                        search.result().completeExceptionally(new IllegalStateException("the node is stopping")));
+                        search.result().completeExceptionally(new NotAvailableException("the node is stopping")));
     }
 
     private void round(GroupLog.Tail tail) throws InterruptedException {
@@ -182,6 +184,7 @@ final class BatchLoader {
         } catch (RuntimeException e) {
             asked.forEach(search -> search.result().completeExceptionally(e));
             if (goesOn()) {
+                InternalErrors.reportIfUnexpected("reading " + OffsetsTopic.NAME, e);
                 LOG.warn(
                         "{} cannot be read at the moment, so its readers are waiting: {}",
                         OffsetsTopic.NAME,

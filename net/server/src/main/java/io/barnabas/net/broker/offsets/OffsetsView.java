@@ -10,6 +10,7 @@ import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.OffsetsTopic;
+import io.barnabas.tasks.NotAvailableException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
@@ -194,7 +195,7 @@ public final class OffsetsView implements AutoCloseable {
     private synchronized BatchLoader loader() {
         if (loader == null || !loader.keepAlive()) {
             if (isClosed) {
-                throw new IllegalStateException("the node is stopping");
+                throw new NotAvailableException("the node is stopping");
             }
             loader = BatchLoader.start(log, limits);
         }

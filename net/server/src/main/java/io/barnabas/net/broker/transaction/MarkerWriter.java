@@ -10,6 +10,7 @@ import io.barnabas.net.proto.EndedTransactionMessage;
 import io.barnabas.net.proto.MarkersAnswer;
 import io.barnabas.net.proto.MarkersQuestion;
 import io.barnabas.net.proto.PeerQuery;
+import io.barnabas.tasks.NotAvailableException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -208,7 +209,7 @@ public final class MarkerWriter implements TransactionMarkers {
                     .node(node)
                     .map(info -> nodes.ask(node, info.partitionAddress(), question, TIMEOUT))
                     .orElseGet(() -> CompletableFuture.failedFuture(
-                            new IllegalStateException("node " + node + " has left the cluster")))
+                            new NotAvailableException("node " + node + " has left the cluster")))
                     .thenApply(MarkerWriter::parsed);
         }
     }

@@ -8,6 +8,7 @@ import io.barnabas.net.Causes;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.objectstore.ClusterStorage;
 import io.barnabas.net.broker.objectstore.StorageLayout;
+import io.barnabas.tasks.InternalErrors;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
@@ -96,6 +97,7 @@ final class FinalBackups implements AutoCloseable {
                     try {
                         upload(backup, deadlineNs);
                     } catch (IOException | InterruptedException | RuntimeException e) {
+                        InternalErrors.reportIfUnexpected("the backup of deleted topics", e);
                         warn(batch.topics(), e);
                     } finally {
                         freeBytes.release(backup.bytes().size());

@@ -11,6 +11,7 @@ import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.objectstore.BackupStatus;
 import io.barnabas.net.broker.objectstore.ClusterStorage;
 import io.barnabas.net.common.config.DynamicKeys;
+import io.barnabas.tasks.InternalErrors;
 import io.barnabas.tasks.Task;
 import io.barnabas.tasks.TaskRunner;
 import java.io.IOException;
@@ -201,6 +202,7 @@ public final class MetadataBackups implements AutoCloseable {
             before.ifPresent(_ -> LOG.info("{} succeeded again", what));
             return Optional.empty();
         } catch (IOException | RuntimeException e) {
+            InternalErrors.reportIfUnexpected(what, e);
             String failure = what + " failed: " + Causes.message(e);
             if (before.isEmpty() && !threads.isShutdown()) {
                 LOG.warn(failure);

@@ -5,6 +5,7 @@ import io.barnabas.metadata.rules.CommandResult;
 import io.barnabas.net.Causes;
 import io.barnabas.net.feature.balance.rules.BalanceInput;
 import io.barnabas.net.feature.balance.rules.VoterRule;
+import io.barnabas.tasks.NotAvailableException;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -58,7 +59,7 @@ final class Voters {
                 ? CompletableFuture.completedFuture(null)
                 : ask.apply(node.get()).thenAccept(result -> {
                     if (result instanceof CommandResult.Refused refused) {
-                        throw new IllegalStateException(refused.message());
+                        throw new NotAvailableException(refused.message());
                     }
                 });
     }

@@ -6,6 +6,7 @@ import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.net.Causes;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.objectstore.StorageLayout;
+import io.barnabas.tasks.InternalErrors;
 import java.io.File;
 import java.io.IOException;
 import java.time.Duration;
@@ -123,7 +124,9 @@ final class FollowerIndex {
         } catch (IOException | RuntimeException e) {
             discard();
             boolean wasTrimmed = e instanceof ScheduleLog.TrimmedException;
-            if (!wasTrimmed) {
+            if (!wasTrimmed
+                    && !InternalErrors.reportIfUnexpected(
+                            "the index of " + term.replica().topic(), e)) {
                 LOG.info(
                         "{}: this follower has no index for now, so its election would delay deliveries: {}",
                         term.replica().topic(),

@@ -15,6 +15,7 @@ import io.barnabas.net.broker.recordio.StoredRecord;
 import io.barnabas.net.feature.delay.intake.ClusterTimestamp;
 import io.barnabas.net.feature.delay.rules.Note;
 import io.barnabas.net.feature.delay.rules.Schedule;
+import io.barnabas.tasks.ExpectedFailure;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -49,7 +50,7 @@ final class ScheduleLog {
     }
 
     /** The next records were deleted, so the reading has to begin again. */
-    static final class TrimmedException extends IllegalStateException {
+    static final class TrimmedException extends IllegalStateException implements ExpectedFailure {
 
         private static final long serialVersionUID = 1;
 

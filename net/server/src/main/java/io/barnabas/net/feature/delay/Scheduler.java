@@ -22,6 +22,8 @@ import io.barnabas.net.feature.delay.rules.Schedule;
 import io.barnabas.net.feature.delay.rules.Scheduled;
 import io.barnabas.net.feature.delay.rules.Takeover;
 import io.barnabas.net.feature.delay.rules.Trimmer;
+import io.barnabas.tasks.InternalErrors;
+import io.barnabas.tasks.NotAvailableException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -158,7 +160,9 @@ final class Scheduler {
     /** Reports a failure for a while; {@link Schedulers} then begins again from the log. */
     private void fail(Exception failure) throws InterruptedException {
         if (isActive()) {
-            LOG.warn("{}: delivery is paused; rebuilding the index in 5 s", name, failure);
+            if (!InternalErrors.reportIfUnexpected("the scheduler of " + name, failure)) {
+                LOG.warn("{}: delivery is paused; rebuilding the index in 5 s", name, failure);
+            }
             reporter.failed(Causes.message(failure));
         }
         for (long untilMs = elapsedMs() + RESTART_MS; elapsedMs() < untilMs; ) {
@@ -344,7 +348,7 @@ final class Scheduler {
                         dispatcher.appended(appended.baseOffset() + notes.size());
                     } else if (outcome instanceof AppendOutcome.Refused refused && isFinal(refused)) {
                         if (!dispatcher.dropBatch(elapsedMs())) {
-                            throw new IllegalStateException(refused.message());
+                            throw new NotAvailableException(refused.message());
                         }
                         LOG.warn(
                                 "{}: waiting records cannot be carried forward, so the log grows: {}",

@@ -15,6 +15,7 @@ import io.barnabas.net.feature.delay.rules.Note;
 import io.barnabas.net.feature.delay.rules.Origin;
 import io.barnabas.net.feature.delay.rules.Scheduled;
 import io.barnabas.net.feature.delay.rules.TargetLogs;
+import io.barnabas.tasks.NotAvailableException;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
@@ -191,7 +192,7 @@ final class Target implements TargetLogs {
             long first = Math.max(from, reader.bounds().start());
             Chunk chunk = scan(reader, first, _ -> true, found, bytes -> bytes == 0);
             if (chunk.next() == from) {
-                throw new IllegalStateException("partition " + partition + " was truncated while it was searched");
+                throw new NotAvailableException("partition " + partition + " was truncated while it was searched");
             }
             // A copy also has gaps where the original has transaction markers.
             boolean isCompacted = TopicConfigs.resolve(

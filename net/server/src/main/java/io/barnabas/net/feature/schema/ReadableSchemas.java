@@ -8,6 +8,7 @@ import io.barnabas.net.schema.rules.RegistryException;
 import io.barnabas.net.schema.rules.Resolver;
 import io.barnabas.net.schema.rules.Rights;
 import io.barnabas.net.schema.rules.Subject;
+import io.barnabas.tasks.ExpectedFailure;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +33,7 @@ public final class ReadableSchemas implements RecordDecoder.Schemas {
     }
 
     /** Thrown by the {@link #scanDecoder} when it needs {@link #catchUp}. */
-    public static final class OutdatedException extends RuntimeException {
+    public static final class OutdatedException extends RuntimeException implements ExpectedFailure {
         private static final long serialVersionUID = 1L;
     }
 

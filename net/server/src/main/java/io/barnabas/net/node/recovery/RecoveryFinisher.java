@@ -9,6 +9,7 @@ import io.barnabas.metadata.rules.image.RecoveryState;
 import io.barnabas.net.Causes;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.node.recovery.rules.Loss;
+import io.barnabas.tasks.NotAvailableException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -162,7 +163,7 @@ public final class RecoveryFinisher implements AutoCloseable {
 
     @Override
     public void close() {
-        finished.completeExceptionally(new IllegalStateException("the node is stopping"));
+        finished.completeExceptionally(new NotAvailableException("the node is stopping"));
         thread.interrupt();
     }
 }

@@ -17,6 +17,7 @@ import io.barnabas.net.broker.connection.Gate;
 import io.barnabas.net.broker.connection.testing.FakeBroker;
 import io.barnabas.net.feature.copy.link.message.LinkRequest;
 import io.barnabas.net.feature.copy.link.message.LinkView;
+import io.barnabas.seeds.PlantsInternalError;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 /** The rules that the dispatcher applies to every admin request. */
+@PlantsInternalError("secret")
 class AdminDispatcherTest {
 
     private static final LinkView.All NO_LINKS = new LinkView.All("fake-cluster", List.of());

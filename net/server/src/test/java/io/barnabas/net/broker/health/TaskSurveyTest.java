@@ -21,9 +21,11 @@ class TaskSurveyTest {
 
     @Test
     void namesTheProblemsOfTheNodesThatReportThemAndIgnoresTheOthers(@TempDir Path directory) {
-        TaskProblem.All problems = new TaskProblem.All(List.of(
-                new TaskProblem("balancing", 45_000, "java.lang.Error: a\nb"),
-                new TaskProblem("syncing the logs", 130_000, null)));
+        TaskProblem.All problems = new TaskProblem.All(
+                List.of(
+                        new TaskProblem("balancing", 45_000, "java.lang.Error: a\nb"),
+                        new TaskProblem("syncing the logs", 130_000, null)),
+                null);
         try (FakeBroker broker = new FakeBroker(directory)) {
             broker.peers(new NoPeers() {
                 @Override

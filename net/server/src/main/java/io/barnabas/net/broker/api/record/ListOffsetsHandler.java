@@ -10,6 +10,7 @@ import io.barnabas.net.broker.api.Partitions;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
 import io.barnabas.net.broker.offsets.OffsetsView;
+import io.barnabas.tasks.InternalErrors;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -62,7 +63,7 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestDa
         List<CompletableFuture<?>> queries = new ArrayList<>();
         LeadershipCheck leadership = new LeadershipCheck(broker);
         NamedPartitions twice = twice(request);
-        IsolationLevel isolation = IsolationLevel.forId(request.isolationLevel());
+        IsolationLevel isolation = PartitionFetcher.isolationOf(request.isolationLevel());
         for (ListOffsetsTopic topic : request.topics()) {
             ListOffsetsTopicResponse answers = new ListOffsetsTopicResponse().setName(topic.name());
             response.topics().add(answers);
@@ -145,6 +146,7 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestDa
                 answer.setErrorCode((isUnderstood ? Errors.OFFSET_NOT_AVAILABLE : Errors.LEADER_NOT_AVAILABLE).code());
                 return null;
             }
+            InternalErrors.reportIfUnexpected("a search by time", error);
             LOG.warn(
                     "{}-{}: looking up time {} failed: {}",
                     topic,

@@ -13,6 +13,7 @@ import io.barnabas.net.broker.api.record.FetchSession.Key;
 import io.barnabas.net.broker.api.record.FetchSession.Wanted;
 import io.barnabas.net.broker.api.record.PartitionResult.Kind;
 import io.barnabas.net.broker.api.record.SessionPartition.Source;
+import io.barnabas.net.broker.connection.DropConnectionException;
 import io.barnabas.net.broker.connection.RequestContext;
 import io.barnabas.net.broker.connection.SliceRecords;
 import io.barnabas.net.broker.offsets.OffsetsView;
@@ -54,7 +55,16 @@ final class PartitionFetcher {
         this.partitions = new Partitions(broker);
         this.selector = ReplicaSelector.of(broker, request);
         this.context = context;
-        this.isolation = IsolationLevel.forId(request.isolationLevel());
+        this.isolation = isolationOf(request.isolationLevel());
+    }
+
+    /** Returns the isolation level that a request names. An unknown one ends the connection. */
+    static IsolationLevel isolationOf(byte id) {
+        try {
+            return IsolationLevel.forId(id);
+        } catch (IllegalArgumentException _) {
+            throw new DropConnectionException(id + " is not an isolation level");
+        }
     }
 
     IsolationLevel isolation() {

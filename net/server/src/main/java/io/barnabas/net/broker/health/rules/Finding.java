@@ -49,6 +49,8 @@ public record Finding(
 
         /** A background task of a node keeps failing, or hangs. */
         TASK_FAILING,
+        /** A node has met a bug since it started. */
+        INTERNAL_ERROR,
         /** A problem of the connection from a command to the nodes, or a kind of a later release. */
         @JsonEnumDefaultValue
         OTHER

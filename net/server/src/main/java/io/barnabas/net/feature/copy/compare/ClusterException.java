@@ -1,12 +1,13 @@
 package io.barnabas.net.feature.copy.compare;
 
 import io.barnabas.net.Causes;
+import io.barnabas.tasks.ExpectedFailure;
 import java.util.concurrent.TimeoutException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.jspecify.annotations.Nullable;
 
 /** Thrown when work on a cluster fails for a reason that fits in one line; the message is that line. */
-public class ClusterException extends RuntimeException {
+public class ClusterException extends RuntimeException implements ExpectedFailure {
 
     private static final long serialVersionUID = 1L;
 

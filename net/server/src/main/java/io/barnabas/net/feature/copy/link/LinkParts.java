@@ -7,6 +7,7 @@ import io.barnabas.net.feature.copy.link.report.LinkReporters;
 import io.barnabas.net.feature.copy.link.reverse.Reverser;
 import io.barnabas.net.feature.copy.link.status.LinkCheckpoints;
 import io.barnabas.net.feature.copy.link.sync.Synchronizer;
+import io.barnabas.tasks.InternalErrors;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.slf4j.Logger;
@@ -52,7 +53,9 @@ final class LinkParts implements AutoCloseable {
             try {
                 part.close();
             } catch (Exception e) {
-                LOG.warn("stopping {} failed", part.getClass().getSimpleName(), e);
+                if (!InternalErrors.reportIfUnexpected("stopping the links", e)) {
+                    LOG.warn("stopping {} failed", part.getClass().getSimpleName(), e);
+                }
             }
         }
     }

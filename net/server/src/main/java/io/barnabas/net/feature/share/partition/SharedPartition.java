@@ -12,6 +12,7 @@ import io.barnabas.net.common.config.GroupConfigs;
 import io.barnabas.net.feature.share.rules.Acknowledgement;
 import io.barnabas.net.feature.share.rules.ShareLedger;
 import io.barnabas.net.feature.share.rules.ShareLedger.Demand;
+import io.barnabas.tasks.InternalErrors;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -146,7 +147,9 @@ public final class SharedPartition {
                             : firstOffset().thenCompose(offset -> begin(taken, offset));
                 })
                 .exceptionally(error -> {
-                    LOG.warn("{} cannot be read", place, error);
+                    if (!InternalErrors.reportIfUnexpected("opening " + place, error)) {
+                        LOG.warn("{} cannot be read", place, error);
+                    }
                     close(Errors.KAFKA_STORAGE_ERROR);
                     return null;
                 });

@@ -13,6 +13,7 @@ import io.barnabas.net.feature.copy.link.control.LinkCalls;
 import io.barnabas.net.feature.copy.link.failover.rules.DrainOrder;
 import io.barnabas.net.feature.copy.link.failover.rules.DrainProgress;
 import io.barnabas.net.feature.copy.link.report.SyncReport;
+import io.barnabas.tasks.InternalErrors;
 import io.barnabas.tasks.RunningTask;
 import io.barnabas.tasks.Task;
 import java.time.Duration;
@@ -176,7 +177,8 @@ final class Drains implements AutoCloseable {
     }
 
     private static String reason(RuntimeException failure) {
-        if (!(failure instanceof AdminException || failure instanceof ClusterException)) {
+        if (!(failure instanceof AdminException || failure instanceof ClusterException)
+                && !InternalErrors.reportIfUnexpected("a drain", failure)) {
             LOG.error("a drain has failed", failure);
         }
         return Causes.message(failure).replaceAll("\\.$", "");

@@ -5,6 +5,7 @@ import io.barnabas.log.AppendRefusal;
 import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.ProducerContext;
 import io.barnabas.log.rules.BatchHeader;
+import io.barnabas.tasks.ExpectedFailure;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class BatchAppends {
 
     /** Thrown for the first batch that was not stored; those behind it are refused because of it. */
-    static final class RefusedException extends RuntimeException {
+    static final class RefusedException extends RuntimeException implements ExpectedFailure {
 
         private static final long serialVersionUID = 1L;
 

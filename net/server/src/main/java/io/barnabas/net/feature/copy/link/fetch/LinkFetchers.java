@@ -7,6 +7,7 @@ import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.MetadataBarrier;
 import io.barnabas.net.feature.copy.link.report.LinkReporters;
+import io.barnabas.tasks.NotAvailableException;
 import io.barnabas.tasks.RunningTask;
 import io.barnabas.tasks.Task;
 import java.time.Duration;
@@ -133,7 +134,7 @@ public final class LinkFetchers implements AutoCloseable {
                 .filter(now -> now.state() == Link.State.ACTIVE)
                 .isPresent()) {
             return CompletableFuture.failedFuture(
-                    new IllegalStateException("link '" + link + "' is still active on node " + broker.nodeId()));
+                    new NotAvailableException("link '" + link + "' is still active on node " + broker.nodeId()));
         }
         reconcile(image, false);
         return CompletableFuture.allOf(draining.getOrDefault(link, CompletableFuture.completedFuture(null)));

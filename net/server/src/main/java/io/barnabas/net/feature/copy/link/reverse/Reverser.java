@@ -10,6 +10,7 @@ import io.barnabas.net.feature.copy.link.report.LinkProblem;
 import io.barnabas.net.feature.copy.link.report.LinkReporters;
 import io.barnabas.net.feature.copy.link.report.SyncReport;
 import io.barnabas.net.feature.copy.link.reverse.rules.Blocked;
+import io.barnabas.tasks.InternalErrors;
 import io.barnabas.tasks.RunningTask;
 import io.barnabas.tasks.Task;
 import java.io.IOException;
@@ -175,7 +176,9 @@ public final class Reverser implements AutoCloseable {
                 }
                 obstacle = reason;
             } catch (RuntimeException e) {
-                LOG.error("link {}: an attempt to reverse it has failed", link.name(), e);
+                if (!InternalErrors.reportIfUnexpected("reversing link " + link.name(), e)) {
+                    LOG.error("link {}: an attempt to reverse it has failed", link.name(), e);
+                }
                 obstacle = "an error on node " + broker.nodeId() + ": " + Causes.message(e);
             }
             return meter.savedBytes().sum() > savedBefore;

@@ -14,6 +14,9 @@ import io.barnabas.net.feature.copy.link.report.SyncReport.Subject;
 import io.barnabas.net.feature.copy.link.source.SourceClients;
 import io.barnabas.net.feature.copy.link.source.SourceProblems;
 import io.barnabas.net.feature.copy.link.sync.rules.ItemKind;
+import io.barnabas.tasks.ExpectedFailure;
+import io.barnabas.tasks.InternalErrors;
+import io.barnabas.tasks.NotAvailableException;
 import io.barnabas.tasks.RunningTask;
 import io.barnabas.tasks.Task;
 import java.time.Duration;
@@ -79,7 +82,7 @@ final class LinkSync {
     }
 
     /** Thrown when the link's addresses lead to another cluster, whose answers must not change anything here. */
-    private static final class WrongClusterException extends RuntimeException {
+    private static final class WrongClusterException extends RuntimeException implements ExpectedFailure {
         private static final long serialVersionUID = 1L;
 
         final String clusterId;
@@ -282,7 +285,9 @@ final class LinkSync {
                         "Create them here manually.");
             case ClusterException _, KafkaException _ -> SourceProblems.of(link, failure);
             default -> {
-                LOG.debug("link {}: mirroring the {} failed", link.name(), task.noun, failure);
+                if (!InternalErrors.reportIfUnexpected("link " + link.name(), failure)) {
+                    LOG.debug("link {}: mirroring the {} failed", link.name(), task.noun, failure);
+                }
                 yield new LinkProblem(Kind.OTHER, "Mirroring the " + task.noun + " failed: " + failure + ".", "");
             }
         };
@@ -317,7 +322,7 @@ final class LinkSync {
                 .thenCompose(_ -> offsets.runNow())
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
                         isStopped
-                                ? new IllegalStateException(
+                                ? new NotAvailableException(
                                         "the link has changed, or another node leads the metadata quorum")
                                 : failure))
                 .thenApply(_ -> report());

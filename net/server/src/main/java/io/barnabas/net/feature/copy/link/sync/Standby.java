@@ -13,6 +13,7 @@ import io.barnabas.net.Causes;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.feature.copy.link.sync.rules.ItemKind;
 import io.barnabas.net.feature.copy.link.sync.rules.ItemPlan;
+import io.barnabas.tasks.ExpectedFailure;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -40,7 +41,7 @@ record Standby(Broker broker, Link.Ref ref) {
     static final int BATCH = 200;
 
     /** Thrown when this cluster does not take a change, as opposed to a failure of the source. */
-    static final class WriteFailedException extends RuntimeException {
+    static final class WriteFailedException extends RuntimeException implements ExpectedFailure {
         private static final long serialVersionUID = 1L;
 
         WriteFailedException(String message) {

@@ -4,6 +4,7 @@ import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.feature.copy.link.report.LinkReporters;
 import io.barnabas.net.feature.copy.link.report.SyncReport;
+import io.barnabas.tasks.NotAvailableException;
 import io.barnabas.tasks.RunningTask;
 import io.barnabas.tasks.Task;
 import java.time.Duration;
@@ -69,7 +70,7 @@ public final class Synchronizer implements AutoCloseable {
         reconcile();
         return find(link)
                 .map(LinkSync::runNow)
-                .orElseGet(() -> CompletableFuture.failedFuture(new IllegalStateException(
+                .orElseGet(() -> CompletableFuture.failedFuture(new NotAvailableException(
                         "link '" + link + "' is not active, or another node leads the metadata quorum")));
     }
 

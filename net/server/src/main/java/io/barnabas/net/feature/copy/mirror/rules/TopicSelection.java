@@ -2,6 +2,7 @@ package io.barnabas.net.feature.copy.mirror.rules;
 
 import io.barnabas.net.common.config.ScheduleNames;
 import io.barnabas.net.common.text.Spelling;
+import io.barnabas.tasks.ExpectedFailure;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,7 +43,7 @@ public final class TopicSelection {
     }
 
     /** Thrown when an expression needs too many steps to decide on a name. */
-    public static final class TooComplexException extends RuntimeException {
+    public static final class TooComplexException extends RuntimeException implements ExpectedFailure {
         private static final long serialVersionUID = 1L;
 
         TooComplexException(String expression, String topic) {
