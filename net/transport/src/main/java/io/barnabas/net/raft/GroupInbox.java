@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.Deque;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.LongSupplier;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
@@ -28,13 +29,18 @@ final class GroupInbox {
     /** How long a request waits for a group that is being opened. After that its leader sends it again. */
     private static final Duration OPENING = Duration.ofSeconds(3);
 
+    /** Behind a request that has run for this long, as on a hung disk, others fail. Their leader repeats them without end. */
+    private static final Duration STUCK = Duration.ofSeconds(10);
+
     private static final long SHORTEST_PAUSE_MS = 2;
     private static final long LONGEST_PAUSE_MS = 50;
 
     private final RaftServer server;
     private final Executor blocking;
+    private final LongSupplier clockNs;
     private final Deque<Request> waiting = new ArrayDeque<>();
     private boolean busy;
+    private long begunNs;
 
     /** The division that was last found open. Only the thread that runs tasks changes it. */
     private volatile RaftServer.@Nullable Division division;
@@ -55,13 +61,18 @@ final class GroupInbox {
     private record Request(RaftGroupId groupId, Task task) {}
 
     /** @param blocking runs tasks for which Ratis may take long */
-    GroupInbox(RaftServer server, Executor blocking) {
+    GroupInbox(RaftServer server, Executor blocking, LongSupplier clockNs) {
+        this.clockNs = clockNs;
         this.server = server;
         this.blocking = blocking;
     }
 
     /** Runs the task after all that were added before. */
     void add(RaftGroupId groupId, Task task) {
+        if (isStuck()) {
+            task.failed(new IOException("an earlier request still waits for the disk"));
+            return;
+        }
         Request request = new Request(groupId, task);
         synchronized (waiting) {
             if (busy) {
@@ -69,8 +80,15 @@ final class GroupInbox {
                 return;
             }
             busy = true;
+            begunNs = clockNs.getAsLong();
         }
         work(request, false);
+    }
+
+    private boolean isStuck() {
+        synchronized (waiting) {
+            return busy && clockNs.getAsLong() - begunNs > STUCK.toNanos();
+        }
     }
 
     /** Whether the inbox holds neither a task nor a division. */
@@ -105,6 +123,7 @@ final class GroupInbox {
         synchronized (waiting) {
             Request request = waiting.poll();
             busy = request != null;
+            begunNs = clockNs.getAsLong();
             return request;
         }
     }

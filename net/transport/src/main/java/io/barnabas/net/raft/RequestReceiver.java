@@ -20,6 +20,8 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.RaftServerAsynchronousProtocol;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -43,7 +45,7 @@ final class RequestReceiver {
     RequestReceiver(RaftServer server, EventLoops loops) {
         this.server = server;
         this.loops = loops;
-        this.inbox = new GroupInbox(server, loops.blocking());
+        this.inbox = new GroupInbox(server, loops.blocking(), System::nanoTime);
         this.calls = new CallReceiver(server, loops.blocking(), inbox);
     }
 
@@ -128,6 +130,10 @@ final class RequestReceiver {
 
         @Override
         public void run(RaftServer.Division division) {
+            if (repeatsUnflushedEntry(division.getRaftLog())) {
+                failed(new IOException("these entries still wait for the disk"));
+                return;
+            }
             PromotedListeners.beforeAppend(division);
             give((RaftServerAsynchronousProtocol) division, request).whenComplete((reply, error) -> {
                 frame.handled();
@@ -140,6 +146,15 @@ final class RequestReceiver {
                     }
                 }
             });
+        }
+
+        /** The leader repeats an unanswered request for as long as the disk hangs, and each repeat would hold memory. */
+        private boolean repeatsUnflushedEntry(RaftLog log) {
+            long flushed = log.getFlushIndex();
+            return request.getEntriesList().stream()
+                    .filter(entry -> entry.getIndex() > flushed)
+                    .limit(1)
+                    .anyMatch(entry -> log.contains(TermIndex.valueOf(entry)));
         }
 
         /**

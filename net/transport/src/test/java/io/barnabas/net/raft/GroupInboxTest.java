@@ -12,6 +12,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.exceptions.GroupMismatchException;
@@ -32,6 +33,7 @@ class GroupInboxTest {
     Path directory;
 
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final AtomicLong clockNs = new AtomicLong();
     private LocalServers servers;
     private GroupInbox inbox;
 
@@ -40,7 +42,7 @@ class GroupInboxTest {
         servers = new LocalServers(
                 directory, 1, raft -> {}, (id, port) -> LocalServers.transport(LocalServers.config(id, port), null));
         servers.startAll();
-        inbox = new GroupInbox(servers.server("1"), threads);
+        inbox = new GroupInbox(servers.server("1"), threads, clockNs::get);
     }
 
     @AfterEach
@@ -114,6 +116,22 @@ class GroupInboxTest {
                 .withThrowableThat()
                 .withCauseInstanceOf(GroupMismatchException.class)
                 .withMessageContaining(other + " not found");
+    }
+
+    @Test
+    void requestsDoNotPileUpBehindOneThatHangs() {
+        RaftGroupId group = servers.group.getGroupId();
+        List<Runnable> held = new ArrayList<>();
+        inbox = new GroupInbox(servers.server("1"), held::add, clockNs::get);
+        submit(group);
+        CompletableFuture<?> queued = submit(group);
+
+        clockNs.addAndGet(TimeUnit.SECONDS.toNanos(11));
+        assertThat(submit(group)).isCompletedExceptionally();
+
+        held.removeFirst().run();
+        assertThat(queued).isCompleted();
+        assertThat(submit(group)).isNotDone();
     }
 
     /** Returns the division on which a task for the group runs. */
