@@ -25,7 +25,8 @@ final class DivisionStatus {
             return QuorumStatus.UNKNOWN;
         }
         RaftPeerId leader = info.getLeaderId();
-        long own = division.getRaftLog().getNextIndex() - 1;
+        // The end of the log needs a lock, which a thread may hold while it waits for the disk.
+        long own = division.getRaftLog().getFlushIndex();
         return new QuorumStatus(
                 leader == null ? -1 : RaftPeers.nodeId(leader),
                 info.getCurrentTerm(),
@@ -42,7 +43,7 @@ final class DivisionStatus {
         return silentMs > Math.max(SILENT_AFTER_MS, 2L * division.properties().maxRpcTimeoutMs());
     }
 
-    /** Returns the members that have a role; {@code own} is the last index of this node's log. */
+    /** Returns the members that have a role; {@code own} is the last index on this node's disk. */
     static List<QuorumStatus.Member> members(RaftServer.Division division, RaftPeerRole role, long own) {
         long now = System.currentTimeMillis();
         List<ServerRpcProto> followers =

@@ -121,7 +121,7 @@ final class LeaderDuties implements AutoCloseable {
         standOrRest(division);
         settle(division);
         dialAbsentNodes(division);
-        boolean mayLead = network.mayLead();
+        boolean mayLead = mayLead();
         if (!mayLead && division.getInfo().isLeader() && steppingDown.isDone()) {
             steppingDown = quorum.stepDown();
         }
@@ -137,6 +137,10 @@ final class LeaderDuties implements AutoCloseable {
         }
     }
 
+    private boolean mayLead() {
+        return network.mayLead() && quorum.disk() != MetadataDisk.LEFT_BEHIND;
+    }
+
     /**
      * Keeps this node from standing for election while it has no vote, or may not lead. Ratis makes a listener a voter when the
      * configuration says so, but a voter that loses its vote keeps its old role until it restarts. It would then stand
@@ -149,7 +153,7 @@ final class LeaderDuties implements AutoCloseable {
             stored.markComplete();
             catchUpIndex = -1;
         }
-        boolean votes = network.mayLead()
+        boolean votes = mayLead()
                 && catchUpIndex < 0
                 && Members.of(division.getRaftConf()).hasVoter(division.getId());
         if (votes == (division == resting)) {

@@ -50,6 +50,11 @@ public interface MetadataQuorum extends AutoCloseable {
         return false;
     }
 
+    /** The condition of this node's metadata disk. Never blocks. */
+    default MetadataDisk disk() {
+        return MetadataDisk.WORKING;
+    }
+
     /** The address of this node in its copy of the Raft configuration; empty when it has none. */
     default Optional<String> recordedAddress() {
         return Optional.empty();

@@ -6,8 +6,10 @@ import io.barnabas.metadata.rules.image.MetadataImage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -57,6 +59,7 @@ public final class RatisMetadataQuorum implements MetadataQuorum {
     private final CommitIndexEntries commitIndexEntries = new CommitIndexEntries();
     private final MetadataStateMachine stateMachine;
     private final LeaderDuties duties;
+    private final MetadataDiskWatch diskWatch;
     private final RaftServer server;
     private final RaftClient client;
     private final LeaderRequests requests;
@@ -141,6 +144,7 @@ public final class RatisMetadataQuorum implements MetadataQuorum {
                 client,
                 RaftPeers.voters(config).stream().map(RaftPeer::getId).toList());
         this.local = new LocalDivision(server, client.getId(), requests);
+        this.diskWatch = new MetadataDiskWatch(this, config);
         this.voterChanges = new VoterChanges(local, requests, this::image);
         this.admission = new Admission(
                 config,
@@ -210,6 +214,7 @@ public final class RatisMetadataQuorum implements MetadataQuorum {
         try {
             quorum.server.start();
             quorum.duties.start(config.tasks());
+            quorum.diskWatch.start(config.tasks());
             quorum.subscribe(image -> quorum.onThreadOfItsOwn(Executors.callable(quorum::recordCommitIndex)));
             quorum.threads.execute(quorum.isMember() ? quorum.admission::resume : quorum.admission::begin);
             return quorum;
@@ -319,6 +324,17 @@ public final class RatisMetadataQuorum implements MetadataQuorum {
         return requests.locally(message(command), RaftClientRequest.writeRequestType());
     }
 
+    /** Has the leader commit an empty command, and returns its index without waiting for this node; empty after a timeout. */
+    OptionalLong commitNothing(Duration timeout) {
+        try {
+            return OptionalLong.of(
+                    requests.send(message(MetadataCommand.NOTHING), RaftClientRequest.writeRequestType(), timeout)
+                            .getLogIndex());
+        } catch (MetadataUnavailableException e) {
+            return OptionalLong.empty();
+        }
+    }
+
     CompletableFuture<RaftClientReply> setConfiguration(SetConfigurationRequest.Arguments arguments) {
         return local.setConfiguration(arguments);
     }
@@ -387,6 +403,11 @@ public final class RatisMetadataQuorum implements MetadataQuorum {
     }
 
     @Override
+    public MetadataDisk disk() {
+        return diskWatch.condition();
+    }
+
+    @Override
     public Optional<String> recordedAddress() {
         return local.recordedAddress();
     }
@@ -430,6 +451,7 @@ public final class RatisMetadataQuorum implements MetadataQuorum {
     @Override
     public void close() {
         duties.close();
+        diskWatch.close();
         threads.shutdownNow();
         try {
             client.close();

@@ -5,6 +5,7 @@ import io.barnabas.log.replication.PartitionHost;
 import io.barnabas.log.replication.PartitionHostConfig;
 import io.barnabas.log.replication.ReplicaHost;
 import io.barnabas.log.segment.SegmentFiles;
+import io.barnabas.metadata.MetadataDisk;
 import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.MetadataQuorumConfig;
 import io.barnabas.metadata.RatisMetadataQuorum;
@@ -123,6 +124,7 @@ final class ClusterParts {
                 config.nodeId(),
                 quorum::image,
                 () -> isEstablished() && isHeard(),
+                () -> quorum.disk() != MetadataDisk.WORKING,
                 Objects.requireNonNull(metadataTransport),
                 transport);
         return new ReplicaLinks(transport);

@@ -2,6 +2,7 @@ package io.barnabas.net.node;
 
 import io.barnabas.log.LedPartition;
 import io.barnabas.log.replication.PartitionHost;
+import io.barnabas.metadata.MetadataDisk;
 import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.MetadataCommand.MembersChange;
@@ -185,6 +186,11 @@ final class IsrController {
             if (transfer.isPresent()) {
                 return transfer.get();
             }
+        }
+        if (quorum.disk() == MetadataDisk.LEFT_BEHIND) {
+            // This node would not learn of the change, so a replica that went on alone would never lead.
+            schedule.notLed(id);
+            return new IsrChange.Rest();
         }
         // Each of two members has all acknowledged records, and neither can go on while it waits for the other.
         boolean isPair = Math.max(

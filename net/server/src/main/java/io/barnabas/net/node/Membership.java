@@ -1,5 +1,6 @@
 package io.barnabas.net.node;
 
+import io.barnabas.metadata.MetadataDisk;
 import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.rules.CommandReply;
 import io.barnabas.metadata.rules.CommandResult;
@@ -289,7 +290,11 @@ final class Membership {
         }
         isWithdrawn = withdrawn;
         if (withdrawn) {
-            LOG.warn("this node fences itself: its connections with a majority of the voters do not work");
+            LOG.warn(
+                    "this node fences itself: {}",
+                    quorum.disk() == MetadataDisk.LEFT_BEHIND
+                            ? "its metadata disk hangs or is very slow"
+                            : "its connections with a majority of the voters do not work");
             // Afterwards the node has to learn what has changed, however short the time was.
             heardNs = System.nanoTime() - sessionTimeout.toNanos();
             // If this fails, the missing heartbeats have the same effect a little later.

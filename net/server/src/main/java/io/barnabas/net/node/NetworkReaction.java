@@ -2,6 +2,7 @@ package io.barnabas.net.node;
 
 import io.barnabas.log.NetworkCondition;
 import io.barnabas.log.replication.PartitionHost;
+import io.barnabas.metadata.MetadataDisk;
 import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.QuorumNetwork;
 import io.barnabas.metadata.QuorumStatus;
@@ -18,8 +19,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Acts on the state of the network: adapts timeouts to round-trip times, withdraws this node while it is isolated, and moves the
- * leadership of the metadata quorum to a voter that reaches more nodes. All state belongs to the control thread.
+ * Acts on the state of the network: adapts timeouts to round-trip times, withdraws this node while it is isolated or its metadata
+ * stalls, and moves the leadership of the metadata quorum to a voter that reaches more nodes.
+ * All state belongs to the control thread.
  */
 final class NetworkReaction {
 
@@ -61,7 +63,10 @@ final class NetworkReaction {
                 status.voters().stream().map(QuorumStatus.Member::nodeId).toList();
         if (network.isSettled()) {
             logFaults(network.routes());
-            withdrawIfIsolated(network.routes(), voters);
+            countIsolation(network.routes(), voters);
+        }
+        membership.setWithdrawn(isolatedTicks == CONFIRMING_TICKS || quorum.disk() == MetadataDisk.LEFT_BEHIND);
+        if (network.isSettled()) {
             transferIfOutdone(
                     status.leader() == nodeId && !membership.isWithdrawn()
                             ? network.routes()
@@ -107,10 +112,10 @@ final class NetworkReaction {
         logged = own;
     }
 
-    private void withdrawIfIsolated(RouteTable routes, List<Integer> voters) {
-        isolatedTicks =
-                routes.isIsolated(voters, membership.isWithdrawn()) ? Math.min(isolatedTicks + 1, CONFIRMING_TICKS) : 0;
-        membership.setWithdrawn(isolatedTicks == CONFIRMING_TICKS);
+    private void countIsolation(RouteTable routes, List<Integer> voters) {
+        isolatedTicks = routes.isIsolated(voters, isolatedTicks == CONFIRMING_TICKS)
+                ? Math.min(isolatedTicks + 1, CONFIRMING_TICKS)
+                : 0;
     }
 
     private void transferIfOutdone(Optional<Integer> better) {

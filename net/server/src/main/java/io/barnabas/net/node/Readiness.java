@@ -2,6 +2,7 @@ package io.barnabas.net.node;
 
 import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.replication.PartitionHost;
+import io.barnabas.metadata.MetadataDisk;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.net.broker.Broker;
@@ -73,6 +74,9 @@ final class Readiness {
 
     /** Returns why the node is not ready; empty when it is. From any thread. */
     Optional<String> obstacle() {
+        if (broker.quorum().disk() != MetadataDisk.WORKING) {
+            return Optional.of("the metadata disk of node " + broker.nodeId() + " hangs or is very slow");
+        }
         if (broker.isCutOff()) {
             return Optional.of("this node does not know a leader of the metadata quorum");
         }

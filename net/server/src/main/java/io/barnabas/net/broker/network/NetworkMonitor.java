@@ -39,6 +39,7 @@ public final class NetworkMonitor implements Probes, AutoCloseable {
     private final int nodeId;
     private final Supplier<MetadataImage> image;
     private final BooleanSupplier isHeard;
+    private final BooleanSupplier isStalled;
     private final RaftTransport ofMetadata;
     private final RaftTransport ofPartitions;
     private final Map<Integer, PeerProbes> peers = new ConcurrentHashMap<>();
@@ -56,16 +57,21 @@ public final class NetworkMonitor implements Probes, AutoCloseable {
     private int calmTicks;
     private boolean isClosed;
 
-    /** @param isHeard whether the metadata quorum answers this node, so that its image is current */
+    /**
+     * @param isHeard whether the metadata quorum answers this node, so that its image is current
+     * @param isStalled whether this node's metadata disk hangs or is very slow
+     */
     public NetworkMonitor(
             int nodeId,
             Supplier<MetadataImage> image,
             BooleanSupplier isHeard,
+            BooleanSupplier isStalled,
             RaftTransport ofMetadata,
             RaftTransport ofPartitions) {
         this.nodeId = nodeId;
         this.image = image;
         this.isHeard = isHeard;
+        this.isStalled = isStalled;
         this.ofMetadata = ofMetadata;
         this.ofPartitions = ofPartitions;
     }
@@ -142,6 +148,7 @@ public final class NetworkMonitor implements Probes, AutoCloseable {
         Map<Integer, Map<Integer, Route>> reports = new HashMap<>(Map.of(nodeId, own));
         Map<Integer, NetworkState.Timing> timings = new HashMap<>();
         Set<Integer> fencedBy = new HashSet<>();
+        Set<Integer> stalled = new HashSet<>(isStalled.getAsBoolean() ? Set.of(nodeId) : Set.of());
         peers.forEach((node, probes) -> {
             // What the others say about this node is outdated after its pause, but not what they say about each other.
             probes.reportedRoutes().ifPresent(routes -> {
@@ -154,13 +161,18 @@ public final class NetworkMonitor implements Probes, AutoCloseable {
             if (probes.reportsFenced(ownEpoch)) {
                 fencedBy.add(node);
             }
+            if (probes.reportsStall()) {
+                stalled.add(node);
+            }
         });
-        return new NetworkState(new RouteTable(nodeId, now.nodes().keySet(), reports), timings, fencedBy, isSettled);
+        return new NetworkState(
+                new RouteTable(nodeId, now.nodes().keySet(), reports), timings, fencedBy, isSettled, stalled);
     }
 
     private Probe probeFor(int node) {
         MetadataImage now = image.get();
         Probe.Builder probe = common.toBuilder().setClockMs(systemMs());
+        probe.setIsStalled(now.has(FeatureLevels.Feature.STALL_REPORTS) && isStalled.getAsBoolean());
         if (now.isLive(nodeId) && isHeard.getAsBoolean()) {
             now.node(node).filter(NodeInfo::fenced).ifPresent(fenced -> probe.setFencedEpoch(fenced.epoch()));
         }

@@ -191,6 +191,11 @@ final class PeerProbes implements AutoCloseable {
         return report != null && report.hasFencedEpoch() && report.getFencedEpoch() == ownEpoch;
     }
 
+    /** Whether the node has said lately that its metadata disk has stalled. */
+    synchronized boolean reportsStall() {
+        return report != null && report.getIsStalled();
+    }
+
     @Override
     public void close() {
         metadata.link().close();

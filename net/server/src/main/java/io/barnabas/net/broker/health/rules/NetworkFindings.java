@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Reports the routes between nodes that have failed, and the clocks that differ from the others. */
+/** Reports what the probes between nodes show: failed routes, stalled metadata disks, and clocks that differ. */
 public final class NetworkFindings {
 
     /** Far more than synchronized clocks differ, and than the error of the measurement. */
@@ -24,11 +24,18 @@ public final class NetworkFindings {
     public static Verdict addTo(Verdict verdict, NetworkState network) {
         List<Finding> findings = of(network);
         boolean hasFault = findings.stream().anyMatch(finding -> finding.kind() == Finding.Kind.NETWORK_FAULT);
+        network.stalled().stream()
+                .sorted()
+                .forEach(node -> findings.add(stalled(node, isFenced(node, verdict, network))));
         for (Finding finding : verdict.findings()) {
+            if (finding.kind() == Finding.Kind.NODE_DOWN && network.stalled().containsAll(finding.nodes())) {
+                findings.add(fencedButRunning(finding, "the disk"));
+                continue;
+            }
             boolean isExplained = hasFault
                     && finding.kind() == Finding.Kind.NODE_DOWN
                     && finding.nodes().stream().allMatch(network.routes()::isRunning);
-            findings.add(isExplained ? fencedButRunning(finding) : finding);
+            findings.add(isExplained ? fencedButRunning(finding, "the network") : finding);
         }
         return new Verdict(
                         verdict.status(),
@@ -40,11 +47,33 @@ public final class NetworkFindings {
                 .with(findings);
     }
 
-    private static Finding fencedButRunning(Finding down) {
+    /** The metadata of a stalled node does not show its own fencing. */
+    private static boolean isFenced(int node, Verdict verdict, NetworkState network) {
+        return node == network.routes().self()
+                ? network.isFenced()
+                : verdict.findings().stream()
+                        .anyMatch(finding -> finding.kind() == Finding.Kind.NODE_DOWN
+                                && finding.nodes().contains(node));
+    }
+
+    private static Finding stalled(int node, boolean isFenced) {
+        return new Finding(
+                isFenced ? Severity.DEGRADED : Severity.ERROR,
+                Finding.Kind.DISK_SLOW,
+                "The metadata disk of node " + node + " hangs or is very slow. "
+                        + (isFenced
+                                ? "Other nodes have taken over its groups and transactions."
+                                : "Its groups and transactions cannot commit."),
+                "Check the disk and the kernel's log. See docs/operate/recover/disks.md#a-disk-hangs",
+                List.of(node),
+                List.of());
+    }
+
+    private static Finding fencedButRunning(Finding down, String cause) {
         return new Finding(
                 down.severity(),
                 down.kind(),
-                "Running, but fenced until the network is repaired: " + Wording.nodes(down.nodes()) + ".",
+                "Running, but fenced until " + cause + " is repaired: " + Wording.nodes(down.nodes()) + ".",
                 "",
                 down.nodes(),
                 List.of());

@@ -10,11 +10,22 @@ import java.util.Set;
  * @param fencedBy the nodes that are not fenced, and say that this node is. A node that is cut off from the metadata leader
  *     cannot see that in its own metadata
  * @param isSettled false just after a registration or a pause of this node, while the reports of the others are about that
+ * @param stalled the nodes, this one included, that say that their metadata disk hangs or is very slow
  */
-public record NetworkState(RouteTable routes, Map<Integer, Timing> timings, Set<Integer> fencedBy, boolean isSettled) {
+public record NetworkState(
+        RouteTable routes,
+        Map<Integer, Timing> timings,
+        Set<Integer> fencedBy,
+        boolean isSettled,
+        Set<Integer> stalled) {
 
     /** The state on a node that has measured nothing. */
     public static final NetworkState UNKNOWN = new NetworkState(RouteTable.EMPTY, Map.of(), Set.of(), false);
+
+    /** Creates a state in which no disk has stalled. */
+    public NetworkState(RouteTable routes, Map<Integer, Timing> timings, Set<Integer> fencedBy, boolean isSettled) {
+        this(routes, timings, fencedBy, isSettled, Set.of());
+    }
 
     /** Whether another node says that this one is fenced. */
     public boolean isFenced() {

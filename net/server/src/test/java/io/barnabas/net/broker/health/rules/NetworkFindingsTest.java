@@ -67,4 +67,27 @@ class NetworkFindingsTest {
                         second -> assertThat(second)
                                 .isEqualTo("Running, but fenced until the network is repaired: node 2."));
     }
+
+    @Test
+    void aStalledDiskIsAnErrorUnlessItsNodeIsFenced() {
+        NetworkState network = new NetworkState(RouteTable.EMPTY, Map.of(), Set.of(), true, Set.of(2));
+        Verdict ok = new Verdict(
+                Severity.OK,
+                new Verdict.Nodes(3, 3, 0, 0),
+                new Verdict.Partitions(0, 0, 0, 0, 0),
+                List.of(),
+                List.of(),
+                null);
+        assertThat(NetworkFindings.addTo(ok, network).status()).isEqualTo(Severity.ERROR);
+
+        Finding down = new Finding(Severity.DEGRADED, Finding.Kind.NODE_DOWN, "Down.", "Start", List.of(2), List.of());
+        Verdict fenced = NetworkFindings.addTo(ok.with(List.of(down)), network);
+        assertThat(fenced.status()).isEqualTo(Severity.DEGRADED);
+        assertThat(fenced.findings())
+                .extracting(Finding::line)
+                .satisfiesExactly(
+                        first -> assertThat(first).startsWith("The metadata disk of node 2 hangs"),
+                        second -> assertThat(second)
+                                .isEqualTo("Running, but fenced until the disk is repaired: node 2."));
+    }
 }
