@@ -246,6 +246,9 @@ final class Successors {
     /** All that may come of an event: it is dealt with, or the replica crashes before it has done everything. */
     private void happen(int replica, ReplicaState state, Event event, int often, Supplier<String> what) {
         ReplicaRules.Step step = ReplicaRules.step(state, event);
+        if (world.sabotage == Sabotage.NONE) {
+            ReplicaInvariants.check(state, event, step.state());
+        }
         World after = new World(world);
         after.perform(replica, step, Integer.MAX_VALUE);
         next.add(new Successor(replica, often, what, after));
