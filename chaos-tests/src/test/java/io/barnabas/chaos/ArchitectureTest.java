@@ -120,7 +120,7 @@ class ArchitectureTest {
             .because("a partition knows records and bytes, not requests; handlers in net translate");
 
     private static final String MAY_ERASE = String.join("|", """
-            AbortedTransactions CleanShutdown CleanedOffset DeferredFiles DirectSegmentFiles
+            AbortedTransactions CleanShutdown OffsetFile DeferredFiles DirectSegmentFiles
             EvictionFiles FileRoom FilterFile IndexStore JournalFiles LogDirectory LogFilters LogSalvage
             PlaceScan ProducerFile ProducerSnapshot Replacement ReplicaCopy ReserveFile ScratchSegment Segment
             SegmentFile SegmentList SegmentRecovery SegmentSwap SwapRecovery TruncatedRecords

@@ -10,8 +10,15 @@ import java.util.Set;
  * @param holders those of them that are known to have every committed record
  * @param required the number of voters that must hold a record: a majority, and at least {@code min.insync.replicas}
  * @param isStalled whether records wait and none has been committed for a long time
+ * @param delayRemovals the nodes of absent or stalled followers for which compaction keeps expired tombstones or markers
  */
-public record CommitStatus(int epoch, Set<Integer> reached, Set<Integer> holders, int required, boolean isStalled) {
+public record CommitStatus(
+        int epoch,
+        Set<Integer> reached,
+        Set<Integer> holders,
+        int required,
+        boolean isStalled,
+        Set<Integer> delayRemovals) {
 
     public CommitStatus {
         reached = Set.copyOf(reached);

@@ -1,6 +1,7 @@
 package io.barnabas.log;
 
 import java.util.Map;
+import java.util.Set;
 
 /**
  * A partition as its leader sees it.
@@ -9,8 +10,10 @@ import java.util.Map;
  * @param generation the generation of members that the leader knows
  * @param changeCanEnd whether enough of the next members have all that was committed
  * @param followers every other replica, by node id
+ * @param outdated the nodes whose replicas have missed the removal of a tombstone or marker, and have to begin anew
  */
-public record LedPartition(int epoch, long generation, boolean changeCanEnd, Map<Integer, Follower> followers) {
+public record LedPartition(
+        int epoch, long generation, boolean changeCanEnd, Map<Integer, Follower> followers, Set<Integer> outdated) {
 
     /**
      * The state of one other replica.
@@ -31,10 +34,19 @@ public record LedPartition(int epoch, long generation, boolean changeCanEnd, Map
         followers = Map.copyOf(followers);
     }
 
+    /** Creates a partition without outdated replicas. */
+    public LedPartition(int epoch, long generation, boolean changeCanEnd, Map<Integer, Follower> followers) {
+        this(epoch, generation, changeCanEnd, followers, Set.of());
+    }
+
+    public LedPartition withOutdated(Set<Integer> nodes) {
+        return new LedPartition(epoch, generation, changeCanEnd, followers, nodes);
+    }
+
     /** Whether a node's replica is alive and keeps up, so that it could take over without a wait. */
     public boolean keepsUp(int node) {
         Follower follower = followers.get(node);
-        return follower != null && follower.isAlive() && follower.keepsUp();
+        return follower != null && follower.isAlive() && follower.keepsUp() && !outdated.contains(node);
     }
 
     /** Whether a node's replica {@link #keepsUp}, and would not have to refuse producers that this leader accepts. */

@@ -122,20 +122,30 @@ class CompactedReplicaTest {
     }
 
     /** All that a consumer gets from the log's start to the high watermark. */
-    private static List<Record> recordsOf(PartitionReplica replica) throws Exception {
+    static List<Record> recordsOf(PartitionReplica replica) throws Exception {
         List<Record> records = new ArrayList<>();
         long offset = replica.offsets().logStartOffset();
         long end = replica.offsets().highWatermark();
         while (offset < end) {
-            LogSlice slice = ((ReadOutcome.Records) replica.read(offset, 1 << 20, true)).records();
-            ByteBuffer bytes = slice.bytes();
-            slice.release();
-            assertThat(bytes.hasRemaining()).isTrue();
+            long from = offset;
+            // Other replicas can commit a batch before this one has written it.
+            ByteBuffer bytes = await().pollInSameThread()
+                    .pollDelay(Duration.ZERO)
+                    .until(() -> bytesAt(replica, from), ByteBuffer::hasRemaining);
             for (RecordBatch batch : MemoryRecords.readableRecords(bytes).batches()) {
                 batch.forEach(records::add);
                 offset = batch.nextOffset();
             }
         }
         return records;
+    }
+
+    private static ByteBuffer bytesAt(PartitionReplica replica, long offset) throws Exception {
+        LogSlice slice = ((ReadOutcome.Records) replica.read(offset, 1 << 20, true)).records();
+        try {
+            return slice.bytes();
+        } finally {
+            slice.release();
+        }
     }
 }

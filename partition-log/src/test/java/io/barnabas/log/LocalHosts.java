@@ -65,6 +65,7 @@ final class LocalHosts implements AutoCloseable {
     private volatile boolean filesOnFirstWrite = true;
     private volatile boolean keyFilters = true;
     private volatile boolean evictedProducers = true;
+    private volatile boolean removedOffsets = true;
     /** Small, so that all tests with several producers have evictions. */
     private volatile long producerLimit = 2;
 
@@ -140,6 +141,11 @@ final class LocalHosts implements AutoCloseable {
         evictedProducers = allowed;
     }
 
+    /** Whether the feature level has removed offsets. */
+    void removedOffsets(boolean allowed) {
+        removedOffsets = allowed;
+    }
+
     Path directory(int id) {
         return directory.resolve("node-" + id);
     }
@@ -196,7 +202,7 @@ final class LocalHosts implements AutoCloseable {
                         () -> true,
                         () -> haveRecoveryPoints,
                         () -> evictedProducers,
-                        () -> true),
+                        () -> removedOffsets),
                 time,
                 new TaskRunner()));
         running.put(id, host);
@@ -273,8 +279,13 @@ final class LocalHosts implements AutoCloseable {
 
     /** What the metadata say when one of two voters has left the ISR. */
     void goAlone(UUID partition, ReplicaId voter, Set<ReplicaId> learners) {
+        members(partition, Set.of(voter), learners);
+    }
+
+    /** Sets the members in one step, which is safe only if the voters have all records. */
+    void members(UUID partition, Set<ReplicaId> voters, Set<ReplicaId> learners) {
         PartitionSpec spec = specs.get(partition);
-        tell(spec, new Members(spec.members().generation() + 1, Set.of(voter), Set.of(), learners));
+        tell(spec, new Members(spec.members().generation() + 1, voters, Set.of(), learners));
     }
 
     /** Waits until nothing changes in who counts, as when a replica has begun anew. */

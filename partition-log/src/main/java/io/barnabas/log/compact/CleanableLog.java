@@ -35,6 +35,24 @@ public interface CleanableLog {
     /** Asks for a snapshot, which lets {@link #finalTo} rise; returns at once. */
     default void requestSnapshot() {}
 
+    /** The offset below which tombstones and transaction markers may be removed, because no other replica needs them. */
+    default long removalLimit() {
+        return Long.MAX_VALUE;
+    }
+
+    /** Notes the first expired tombstone or marker that a pass has kept for that limit; {@link Long#MAX_VALUE} for none. */
+    default void keptFrom(long offset) {}
+
+    /**
+     * Commits a rewritten segment. Called within {@link #exclusively}.
+     *
+     * @param removedTo the offset after the last tombstone or marker that the segment has lost; 0 if it has lost none
+     * @return false when the old segments are gone, or the {@link #removalLimit} has fallen below that offset
+     */
+    default boolean replace(Compactable.Rewrite rewrite, long removedTo) throws IOException {
+        return rewrite.commit();
+    }
+
     /** Returns the last offsets of the idempotent producers that the log knows now. */
     LastOffsets lastOffsets() throws IOException;
 

@@ -89,7 +89,7 @@ public final class LogCleaner {
     /**
      * Cleans a log by a plan.
      *
-     * @return empty when the log was trimmed or began anew meanwhile, so that a new plan is needed
+     * @return empty when the log was trimmed, began anew or got a new follower meanwhile, so that a new plan is needed
      * @throws InterruptedIOException when the cleaner is stopping, or the log was closed or has begun to hold deletions
      * @throws IOException when a disk fails; segments cleaned so far stay clean
      */
@@ -241,6 +241,7 @@ public final class LogCleaner {
         private final Mapped mapped;
         private final SupersededFilter filter;
         private final TransactionFilter transactions;
+        private final Removals removals = new Removals();
         private final long nowMs;
         private final Tally tally;
 
@@ -261,14 +262,15 @@ public final class LogCleaner {
                     lastOffsets,
                     nowMs,
                     log.config().compaction().deleteRetentionMs(),
+                    removals,
                     decompression,
                     (header, e) -> unreadable(log, header, e));
-            this.transactions = new TransactionFilter(log, nowMs);
+            this.transactions = new TransactionFilter(log, nowMs, removals);
             this.nowMs = nowMs;
             this.tally = tally;
         }
 
-        /** Rewrites all segments; returns false when some were removed meanwhile. */
+        /** Rewrites all segments; returns false when one could not be replaced. */
         boolean run() throws IOException {
             List<List<SegmentFacts>> groups = CleanPlan.groups(
                     log.segments().facts(), mapped.to(), log.config().segments().bytes());
@@ -280,6 +282,7 @@ public final class LogCleaner {
                     return false;
                 }
             }
+            log.keptFrom(removals.firstKept());
             return true;
         }
 
@@ -287,6 +290,7 @@ public final class LogCleaner {
             long base = group.getFirst().baseOffset();
             long end = group.getLast().nextOffset();
             transactions.begin();
+            removals.begin(log.removalLimit());
             long unchangedTo = group.size() == 1 ? unchangedTo(base, end) : base;
             if (unchangedTo >= end) {
                 return true;
@@ -317,7 +321,8 @@ public final class LogCleaner {
 
         private boolean put(Compactable.Rewrite replacement) throws IOException {
             try {
-                return log.exclusively(replacement::commit).orElseThrow(LogCleaner::stopped);
+                return log.exclusively(() -> log.replace(replacement, removals.removedTo()))
+                        .orElseThrow(LogCleaner::stopped);
             } catch (InterruptedIOException e) {
                 throw e;
             } catch (IOException | RuntimeException e) {

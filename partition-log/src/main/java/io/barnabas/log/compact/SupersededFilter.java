@@ -25,6 +25,7 @@ final class SupersededFilter {
     private final LastOffsets lastOffsets;
     private final long nowMs;
     private final long deleteRetentionMs;
+    private final Removals removals;
     private final DecompressionBudget decompression;
     private final BiConsumer<BatchHeader, UnreadableRecordsException> unreadable;
 
@@ -39,6 +40,7 @@ final class SupersededFilter {
             LastOffsets lastOffsets,
             long nowMs,
             long deleteRetentionMs,
+            Removals removals,
             DecompressionBudget decompression,
             BiConsumer<BatchHeader, UnreadableRecordsException> unreadable) {
         this.newest = newest;
@@ -46,6 +48,7 @@ final class SupersededFilter {
         this.lastOffsets = lastOffsets;
         this.nowMs = nowMs;
         this.deleteRetentionMs = deleteRetentionMs;
+        this.removals = removals;
         this.decompression = decompression;
         this.unreadable = unreadable;
     }
@@ -119,8 +122,12 @@ final class SupersededFilter {
             return true;
         }
         // A record without a key supersedes none and is superseded by none: as in Kafka it is removed.
-        return record.key(newest) >= 0
-                && TombstoneRules.keeps(record.offset(), newest.newest(), !record.hasValue(), horizon, nowMs);
+        if (record.key(newest) < 0) {
+            return false;
+        }
+        long newestOffset = newest.newest();
+        return TombstoneRules.keeps(record.offset(), newestOffset, !record.hasValue(), horizon, nowMs)
+                || (record.offset() >= newestOffset && !removals.removes(record.offset()));
     }
 
     private ByteBuffer copy(ByteBuffer batch, BatchHeader header, KeptRecords kept)

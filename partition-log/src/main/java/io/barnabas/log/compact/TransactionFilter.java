@@ -7,13 +7,14 @@ import java.util.Set;
 
 /**
  * Decides what compaction removes of transactions: the records of aborted ones, and markers once no batch of their
- * transaction is left and consumers have had the time to read them. It is given every batch from the log's start on, and
+ * transaction is left, and neither consumers nor replicas need them. It is given every batch from the log's start on, and
  * each group of segments twice.
  */
 final class TransactionFilter {
 
     private final CleanableLog log;
     private final long nowMs;
+    private final Removals removals;
 
     /** Producers that have a batch after their last marker. */
     private Set<Long> open = new HashSet<>();
@@ -35,7 +36,8 @@ final class TransactionFilter {
         GOES
     }
 
-    TransactionFilter(CleanableLog log, long nowMs) {
+    TransactionFilter(CleanableLog log, long nowMs, Removals removals) {
+        this.removals = removals;
         this.log = log;
         this.nowMs = nowMs;
     }
@@ -71,7 +73,7 @@ final class TransactionFilter {
         if (!header.hasDeleteHorizon()) {
             return Fate.STAYS_FOR_A_WHILE;
         }
-        if (nowMs < header.baseTimestamp()) {
+        if (nowMs < header.baseTimestamp() || !removals.removes(header.baseOffset())) {
             return Fate.STAYS;
         }
         removedMarkers.add(header.baseOffset());

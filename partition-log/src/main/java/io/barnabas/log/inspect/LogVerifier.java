@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class LogVerifier {
 
     private static final Pattern KNOWN = Pattern.compile(
-            "start-offset(\\.tmp)?|aborted-transactions|clean-shutdown|cleaned-offset|needs-repair|\\d{20}\\.snapshot|\\d+-\\d+\\.producers(\\.tmp)?|\\d{20}\\.log(\\.cleaned|\\.swap)?");
+            "start-offset(\\.tmp)?|aborted-transactions|clean-shutdown|(cleaned|removed)-offset|needs-repair|\\d{20}\\.snapshot|\\d+-\\d+\\.producers(\\.tmp)?|\\d{20}\\.log(\\.cleaned|\\.swap)?");
 
     private final ReplicaPaths replica;
     private final DurableState state;

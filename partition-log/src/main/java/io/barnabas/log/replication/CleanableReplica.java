@@ -5,6 +5,7 @@ import io.barnabas.log.compact.LastOffsets;
 import io.barnabas.log.rules.BatchHeader;
 import io.barnabas.log.rules.LogConfig;
 import io.barnabas.log.rules.SpaceStage;
+import io.barnabas.log.segment.Compactable;
 import io.barnabas.log.segment.SegmentLog;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -12,7 +13,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /** A replica as the log cleaner sees it. */
-record CleanableReplica(LocalReplica replica, ReplicaLog log, ReplicaSpace space) implements CleanableLog {
+record CleanableReplica(LocalReplica replica, ReplicaLog log, ReplicaSpace space, ReplicaRemovals removals)
+        implements CleanableLog {
 
     @Override
     public String name() {
@@ -44,6 +46,21 @@ record CleanableReplica(LocalReplica replica, ReplicaLog log, ReplicaSpace space
         return Math.min(
                 Math.min(replica.stableOffset(), log.segments().logEndOffset()),
                 replica.remote().cleanedTo());
+    }
+
+    @Override
+    public long removalLimit() {
+        return removals.limit();
+    }
+
+    @Override
+    public void keptFrom(long offset) {
+        removals.keptFrom(offset);
+    }
+
+    @Override
+    public boolean replace(Compactable.Rewrite rewrite, long removedTo) throws IOException {
+        return removals.replace(rewrite, removedTo);
     }
 
     @Override

@@ -98,8 +98,15 @@ final class FollowerStream {
         ReplicaState state = leader.state();
         Message message = new Message.Records(
                 epoch, state.stored().members().generation(), next, end, state.wantedStart(), state.highWatermark());
-        outbox.stream(to.node(), MessageCodec.encode(replica.partitionId(), state.self(), to, message), batches);
+        stream(message, batches);
         next = end;
+    }
+
+    private void stream(Message message, List<ByteBuffer> batches) {
+        outbox.stream(
+                to.node(),
+                MessageCodec.encode(replica.partitionId(), leader.state().self(), to, message),
+                batches);
     }
 
     /** Reads batches from the segment files. Called by a thread that may block. */
@@ -121,11 +128,11 @@ final class FollowerStream {
                 environment.throttle().sent(replica.partitionId(), to.node(), batches.limit(), System.nanoTime());
                 environment.copying().used(batches.limit());
             }
-            long end = endOf(batches, from);
+            Span span = Span.of(batches, from);
             replica.inLine(running -> {
                 reading = false;
-                if (!ended && end > next) {
-                    send(end, List.of(batches));
+                if (!ended && span.end() > next) {
+                    sendRead(span, batches);
                 }
                 goOn();
             });
@@ -141,6 +148,19 @@ final class FollowerStream {
         }
     }
 
+    /** Sends batches from the files, unless compaction may have removed something that the follower needs. */
+    private void sendRead(Span span, ByteBuffer batches) {
+        if (span.firstMissing() != BatchHeader.NONE_MISSING) {
+            if (!leader.removals().maySkip(to, span.firstMissing())) {
+                end();
+                environment.changed().flag(replica.partitionId()).set();
+                return;
+            }
+            leader.removals().noticeBefore(span.firstMissing(), epoch).ifPresent(notice -> stream(notice, List.of()));
+        }
+        send(span.end(), List.of(batches));
+    }
+
     private ByteBuffer batchesFrom(long from, int maxBytes) throws IOException {
         LogSlice slice =
                 leader.log().segments().slice(from, leader.log().segments().logEndOffset(), maxBytes, true);
@@ -151,13 +171,19 @@ final class FollowerStream {
         }
     }
 
-    private static long endOf(ByteBuffer batches, long from) {
-        long end = from;
-        for (int at = 0; at < batches.limit(); ) {
-            BatchHeader header = BatchHeader.parse(batches, at);
-            end = header.nextOffset();
-            at += header.sizeInBytes();
+    /** The end of some batches, and their {@linkplain BatchHeader#firstMissing first offset without a record}. */
+    private record Span(long end, long firstMissing) {
+
+        static Span of(ByteBuffer batches, long from) {
+            long firstMissing = BatchHeader.NONE_MISSING;
+            long end = from;
+            for (int at = 0; at < batches.limit(); ) {
+                BatchHeader header = BatchHeader.parse(batches, at);
+                firstMissing = Math.min(firstMissing, header.firstMissing(end));
+                end = header.nextOffset();
+                at += header.sizeInBytes();
+            }
+            return new Span(end, firstMissing);
         }
-        return end;
     }
 }

@@ -70,6 +70,7 @@ final class LeaderRole {
 
     void elected(int epoch) {
         LOG.debug("{}: became leader in epoch {} at offset {}", replica, epoch, log.endOffset());
+        driver.removals().elected();
         lead = new LeaderTerm(epoch, log.endOffset(), environment.metrics().replication);
     }
 
@@ -86,6 +87,7 @@ final class LeaderRole {
     /** Begins to send the log to a follower. */
     void stream(ReplicaId to, long from) {
         ifElected(term -> {
+            driver.removals().follows(to, from);
             FollowerStream stream = new FollowerStream(replica, driver, environment, term.epoch(), to, from);
             term.stream(stream);
             term.watermarkChanged();
@@ -364,7 +366,8 @@ final class LeaderRole {
                         && term.isServing()
                         && term.epoch() == now.stored().currentEpoch()
                         && now.role() instanceof Leading leading
-                ? Optional.of(term.view(now, leading.synced(), environment.isAlive(), driver.space(), nowNs))
+                ? Optional.of(term.view(now, leading.synced(), environment.isAlive(), driver.space(), nowNs)
+                        .withOutdated(driver.removals().outdated(now.stored().members())))
                 : Optional.empty();
     }
 
@@ -387,7 +390,13 @@ final class LeaderRole {
                 .map(ReplicaId::node)
                 .filter(reached::contains)
                 .collect(Collectors.toSet());
-        return Optional.of(new CommitStatus(epoch, reached, holders, required, stalledEpoch == epoch));
+        return Optional.of(new CommitStatus(
+                epoch,
+                reached,
+                holders,
+                required,
+                stalledEpoch == epoch,
+                driver.removals().delayedBy()));
     }
 
     /** Completes trims and a transfer of leadership that have waited for replicas to progress. */

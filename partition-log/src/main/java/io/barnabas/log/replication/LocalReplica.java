@@ -441,7 +441,14 @@ final class LocalReplica implements DelegatingReplica, KeptReplica {
     public Optional<CleanableLog> cleanable() {
         // Until the metadata has told of the partition, its settings are the node's defaults and not the topic's.
         return Optional.ofNullable(preference.isEmpty() ? null : running())
-                .map(open -> new CleanableReplica(this, open.log(), open.space()));
+                .map(open -> new CleanableReplica(this, open.log(), open.space(), open.removals()));
+    }
+
+    @Override
+    public void sendRemovalLimit() {
+        if (config.compaction().enabled() && leads()) {
+            inLine(ReplicaDriver::sendRemovalLimit);
+        }
     }
 
     @Override

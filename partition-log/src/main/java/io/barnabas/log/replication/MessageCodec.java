@@ -57,7 +57,8 @@ final class MessageCodec {
         FIND_LEADER(6),
         STEPPED_DOWN(7),
         STALE_EPOCH(8),
-        TIMEOUT_NOW(9);
+        TIMEOUT_NOW(9),
+        REMOVED(10);
 
         private static final @Nullable Kind[] BY_CODE = new Kind[Byte.MAX_VALUE];
 
@@ -178,6 +179,7 @@ final class MessageCodec {
             case Message.SteppedDown resigned -> {}
             case Message.StaleEpoch outdated -> {}
             case Message.TimeoutNow takeOver -> {}
+            case Message.Removed removed -> out.putLong(removed.toOffset());
         }
         return out.flip();
     }
@@ -195,6 +197,7 @@ final class MessageCodec {
             case Message.SteppedDown resigned -> 0;
             case Message.StaleEpoch outdated -> 0;
             case Message.TimeoutNow takeOver -> 0;
+            case Message.Removed removed -> 8;
         };
     }
 
@@ -210,6 +213,7 @@ final class MessageCodec {
             case Message.SteppedDown resigned -> Kind.STEPPED_DOWN;
             case Message.StaleEpoch outdated -> Kind.STALE_EPOCH;
             case Message.TimeoutNow takeOver -> Kind.TIMEOUT_NOW;
+            case Message.Removed removed -> Kind.REMOVED;
         };
     }
 
@@ -270,6 +274,7 @@ final class MessageCodec {
             case STEPPED_DOWN -> new Message.SteppedDown(epoch, generation);
             case STALE_EPOCH -> new Message.StaleEpoch(epoch, generation);
             case TIMEOUT_NOW -> new Message.TimeoutNow(epoch, generation);
+            case REMOVED -> new Message.Removed(epoch, generation, in.getLong());
         };
     }
 

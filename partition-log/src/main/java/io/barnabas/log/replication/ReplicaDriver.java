@@ -10,6 +10,7 @@ import io.barnabas.log.replication.rules.Event;
 import io.barnabas.log.replication.rules.Members;
 import io.barnabas.log.replication.rules.Message;
 import io.barnabas.log.replication.rules.ReplicaId;
+import io.barnabas.log.replication.rules.ReplicaInvariants;
 import io.barnabas.log.replication.rules.ReplicaRules;
 import io.barnabas.log.replication.rules.ReplicaState;
 import io.barnabas.log.replication.rules.ReplicaState.Following;
@@ -53,6 +54,7 @@ final class ReplicaDriver {
     private final ElectionTimer watch;
     private final LeaderRole leader;
     private final ReplicaSpace space;
+    private final ReplicaRemovals removals;
     private final Deque<QueuedStep> steps = new ArrayDeque<>();
     /** Written on the lane only, read by other threads too. */
     private volatile ReplicaState state;
@@ -91,6 +93,7 @@ final class ReplicaDriver {
                 replica,
                 environment,
                 environment.directories().of(replica.partitionId()).orElseThrow());
+        this.removals = new ReplicaRemovals(this, replica, environment.isAlive());
         this.watch = new ElectionTimer(this, replica, environment, ticker.electionClock());
         this.leader = new LeaderRole(this, replica, environment, log);
         due.forEach(effect -> steps.add(new QueuedStep.Take(effect, Payload.NOTHING)));
@@ -110,12 +113,11 @@ final class ReplicaDriver {
             return;
         }
         long wantedStart = state.wantedStart();
-        ReplicaRules.Step decided = ReplicaRules.step(state, event);
-        state = decided.state();
+        List<Effect> effects = step(event);
         if (state.wantedStart() > wantedStart) {
             leader.ifElected(LeaderTerm::watermarkChanged);
         }
-        for (Effect effect : decided.effects()) {
+        for (Effect effect : effects) {
             if (effect instanceof Effect.Store
                     && steps.peekLast() instanceof QueuedStep.Take last
                     && last.effect() instanceof Effect.Store) {
@@ -125,6 +127,14 @@ final class ReplicaDriver {
             steps.add(new QueuedStep.Take(effect, payload));
         }
         goOn();
+    }
+
+    /** Moves to the next state, and returns the effects. A broken invariant stops the replica before any of them is carried out. */
+    private List<Effect> step(Event event) {
+        ReplicaRules.Step decided = ReplicaRules.step(state, event);
+        ReplicaInvariants.check(state, event, decided.state());
+        state = decided.state();
+        return decided.effects();
     }
 
     /** Carries out the effects that are due, and asks the other replicas for the leader. */
@@ -159,6 +169,7 @@ final class ReplicaDriver {
                 for (LogBatch batch : payload.records()) {
                     // The first batch of a log may begin before the log does.
                     if (batch.header().nextOffset() > from && batch.header().baseOffset() < to) {
+                        log.removed().received(batch.header(), log.endOffset());
                         write(batch);
                     }
                 }
@@ -213,6 +224,7 @@ final class ReplicaDriver {
             submit();
             lane.outbox().stream(to.node(), encoded, List.of());
         } else if (message instanceof Message.BeginEpoch lead && lead.forNewLog()) {
+            removals.reset(to, lead.startOffset());
             // The message may be long, and others must not wait behind it.
             lane.outbox().stream(
                     to.node(),
@@ -287,9 +299,32 @@ final class ReplicaDriver {
             show();
         }
         watch.heard(from, message);
-        if (message instanceof Message.Synced) {
+        if (message instanceof Message.Synced synced) {
             leader.followed();
+            removals.received(from, synced);
         }
+        if (message instanceof Message.Removed removed
+                && removed.generation() >= members().generation()) {
+            inTurnUnlessStopped(() -> storeRemoved(removed.toOffset()));
+        }
+    }
+
+    /** Stores the leader's removed offset before the batches that follow, since this replica may lead with them. */
+    private void storeRemoved(long offset) {
+        if (offset > log.removed().offset()) {
+            awaitDisk(CompletableFuture.runAsync(() -> log.raiseRemoved(offset), environment.blocking()));
+        }
+    }
+
+    /** Tells the followers how far they may remove tombstones and markers, if this replica leads. */
+    void sendRemovalLimit() {
+        removals.limitToSend().ifPresent(this::sendToOthers);
+    }
+
+    private void sendToOthers(Message message) {
+        members().all().stream()
+                .filter(member -> !member.equals(state.self()))
+                .forEach(member -> send(member, message));
     }
 
     /** Returns what a message says about the records that this log has, so that they are still committed and trimmed. */
@@ -367,7 +402,7 @@ final class ReplicaDriver {
     /** Appends a batch to the leader's log. */
     void appendAsLeader(LogBatch batch) {
         write(batch);
-        state = ReplicaRules.step(state, new Event.Appended(log.endOffset())).state();
+        step(new Event.Appended(log.endOffset()));
     }
 
     /** Appends a batch to the log. The batches of a round share one frame to each follower, and one sync. */
@@ -395,6 +430,11 @@ final class ReplicaDriver {
     /** May be called by any thread. */
     ReplicaSpace space() {
         return space;
+    }
+
+    /** May be called by any thread. */
+    ReplicaRemovals removals() {
+        return removals;
     }
 
     /** Handles the news that disks of other nodes are full, or have room again. */
@@ -475,11 +515,8 @@ final class ReplicaDriver {
      * the same disk.
      */
     void resignAtOnce() {
-        Message resigned =
-                new Message.SteppedDown(state.stored().currentEpoch(), members().generation());
-        members().all().stream()
-                .filter(member -> !member.equals(state.self()))
-                .forEach(member -> send(member, resigned));
+        sendToOthers(
+                new Message.SteppedDown(state.stored().currentEpoch(), members().generation()));
         happen(new Event.StepDown());
     }
 

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.LongSupplier;
 
 /**
@@ -48,6 +49,7 @@ final class ReplicaLog implements Closeable {
     private final Setting setting;
     private final SegmentLog segments;
     private final LogFiles files;
+    private final RemovedOffset removed;
     private final LogWriter writer;
     private final Owner owner;
     private final ProducerMemory.Account heap;
@@ -137,9 +139,15 @@ final class ReplicaLog implements Closeable {
             AbortedTransactions aborted,
             EvictedProducers evicted,
             ProducerLedger producers,
-            Owner owner) {
+            Owner owner)
+            throws IOException {
         this.setting = setting;
         this.segments = segments;
+        this.removed = RemovedOffset.open(
+                setting.files(),
+                setting.directory(),
+                segments.logEndOffset(),
+                setting.features().removedOffsets());
         this.files = new LogFiles(setting, segments, startOffset, aborted, evicted, new InMemory());
         this.writer = new LogWriter(setting, files, queue, owner);
         this.producers = producers;
@@ -288,6 +296,22 @@ final class ReplicaLog implements Closeable {
 
     SegmentLog segments() {
         return segments;
+    }
+
+    RemovedOffset removed() {
+        return removed;
+    }
+
+    /** Raises the removed offset on the caller's thread, unless the log is closed. */
+    void raiseRemoved(long offset) {
+        try {
+            exclusively(() -> {
+                removed.raiseTo(offset);
+                return true;
+            });
+        } catch (IOException e) {
+            throw new CompletionException(e);
+        }
     }
 
     /** The aborted transactions, of all markers that are in the files. */

@@ -297,4 +297,12 @@ public record BatchHeader(
     public int sequenceOf(int offsetDelta) {
         return baseSequence < 0 ? baseSequence : (baseSequence + offsetDelta) & Integer.MAX_VALUE;
     }
+
+    /** The result of {@link #firstMissing} if every offset has its record. */
+    public static final long NONE_MISSING = Long.MAX_VALUE;
+
+    /** Returns the first offset that may have no record, in a log that ends at an offset and is continued with this batch. */
+    public long firstMissing(long endOffset) {
+        return baseOffset() > endOffset || recordCount() < nextOffset() - baseOffset() ? endOffset : NONE_MISSING;
+    }
 }

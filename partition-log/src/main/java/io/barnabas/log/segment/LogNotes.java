@@ -18,6 +18,6 @@ public final class LogNotes {
 
     /** The offset up to which the log has been compacted, 0 when it never was. */
     public static long cleanedTo(SegmentFiles files, Path directory) throws IOException {
-        return CleanedOffset.read(files, directory).offset();
+        return OffsetFile.read(files, directory, OffsetFile.CLEANED).offset();
     }
 }

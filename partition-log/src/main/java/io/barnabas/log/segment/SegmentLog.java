@@ -34,7 +34,7 @@ public final class SegmentLog implements Compactable, Closeable {
     private volatile SegmentLogConfig config;
     private final IndexSink index;
     private final SegmentRecovery.Report recovery;
-    private final CleanedOffset cleaned;
+    private final OffsetFile cleaned;
     private final SegmentList segments;
     private final SegmentReads reads;
     private final LogFilters filters;
@@ -52,7 +52,7 @@ public final class SegmentLog implements Compactable, Closeable {
         this.config = config;
         this.index = index;
         files.createDirectory(directory);
-        this.cleaned = CleanedOffset.read(files, directory);
+        this.cleaned = OffsetFile.read(files, directory, OffsetFile.CLEANED);
         SegmentRecovery run = new SegmentRecovery(files, directory, config, index, recoveryOffset, durableOffset);
         this.segments = new SegmentList(files, directory, index, run.run(), config);
         this.reads = new SegmentReads(segments::open);

@@ -40,6 +40,9 @@ public interface KeptReplica {
     /** The log as the cleaner sees it; empty when the replica does not run or has failed. */
     Optional<CleanableLog> cleanable();
 
+    /** Tells the followers of a compacted partition its {@link CleanableLog#removalLimit}, if this replica leads. */
+    void sendRemovalLimit();
+
     /** Builds one key filter, or deletes all if the topic has none any more. Returns whether it built one. */
     boolean updateFilters() throws IOException;
 

@@ -41,6 +41,8 @@ public final class ReplicaChores implements AutoCloseable {
      */
     private static final long RECOVERY_POINT_MS = 5_000;
 
+    private static final long REMOVAL_LIMIT_MS = 2_000;
+
     /** A pass covers all changed replicas, and may have to wait for another one to free a thread. */
     private static final Duration HANG_TIMEOUT = Duration.ofMinutes(15);
 
@@ -113,6 +115,13 @@ public final class ReplicaChores implements AutoCloseable {
                         RECOVERY_POINT_MS,
                         worklists.newList(),
                         KeptReplica::noteRecoveryPoint),
+                timer);
+        tasks.start(
+                every(
+                        "sending the limits of compaction",
+                        REMOVAL_LIMIT_MS,
+                        worklists.newList(),
+                        KeptReplica::sendRemovalLimit),
                 timer);
         tasks.start(every("applying the retention", pace.retentionCheckMs(), toRetain, this::retain), timer);
     }

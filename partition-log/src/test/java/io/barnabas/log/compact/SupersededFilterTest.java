@@ -87,12 +87,15 @@ class SupersededFilterTest {
                     map.take(bytes, 0, bytes.length);
                     map.put(offset);
                 });
+                Removals removals = new Removals();
+                removals.begin(Long.MAX_VALUE);
                 return use.of(new SupersededFilter(
                         map,
                         mappedTo,
                         id -> lastOffsets.getOrDefault(id, -1L),
                         nowMs,
                         1_000,
+                        removals,
                         decompression,
                         (header, e) -> {
                             throw new AssertionError(e);

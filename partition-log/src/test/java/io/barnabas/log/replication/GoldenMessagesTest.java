@@ -36,7 +36,8 @@ class GoldenMessagesTest {
             new Message.FindLeader(7, 8, true),
             new Message.SteppedDown(7, 8),
             new Message.StaleEpoch(7, 8),
-            new Message.TimeoutNow(7, 8));
+            new Message.TimeoutNow(7, 8),
+            new Message.Removed(7, 8, 70));
 
     @Test
     void messagesBetweenReplicasAreAsReleased() throws Exception {

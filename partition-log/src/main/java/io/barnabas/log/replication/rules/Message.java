@@ -46,7 +46,11 @@ public sealed interface Message {
      */
     record Follow(int epoch, long generation, long startOffset, long endOffset, long syncedOffset) implements Message {}
 
-    /** A follower reports that its copy of the log is durable from {@code startOffset} up to {@code syncedOffset}. */
+    /**
+     * A follower reports that its copy of the log is durable from {@code startOffset} up to {@code syncedOffset}. The leader of a
+     * compacted partition passes on the lowest of the {@linkplain FollowerCopies#awaited reports that removals wait for}.
+     * Followers of earlier releases ignore that.
+     */
     record Synced(int epoch, long generation, long startOffset, long syncedOffset) implements Message {}
 
     /**
@@ -78,4 +82,10 @@ public sealed interface Message {
      * transfer).
      */
     record TimeoutNow(int epoch, long generation) implements Message {}
+
+    /**
+     * The leader's next batches may lack tombstones and transaction markers below an offset, and so will the follower's log. From
+     * feature level 10 on.
+     */
+    record Removed(int epoch, long generation, long toOffset) implements Message {}
 }

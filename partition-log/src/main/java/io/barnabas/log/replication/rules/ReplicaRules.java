@@ -219,6 +219,9 @@ public final class ReplicaRules {
                     stepDown();
                 }
             }
+            case Message.Removed removed -> {
+                // It concerns the contents of the log, and not its offsets.
+            }
             case Message.TimeoutNow(int epoch, long generation) -> {
                 if (epoch == stored.currentEpoch()
                         && role instanceof Following

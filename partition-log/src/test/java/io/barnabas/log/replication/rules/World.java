@@ -321,6 +321,7 @@ final class World {
             case Message.StaleEpoch outdated -> false;
             case Message.SteppedDown resigned -> false;
             case Message.TimeoutNow takeOver -> false;
+            case Message.Removed removed -> false;
         };
     }
 

@@ -63,6 +63,9 @@ public final class Tags {
     /** The last error of a leader whose writes keep failing. */
     public static final Tag<DescribeLogDirsPartition> LEADER_WRITE_FAILURE = new Tag<>(10_052);
 
+    /** Numbers, on a leader: the nodes for which compaction keeps expired tombstones or markers. */
+    public static final Tag<DescribeLogDirsPartition> LEADER_DELAYED_REMOVALS = new Tag<>(10_053);
+
     /** Numbers: waiting, refused and delivered records, overdue ms, 1 if delivery has failed, and the backlog. */
     public static final Tag<DescribeLogDirsPartition> SCHEDULE_NUMBERS = new Tag<>(10_090);
 

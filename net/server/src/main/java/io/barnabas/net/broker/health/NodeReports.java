@@ -84,6 +84,13 @@ public final class NodeReports {
                 Tags.LEADER_HOLDERS.put(
                         described,
                         status.holders().stream().mapToLong(Integer::longValue).toArray());
+                if (!status.delayRemovals().isEmpty()) {
+                    Tags.LEADER_DELAYED_REMOVALS.put(
+                            described,
+                            status.delayRemovals().stream()
+                                    .mapToLong(Integer::longValue)
+                                    .toArray());
+                }
                 failing.of(replica).ifPresent(reason -> Tags.LEADER_WRITE_FAILURE.put(described, reason));
             });
         }
@@ -193,7 +200,11 @@ public final class NodeReports {
                         nodes(numbers, FIXED_NUMBERS),
                         (int) numbers.get(1),
                         numbers.get(2) != 0,
-                        Tags.LEADER_WRITE_FAILURE.text(described)));
+                        Tags.LEADER_WRITE_FAILURE.text(described),
+                        Tags.LEADER_DELAYED_REMOVALS
+                                .numbers(described, 0)
+                                .map(ids -> nodes(ids, 0))
+                                .orElse(Set.of())));
     }
 
     private static Set<Integer> nodes(LongBuffer numbers, int from) {

@@ -46,6 +46,7 @@ public record Finding(
         NETWORK_FAULT,
         CLOCK_WRONG,
         TRANSACTION_HANGING,
+        COMPACTION_WAITS,
 
         /** A background task of a node keeps failing, or hangs. */
         TASK_FAILING,

@@ -45,6 +45,7 @@ public final class HealthRule {
         seen.storage().findings().stream().map(HealthRule::ofStorage).forEach(findings::add);
         findings.addAll(SetAsideFindings.of(seen.reports()));
         SetAsideFindings.inBucket(seen.storage()).ifPresent(findings::add);
+        CompactionFindings.of(seen.reports().values()).ifPresent(findings::add);
         findings.addAll(LimitFindings.of(seen.reports()));
         findings.addAll(RedundancyFindings.of(layout));
         int total = layout.nodes().size();

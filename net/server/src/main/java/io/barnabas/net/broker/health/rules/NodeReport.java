@@ -53,13 +53,19 @@ public record NodeReport(
      * @param required the number of voters that must hold a record; 0 when its release does not report it
      * @param isStalled whether records wait and none has been committed for a long time
      * @param writeFailure the last error, while writes keep failing
+     * @param delayRemovals the nodes for which compaction keeps expired tombstones or markers
      */
     public record Leadership(
-            int epoch, Set<Integer> reached, int required, boolean isStalled, Optional<String> writeFailure) {
+            int epoch,
+            Set<Integer> reached,
+            int required,
+            boolean isStalled,
+            Optional<String> writeFailure,
+            Set<Integer> delayRemovals) {
 
         /** Creates the state of a leader whose writes succeed. */
         public Leadership(int epoch, Set<Integer> reached, int required, boolean isStalled) {
-            this(epoch, reached, required, isStalled, Optional.empty());
+            this(epoch, reached, required, isStalled, Optional.empty(), Set.of());
         }
     }
 

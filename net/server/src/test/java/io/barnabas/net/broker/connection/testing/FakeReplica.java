@@ -543,7 +543,8 @@ public final class FakeReplica implements PartitionReplica, AutoCloseable {
     public Optional<CommitStatus> commitStatus() {
         Leadership now = leadership();
         return now.local()
-                ? Optional.of(new CommitStatus(now.epoch(), Set.of(now.leader()), Set.of(now.leader()), 1, false))
+                ? Optional.of(
+                        new CommitStatus(now.epoch(), Set.of(now.leader()), Set.of(now.leader()), 1, false, Set.of()))
                 : Optional.empty();
     }
 

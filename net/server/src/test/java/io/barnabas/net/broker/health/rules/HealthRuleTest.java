@@ -12,6 +12,8 @@ import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.admin.field.ReportJson;
 import io.barnabas.net.broker.health.rules.Finding.Kind;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.message.DescribeClusterResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -210,5 +212,12 @@ class HealthRuleTest {
         assertThat(later).contains("burning");
         assertThat(read.status()).isEqualTo(Severity.ERROR);
         assertThat(read.unavailable("t", 0).orElseThrow().cause()).isEqualTo(Cause.NO_ANSWER);
+    }
+
+    @Test
+    void aReplicaForWhichCompactionWaitsIsNamed() {
+        scene.topic("t", 1, 2, 3)
+                .leads(1, new NodeReport.Leadership(1, Set.of(1, 2), 2, false, Optional.empty(), Set.of(3)));
+        assertThat(scene.text()).contains("expired tombstones", "t:0", "reached node 3");
     }
 }

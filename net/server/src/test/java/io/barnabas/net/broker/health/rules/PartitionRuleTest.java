@@ -82,7 +82,7 @@ class PartitionRuleTest {
 
     @Test
     void aLeaderWhoseWritesKeepFailingIsOffline() {
-        scene.topic("t", 1).leads(1, new Leadership(1, Set.of(1), 1, false, Optional.of("no codec")));
+        scene.topic("t", 1).leads(1, new Leadership(1, Set.of(1), 1, false, Optional.of("no codec"), Set.of()));
         assertThat(cause()).isEqualTo(Cause.WRITES_FAIL);
         assertThat(PartitionFindings.unavailable(List.of(scene.health("t"))))
                 .extracting(Finding::advice)

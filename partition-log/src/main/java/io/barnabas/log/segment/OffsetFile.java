@@ -9,18 +9,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The offset up to which a log has been compacted, in a file beside its segments. When the file is lost or damaged the log
- * is cleaned from its start again, so a damaged one is no error.
+ * An offset of compaction, in a file beside a log's segments. A damaged file counts as a missing one, which costs only work: the
+ * log is cleaned from its start again, or its followers are copied anew.
  *
  * <pre>
  *   version (4)   offset (8)   CRC-32C of both (4)
  * </pre>
  */
-final class CleanedOffset {
+public final class OffsetFile {
 
-    private static final Logger LOG = LoggerFactory.getLogger(CleanedOffset.class);
+    /** The name of the file with the offset up to which the log has been compacted. */
+    static final String CLEANED = "cleaned-offset";
 
-    private static final String NAME = "cleaned-offset";
+    /** The name of the file with the offset below which the log may lack tombstones and transaction markers. */
+    public static final String REMOVED = "removed-offset";
+
+    private static final Logger LOG = LoggerFactory.getLogger(OffsetFile.class);
+
     private static final int VERSION = 1;
     private static final int SIZE = 16;
     private static final int UNDER_CRC = 12;
@@ -29,19 +34,20 @@ final class CleanedOffset {
     private final Path directory;
     private final Path file;
     private volatile long offset;
+    private volatile boolean exists;
 
-    private CleanedOffset(SegmentFiles files, Path directory) {
+    private OffsetFile(SegmentFiles files, Path directory, String name) {
         this.files = files;
         this.directory = directory;
-        this.file = directory.resolve(NAME);
+        this.file = directory.resolve(name);
     }
 
-    static CleanedOffset read(SegmentFiles files, Path directory) throws IOException {
-        CleanedOffset cleaned = new CleanedOffset(files, directory);
-        if (files.list(directory).contains(cleaned.file)) {
-            cleaned.load();
+    public static OffsetFile read(SegmentFiles files, Path directory, String name) throws IOException {
+        OffsetFile read = new OffsetFile(files, directory, name);
+        if (files.list(directory).contains(read.file)) {
+            read.load();
         }
-        return cleaned;
+        return read;
     }
 
     private void load() throws IOException {
@@ -58,23 +64,34 @@ final class CleanedOffset {
                 && bytes.getLong(4) >= 0;
         if (whole) {
             offset = bytes.getLong(4);
+            exists = true;
         } else {
-            LOG.warn("{} is damaged; its log will be compacted from the start again", file);
+            LOG.warn("{} is damaged; the next compaction replaces it", file);
         }
     }
 
-    long offset() {
+    /** Whether there is an undamaged file. */
+    public boolean exists() {
+        return exists;
+    }
+
+    /** The offset; 0 without a file. */
+    public long offset() {
         return offset;
     }
 
     /** Sets the offset, durable on return. */
     void moveTo(long newOffset) throws IOException {
-        if (newOffset == offset) {
-            return;
+        if (newOffset != offset) {
+            write(newOffset);
         }
+    }
+
+    /** Writes the file, durable on return. */
+    public void write(long newOffset) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(SIZE).putInt(VERSION).putLong(newOffset);
         bytes.putInt(crcOf(bytes)).flip();
-        Path next = file.resolveSibling(NAME + ".new");
+        Path next = file.resolveSibling(file.getFileName() + ".new");
         try (FileChannel channel = files.open(next)) {
             channel.truncate(0);
             while (bytes.hasRemaining()) {
@@ -85,6 +102,7 @@ final class CleanedOffset {
         files.rename(next, file);
         files.syncDirectory(directory);
         offset = newOffset;
+        exists = true;
     }
 
     void delete() throws IOException {
