@@ -289,7 +289,7 @@ final class ClassicGroup implements Group {
         if (rebalance.protocolType().isEmpty()) {
             return OptionalLong.of(offset.committedMs());
         } else if (rebalance.is(State.EMPTY)) {
-            return OptionalLong.of(rebalance.sinceMs());
+            return OptionalLong.of(Math.max(rebalance.sinceMs(), offset.committedMs()));
         } else if (rebalance.is(State.STABLE) && rebalance.subscribedTopics().isPresent()) {
             return OptionalLong.of(offset.committedMs());
         }

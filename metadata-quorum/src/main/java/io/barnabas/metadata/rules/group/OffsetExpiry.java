@@ -1,11 +1,10 @@
 package io.barnabas.metadata.rules.group;
 
 import io.barnabas.metadata.rules.group.GroupRecord.CommittedOffset;
+import io.barnabas.metadata.rules.group.GroupResponse.TopicPartition;
 import io.barnabas.metadata.rules.image.DeletionHold;
 import io.barnabas.metadata.rules.image.Link;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -20,7 +19,7 @@ import java.util.function.Predicate;
 final class OffsetExpiry {
 
     /**
-     * Commits that are under way are not in the store yet. A group that committed within this time is left for the next
+     * Commits that are under way are not in the store yet. An offset that was committed within this time is left for the next
      * check, or the removal of the old offset would remove the new one.
      */
     static final long UNDER_WAY_MS = 30_000;
@@ -37,7 +36,7 @@ final class OffsetExpiry {
     private static final int OFFSETS_PER_SEEK = 10;
 
     private final Groups groups;
-    private final Map<String, Long> committedMs = new HashMap<>();
+    private final CommitsUnderWay underWay = new CommitsUnderWay();
     private boolean isTimeKnown = true;
     private OptionalLong nextCheckMs = OptionalLong.empty();
     /** The last group that the current check has visited; empty between checks. */
@@ -60,17 +59,14 @@ final class OffsetExpiry {
     }
 
     /** Notes that the group commits offsets now. */
-    void committed(String group, long nowMs) {
-        committedMs.put(group, nowMs);
+    void committed(String group, List<GroupRequest.OffsetToCommit> offsets, long nowMs) {
+        underWay.add(group, offsets, nowMs);
     }
 
     /** Checks the next groups, if that is due. The interval between checks begins when the last group is checked. */
     void check(Turn turn) {
         if (nextCheckMs.isEmpty() || nextCheckMs.getAsLong() > turn.nowMs()) {
             return;
-        }
-        if (visited.isEmpty()) {
-            committedMs.values().removeIf(atMs -> atMs + UNDER_WAY_MS <= turn.nowMs());
         }
         int read = 0;
         for (Optional<Group> next = groups.after(visited); next.isPresent(); next = groups.after(visited)) {
@@ -80,33 +76,32 @@ final class OffsetExpiry {
             }
             String id = next.get().id();
             visited = Optional.of(id);
-            if (!committedMs.containsKey(id)) {
-                List<CommittedOffset> offsets = groups.offsets().offsets(id);
-                read += OFFSETS_PER_SEEK + offsets.size();
-                check(next.get(), offsets, turn);
-            }
+            read += OFFSETS_PER_SEEK + check(next.get(), turn);
         }
         visited = Optional.empty();
         loaded(turn.nowMs());
     }
 
-    private void check(Group group, List<CommittedOffset> offsets, Turn turn) {
+    /** Returns the number of offsets that it has read. */
+    private int check(Group group, Turn turn) {
+        // Read first, so that the offset of a transaction that commits meanwhile is in one of the two.
+        Set<TopicPartition> pending = groups.offsets().pending(group.id());
+        List<CommittedOffset> offsets = groups.offsets().offsets(group.id());
         Predicate<String> subscriptions = group.subscriptions();
         List<CommittedOffset> expired = offsets.stream()
                 .filter(offset -> !offset.isOfLivingTopic(turn.image())
                         || (!subscriptions.test(offset.topic()) && expired(group, offset, turn)))
+                .filter(offset -> !underWay.mayReplace(offset, turn.nowMs())
+                        && !pending.contains(new TopicPartition(offset.topic(), offset.partition())))
                 .toList();
-        if (!groups.offsets().pending(group.id()).isEmpty()) {
-            // An offset that a transaction is about to commit must not be removed together with the one that it
-            // replaces.
-            return;
-        }
-        if (expired.size() == offsets.size() && group.isEmpty() && !group.isKept()) {
+        boolean isCommitting = underWay.hasAny(group.id(), turn.nowMs()) || !pending.isEmpty();
+        if (expired.size() == offsets.size() && !isCommitting && group.isEmpty() && !group.isKept()) {
             groups.forget(group, turn);
         } else {
             expired.forEach(offset ->
                     turn.write(new GroupRecord.OffsetRemoved(group.id(), offset.topic(), offset.partition())));
         }
+        return offsets.size();
     }
 
     private boolean expired(Group group, CommittedOffset offset, Turn turn) {
@@ -140,7 +135,7 @@ final class OffsetExpiry {
             if (read >= OFFSETS_PER_DELETION) {
                 return;
             }
-            if (committedMs.getOrDefault(group.id(), Long.MIN_VALUE / 2) + UNDER_WAY_MS > turn.nowMs()) {
+            if (underWay.hasAny(group.id(), turn.nowMs())) {
                 continue;
             }
             List<CommittedOffset> offsets = groups.offsets().offsets(group.id());

@@ -46,7 +46,7 @@ final class OffsetRules {
             }
             turn.write(committed(request.group(), offset, turn.nowMs(), request.expiresAfterMs()));
         }
-        expiry.committed(request.group(), turn.nowMs());
+        expiry.committed(request.group(), request.offsets(), turn.nowMs());
         turn.answer(ticket, new GroupResponse.OffsetsChanged(errors));
     }
 
@@ -70,7 +70,7 @@ final class OffsetRules {
                             ? new GroupRecord.OffsetRemoved(id, to.topic(), to.partition())
                             : committed(id, to, turn.nowMs(), Optional.empty()));
         }
-        expiry.committed(id, turn.nowMs());
+        expiry.committed(id, request.offsets(), turn.nowMs());
         turn.answer(ticket, new GroupResponse.Done());
     }
 
@@ -113,7 +113,7 @@ final class OffsetRules {
         if (group.isEmpty()) {
             create(request.group(), turn);
         }
-        expiry.committed(request.group(), turn.nowMs());
+        expiry.committed(request.group(), request.offsets(), turn.nowMs());
         turn.answer(ticket, new GroupResponse.Done());
     }
 
@@ -128,7 +128,7 @@ final class OffsetRules {
                 offset.leaderEpoch(),
                 offset.metadata(),
                 nowMs,
-                expiresAfterMs.map(after -> nowMs + after));
+                expiresAfterMs.map(after -> nowMs + Math.min(after, Long.MAX_VALUE - nowMs)));
     }
 
     /** Answers with the offsets in the store; an unknown group has committed none (as in Kafka, no error). */

@@ -390,6 +390,44 @@ class OffsetRulesTest {
         }
 
         @Test
+        void ofThePartitionsThatABusyGroupHasDropped() {
+            commit(at("t", 0, 1, ""), at("t", 1, 2, ""), at("u", 0, 3, ""));
+            shard.pass(OFFSETS.retentionMs() - 1_000);
+            keepCommitting(at("t", 0, 4, ""));
+
+            assertThat(offsets()).containsExactly(4L);
+        }
+
+        private void keepCommitting(GroupRequest.OffsetToCommit offset) {
+            for (long ms = 0; ms < 2L * OFFSETS.checkIntervalMs(); ms += 5_000) {
+                commit(offset);
+                shard.pass(5_000);
+            }
+        }
+
+        @Test
+        void notSoonAfterACommitToAGroupThatIsEmptyForLong() {
+            ClassicClient member = member(client());
+            member.commit("t", 1);
+            member.leave();
+            shard.pass(OFFSETS.retentionMs() - 1_000);
+            commit(at("u", 0, 2, ""));
+            keepCommitting(at("t", 0, 4, ""));
+
+            assertThat(offsets()).containsExactly(4L, 2L);
+        }
+
+        @Test
+        void notWhenTheClientAskedForTheLongestTime() {
+            shard.pass(1_000);
+            shard.call(new GroupRequest.CommitOffsets(
+                    "g", "", Optional.empty(), -1, Optional.of(Long.MAX_VALUE), List.of(at("t", 0, 1, "")), true));
+            shard.pass(2 * OFFSETS.retentionMs());
+
+            assertThat(offsets()).containsExactly(1L);
+        }
+
+        @Test
         void whenTheClientSaidSo() {
             shard.call(new GroupRequest.CommitOffsets(
                     "g", "", Optional.empty(), -1, Optional.of(60_000L), List.of(at("t", 0, 1, "")), true));

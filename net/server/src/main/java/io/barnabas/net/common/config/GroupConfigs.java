@@ -73,8 +73,8 @@ public final class GroupConfigs {
             Maximum size of the metadata string of a committed offset.""");
     public static final Setting<Integer> OFFSETS_RETENTION_MINUTES =
             COORDINATOR.add("offsets.retention.minutes", integer(1), 10_080, """
-            Time for which committed offsets are kept after the group becomes empty, or after the last member that
-            subscribes to the topic leaves.""");
+            Time for which an offset is kept after its commit if no member subscribes to its topic. In a group without
+                    members, the time counts from when the last one left, if that is later.""");
     public static final Setting<Integer> OFFSETS_RETENTION_CHECK_INTERVAL_MS =
             COORDINATOR.add("offsets.retention.check.interval.ms", integer(1), 600_000, """
             Interval at which coordinators check for expired offsets.""");
