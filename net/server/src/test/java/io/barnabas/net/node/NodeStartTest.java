@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.barnabas.net.common.config.NodeKeys;
 import io.barnabas.net.common.kafkaclient.KafkaConnection;
 import io.barnabas.net.node.data.DataDirectory;
 import io.barnabas.net.node.recovery.RecoveryProgress;
@@ -23,8 +24,10 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -141,5 +144,24 @@ class NodeStartTest {
 
     private static String address(LocalNodes nodes, int id) {
         return nodes.config(id).listeners().getFirst().address().toString();
+    }
+
+    @Test
+    void nodesServeWithTheLongestDurations() throws Exception {
+        String longest = Long.toString(Long.MAX_VALUE);
+        Map<String, String> settings = NodeKeys.all().values().stream()
+                .filter(setting -> setting.name().endsWith(".ms")
+                        && setting.validationError(longest).isEmpty())
+                .collect(Collectors.toMap(setting -> setting.name(), _ -> longest));
+        assertThat(settings).containsKeys("replica.lag.time.max.ms", "balance.interval.ms");
+        settings.put("default.replication.factor", "2");
+        settings.put("min.insync.replicas", "2");
+        try (LocalNodes nodes = new LocalNodes(directory, 2, settings)) {
+            nodes.startAll();
+            TopicPartition partition = new TopicPartition("orders", 0);
+            nodes.produce(partition, 0, 10);
+
+            assertThat(nodes.readAll(partition)).hasSize(10);
+        }
     }
 }

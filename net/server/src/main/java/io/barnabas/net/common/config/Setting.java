@@ -29,6 +29,9 @@ public record Setting<T>(
         List<Setting<?>> nodeSettings,
         String description) {
 
+    /** A hundred years. Twice as much, or its sum with the time of day, still fits into a long in nanoseconds. */
+    static final long LONGEST_MS = 36_500 * 86_400_000L;
+
     public Setting {
         // Text blocks have several lines.
         description = description.replace('\n', ' ');
@@ -39,8 +42,19 @@ public record Setting<T>(
         return in(node, Map.of());
     }
 
-    /** The value for a topic or a group with these settings of its own on a node with those. */
+    /**
+     * The value for a topic or a group with these settings of its own on a node with those. A duration is at most
+     * {@link #LONGEST_MS}, so that no calculation with it overflows.
+     */
     public T in(Map<String, String> own, Map<String, String> node) {
+        T value = exactlyIn(own, node);
+        return value instanceof Long ms && ms > LONGEST_MS && name.endsWith(".ms")
+                ? parse(Long.toString(LONGEST_MS))
+                : value;
+    }
+
+    /** As {@link #in(Map, Map)}, but with a duration as it was set: for showing and comparing it. */
+    public T exactlyIn(Map<String, String> own, Map<String, String> node) {
         return find(own)
                 .orElseGet(() -> parse(nodeSettings.stream()
                         .filter(setting -> node.containsKey(setting.name))
@@ -94,7 +108,7 @@ public record Setting<T>(
 
     /** Returns the value for a topic or a group as text, without blanks that a person may have typed. */
     public String text(Map<String, String> own, Map<String, String> node) {
-        T value = in(own, node);
+        T value = exactlyIn(own, node);
         return value instanceof List<?> items
                 ? items.stream().map(Object::toString).collect(Collectors.joining(","))
                 : value.toString();

@@ -370,8 +370,8 @@ public final class TopicConfigs {
 
     private static Optional<String> above(
             Setting<Long> local, Setting<Long> whole, Map<String, String> overrides, Map<String, String> node) {
-        long kept = local.in(overrides);
-        long limit = whole.in(overrides, node);
+        long kept = local.exactlyIn(overrides, Map.of());
+        long limit = whole.exactlyIn(overrides, node);
         return limit >= 0 && (kept == -1 || kept > limit)
                 ? Optional.of(local.name() + "=" + kept + " is above " + whole.name() + "=" + limit
                         + ", which applies to local and remote storage together")
@@ -431,13 +431,13 @@ public final class TopicConfigs {
                 new LogConfig.Compaction(
                         policies.contains("compact"),
                         DELETE_RETENTION_MS.in(overrides, node),
-                        MIN_COMPACTION_LAG_MS.in(overrides, node),
-                        MAX_COMPACTION_LAG_MS.in(overrides, node),
+                        MIN_COMPACTION_LAG_MS.exactlyIn(overrides, node),
+                        MAX_COMPACTION_LAG_MS.exactlyIn(overrides, node),
                         MIN_CLEANABLE_DIRTY_RATIO.in(overrides, node)),
                 new LogConfig.Timestamps(
                         TIMESTAMP_TYPE.in(overrides, node).equals("LogAppendTime"),
-                        TIMESTAMP_BEFORE_MAX_MS.in(overrides, node),
-                        TIMESTAMP_AFTER_MAX_MS.in(overrides, node)),
+                        TIMESTAMP_BEFORE_MAX_MS.exactlyIn(overrides, node),
+                        TIMESTAMP_AFTER_MAX_MS.exactlyIn(overrides, node)),
                 new LogConfig.Compression(
                         COMPRESSION_TYPE.in(overrides, node),
                         GZIP_LEVEL.in(overrides, node),

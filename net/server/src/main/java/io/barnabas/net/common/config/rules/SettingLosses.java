@@ -209,7 +209,7 @@ public final class SettingLosses {
     private record Values(Map<String, String> settings) {
 
         <T> T of(Setting<T> setting) {
-            return setting.in(settings, settings);
+            return setting.exactlyIn(settings, settings);
         }
 
         private Object topic(String key) {

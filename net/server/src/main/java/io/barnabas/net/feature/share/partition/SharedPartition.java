@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.Errors;
@@ -162,8 +163,8 @@ public final class SharedPartition {
             case "latest" -> new OffsetQuery.Latest();
             default ->
                 new OffsetQuery.AtOrAfter(broker.nowMs()
-                        - Duration.parse(settings.reset().substring(GroupConfigs.BY_DURATION.length()))
-                                .toMillis());
+                        - TimeUnit.MILLISECONDS.convert(
+                                Duration.parse(settings.reset().substring(GroupConfigs.BY_DURATION.length()))));
         };
         long committed = replica.offsets().highWatermark();
         if (!(query instanceof OffsetQuery.Earliest)
