@@ -43,6 +43,8 @@ import picocli.CommandLine.Spec;
             "  none     the group has not committed an offset yet",
             "Records that were deleted before the group read them do not count as lag. The DELETED column"
                     + " shows them.",
+            "A group has no lag if only transaction markers are left. Seeing that needs the read permission"
+                    + " on the topic.",
             "The window should be longer than the time between the group's commits."
         },
         mixinStandardHelpOptions = true,
@@ -90,7 +92,8 @@ final class GroupLagCommand implements Runnable {
     @Override
     public void run() {
         PrintWriter out = spec.commandLine().getOut();
-        try (Admin admin = cluster.admin()) {
+        try (Admin admin = cluster.admin();
+                TrailingMarkers markers = new TrailingMarkers(cluster)) {
             GroupOffsetsClient group = new GroupOffsetsClient(cluster, admin, this.group);
             if (group.isShare()) {
                 throw new CommandFailedException("'" + this.group
@@ -98,7 +101,7 @@ final class GroupLagCommand implements Runnable {
                         + Program.quoted(this.group)
                         + "' shows how many records are left");
             }
-            SortedMap<TopicPartition, Position> positions = look(group);
+            SortedMap<TopicPartition, Position> positions = look(group, markers);
             if (!now && !watch && !settled(positions)) {
                 spec.commandLine()
                         .getErr()
@@ -119,7 +122,7 @@ final class GroupLagCommand implements Runnable {
                     out.flush();
                 }
                 Pause.ofMillis(SAMPLE_MS);
-                positions = look(group);
+                positions = look(group, markers);
             }
             output.rows(out, rows(positions));
             if (!output.isJson()) {
@@ -143,13 +146,14 @@ final class GroupLagCommand implements Runnable {
         });
     }
 
-    private SortedMap<TopicPartition, Position> look(GroupOffsetsClient group) {
+    private SortedMap<TopicPartition, Position> look(GroupOffsetsClient group, TrailingMarkers markers) {
         SortedMap<TopicPartition, Position> positions = group.positions();
         long nowMs = System.currentTimeMillis();
+        markers.check(positions);
         windows.keySet().retainAll(positions.keySet());
         positions.forEach(
                 (partition, position) -> windows.computeIfAbsent(partition, added -> new LagWindow(window.toMillis()))
-                        .add(position.sample(nowMs)));
+                        .add(position.sample(nowMs, markers.areAllThatIsLeft(partition))));
         return positions;
     }
 
@@ -164,15 +168,14 @@ final class GroupLagCommand implements Runnable {
         boolean anyDeleted = positions.values().stream().anyMatch(position -> position.deleted() > 0);
         positions.forEach((partition, position) -> {
             boolean known = position.committed().isPresent();
-            LagWindow.Verdict verdict =
-                    Objects.requireNonNull(windows.get(partition)).verdict();
+            LagWindow samples = Objects.requireNonNull(windows.get(partition));
             Map<String, Object> row = new LinkedHashMap<>();
             row.put("topic", partition.topic());
             row.put("partition", partition.partition());
             row.put("committed", known ? position.committed().getAsLong() : null);
             row.put("end", position.end());
-            row.put("lag", known ? position.sample(0).lag() : null);
-            row.put("verdict", verdict.toString());
+            row.put("lag", known ? samples.lag() : null);
+            row.put("verdict", samples.verdict().toString());
             row.put("member", position.owner().orElse(null));
             if (output.format() == Output.Format.JSON || anyDeleted) {
                 row.put("deleted", position.deleted());

@@ -52,8 +52,13 @@ final class GroupOffsetsClient {
      */
     record Position(OptionalLong committed, long deleted, long end, Optional<String> owner) {
 
-        LagWindow.Sample sample(long timeMs) {
-            return new LagWindow.Sample(timeMs, committed, deleted, end);
+        /** The number of offsets that follow the position, whether they are records or transaction markers. */
+        long offsetsLeft() {
+            return sample(0, false).lag();
+        }
+
+        LagWindow.Sample sample(long timeMs, boolean onlyMarkersLeft) {
+            return new LagWindow.Sample(timeMs, committed, onlyMarkersLeft ? deleted + offsetsLeft() : deleted, end);
         }
     }
 

@@ -1,14 +1,21 @@
 package io.barnabas.cli.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.barnabas.cli.InProcessNode;
 import io.barnabas.cli.Run;
+import io.barnabas.cli.shared.ClusterClient;
 import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -65,6 +72,44 @@ class GroupStartCommandsTest {
 
         assertThat(taken.out()).contains("job");
         assertThat(taken.err()).contains("the last PT1H").doesNotContain("at the end");
+    }
+
+    @Test
+    void markersAfterTheLastRecordAreNotLag() throws IOException {
+        succeed("topic create paid -p 1");
+        try (Producer<byte[], byte[]> producer =
+                new ClusterClient(CLUSTER.bootstrapServers()).producer(Map.of("transactional.id", "shop"))) {
+            producer.initTransactions();
+            for (int i = 0; i < 2; i++) {
+                producer.beginTransaction();
+                var _ = producer.send(new ProducerRecord<>("paid", new byte[1]));
+                producer.commitTransaction();
+            }
+        }
+        succeed("group reset-offsets behind --topic paid --to-offset 1");
+        succeed("group reset-offsets done --topic paid --to-offset 3");
+        await().until(() -> lag("done").get("end").asLong() == 4);
+
+        assertThat(lag("done").toString()).contains("\"lag\":0,\"verdict\":\"ok\"");
+        assertThat(lag("behind").get("verdict").asText()).isEqualTo("stalled");
+    }
+
+    private static JsonNode lag(String group) throws IOException {
+        return new ObjectMapper()
+                .readTree(succeed("group lag " + group + " --window 1s --output json")
+                        .out())
+                .get(0);
+    }
+
+    @Test
+    void aQueueMayBeginAnyTimeAgo() {
+        succeed("job\n", "produce ancient");
+        succeed("config set group:diggers share.auto.offset.reset=by_duration:PT" + Long.MAX_VALUE + "S");
+
+        assertThat(assertTimeoutPreemptively(
+                        Duration.ofMinutes(1),
+                        () -> succeed("take ancient --group diggers --max 1").out()))
+                .contains("job");
     }
 
     @Test

@@ -21,10 +21,10 @@ public final class LagWindow {
      * A sample of the group's position.
      *
      * @param committed the group's position, empty if it has none
-     * @param deleted the number of records from that position on that are deleted
+     * @param unreadable the number of offsets from that position on that are deleted, or are transaction markers
      * @param end the partition's end offset
      */
-    public record Sample(long timeMs, OptionalLong committed, long deleted, long end) {
+    public record Sample(long timeMs, OptionalLong committed, long unreadable, long end) {
 
         /** Creates a sample of a partition that has all records from the group's position on. */
         public Sample(long timeMs, OptionalLong committed, long end) {
@@ -33,7 +33,7 @@ public final class LagWindow {
 
         /** The number of records that are still to be read; 0 without a position. */
         public long lag() {
-            return committed.isEmpty() ? 0 : Math.max(end - committed.getAsLong() - deleted, 0);
+            return committed.isEmpty() ? 0 : Math.max(end - committed.getAsLong() - unreadable, 0);
         }
     }
 
@@ -68,6 +68,11 @@ public final class LagWindow {
 
     private Sample second() {
         return samples.stream().skip(1).findFirst().orElseThrow();
+    }
+
+    /** Returns the lag of the newest sample. */
+    public long lag() {
+        return samples.getLast().lag();
     }
 
     /** Returns the verdict as of the newest sample. */
