@@ -30,6 +30,11 @@ public interface TieredLogStarts {
     /** Whether the cluster keeps the offsets. If not, reports are dropped. */
     boolean isAvailable();
 
+    /** Whether the cluster's feature level lets a manifest keep its older segments in pages. */
+    default boolean allowsManifestPages() {
+        return false;
+    }
+
     /** Returns the offset as this node knows it, without waiting; empty when none was reported. */
     OptionalLong known(String directory, int partition);
 

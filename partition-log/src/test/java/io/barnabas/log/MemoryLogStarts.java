@@ -8,7 +8,17 @@ final class MemoryLogStarts implements TieredLogStarts {
     private volatile OptionalLong start = OptionalLong.empty();
     private volatile boolean isAway;
     private volatile boolean isRepaired;
+    private volatile boolean allowsPages = true;
     private volatile long rivalGivenUpMs;
+
+    void allowPages(boolean allowsPages) {
+        this.allowsPages = allowsPages;
+    }
+
+    @Override
+    public boolean allowsManifestPages() {
+        return allowsPages;
+    }
 
     void giveUpRival() {
         rivalGivenUpMs = Long.MAX_VALUE;

@@ -18,9 +18,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiFunction;
 
 /** An object store in memory, whose calls a test can count, fail, hold up, or let take effect without an answer. */
-final class MemoryStore implements ObjectStore {
+public final class MemoryStore implements ObjectStore {
     /** Runs before or after a call, and may wait or throw. */
-    interface Hook {
+    public interface Hook {
         void on(String call, String key) throws IOException;
     }
 
@@ -31,11 +31,11 @@ final class MemoryStore implements ObjectStore {
     private volatile Hook before = (call, key) -> {};
     private volatile Hook after = (call, key) -> {};
 
-    MemoryStore() {
+    public MemoryStore() {
         objects.put(MARKER, new byte[1]);
     }
 
-    Map<String, byte[]> objects() {
+    public Map<String, byte[]> objects() {
         return objects;
     }
 
@@ -45,7 +45,7 @@ final class MemoryStore implements ObjectStore {
     }
 
     /** Decides what is stored of a write that is acknowledged. */
-    void storing(BiFunction<String, byte[], Optional<byte[]>> what) {
+    public void storing(BiFunction<String, byte[], Optional<byte[]>> what) {
         storing = what;
     }
 
@@ -53,11 +53,15 @@ final class MemoryStore implements ObjectStore {
         return objects.keySet().stream().filter(key -> key.endsWith(".segment")).toList();
     }
 
-    long count(String call) {
+    public List<String> pages() {
+        return objects.keySet().stream().filter(key -> key.endsWith(".page")).toList();
+    }
+
+    public long count(String call) {
         return calls.stream().filter(call::equals).count();
     }
 
-    void before(Hook hook) {
+    public void before(Hook hook) {
         before = hook;
     }
 
@@ -66,7 +70,7 @@ final class MemoryStore implements ObjectStore {
     }
 
     /** Fails the calls of these kinds, and no others. */
-    void fail(String... kinds) {
+    public void fail(String... kinds) {
         before((call, key) -> {
             if (List.of(kinds).contains(call)) {
                 throw new IOException("the bucket is away");
@@ -129,9 +133,15 @@ final class MemoryStore implements ObjectStore {
 
     @Override
     public List<Listed> list(String directory) throws IOException {
+        return listAfter(directory, "");
+    }
+
+    @Override
+    public List<Listed> listAfter(String directory, String name) throws IOException {
         begin("list", directory);
         return served.entrySet().stream()
-                .filter(object -> object.getKey().startsWith(directory))
+                .filter(object ->
+                        object.getKey().startsWith(directory) && object.getKey().compareTo(directory + name) > 0)
                 .map(object -> new Listed(object.getKey().substring(directory.length()), object.getValue().length))
                 .toList();
     }

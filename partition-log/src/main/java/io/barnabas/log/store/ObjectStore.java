@@ -65,6 +65,11 @@ public interface ObjectStore {
      */
     List<Listed> list(String directory) throws IOException;
 
+    /** As {@link #list}, but the store may save the work for names that do not sort after a given one, which may be empty. */
+    default List<Listed> listAfter(String directory, String name) throws IOException {
+        return list(directory);
+    }
+
     /**
      * Returns whether a listed object cannot be read because it is in an archive. It reads one byte of an object that
      * {@linkplain Listed#mayBeArchived may be archived}, and makes no request for any other.

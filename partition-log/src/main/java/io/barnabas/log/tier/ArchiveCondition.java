@@ -79,7 +79,8 @@ record ArchiveCondition(
                 .or(() -> trouble(readFailure));
         return new RemoteStatus(
                 end,
-                live.stream().mapToLong(RemoteSegment::recordBytes).sum(),
+                manifest.map(known -> known.segments().recordBytesFrom(known.startOffset()))
+                        .orElse(0L),
                 live.size(),
                 pendingBytes,
                 end >= local.maxCommittedOffset() ? 0 : lagMs,

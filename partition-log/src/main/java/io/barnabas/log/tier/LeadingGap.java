@@ -31,7 +31,7 @@ record LeadingGap(StoredPartition stored, LocalLog local, ManifestWriter writer,
         if (end > local.offsets().localStartOffset()) {
             Manifest manifest = writer.verified();
             long uploadedEnd = SweepRule.uploadedEnd(
-                    manifest, stored.objectsBesideManifest().keySet());
+                    manifest, stored.objectsBesideManifest(0).segments().keySet());
             trimTo(Math.min(end, uploadedEnd));
         }
     }

@@ -21,7 +21,7 @@ import java.util.Set;
  * metadata has the log start offset.
  */
 final class LocalRetention {
-    /** Checks go on for at least so many times as long as a listing takes, which is seconds for a large partition. */
+    /** Checks go on for at least so many times as long as a listing takes, which is seconds for a large local log. */
     private static final int CHECKS_PER_LISTING = 4;
 
     private final StoredPartition stored;
@@ -144,9 +144,11 @@ final class LocalRetention {
     void deleteBelow(Manifest manifest, long offset) throws IOException {
         List<RemoteSegment> needed =
                 manifest.between(Math.max(local.offsets().localStartOffset(), manifest.startOffset()), offset);
+        long first = needed.stream().mapToLong(one -> one.name().baseOffset()).reduce(offset, Math::min);
         long begunNs = System.nanoTime();
         try {
-            Set<SegmentName> missing = SweepRule.missing(needed, stored.objectsBesideManifest());
+            Set<SegmentName> missing = SweepRule.missing(
+                    needed, stored.objectsBesideManifest(first).segments());
             if (!missing.isEmpty()) {
                 throw new IOException(
                         stored.directory() + missing.iterator().next() + " is missing, or has a wrong size");

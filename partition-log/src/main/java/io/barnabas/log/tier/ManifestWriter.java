@@ -3,20 +3,25 @@ package io.barnabas.log.tier;
 import io.barnabas.log.PartitionReplica.Leadership;
 import io.barnabas.log.rules.OffsetRange;
 import io.barnabas.log.store.ObjectStore;
+import io.barnabas.log.tier.RemoteCodec.Head;
 import io.barnabas.log.tier.rules.Manifest;
+import io.barnabas.log.tier.rules.PageName;
 import io.barnabas.log.tier.rules.SegmentName;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,6 +41,7 @@ final class ManifestWriter {
     private static final int MAX_SKIPPED_EPOCHS = 1_000_000;
 
     private final StoredPartition stored;
+    private final ManifestPages pages;
     private final LocalLog local;
     private final int epoch;
     private final ReplicatedStart replicated;
@@ -52,6 +58,7 @@ final class ManifestWriter {
 
     ManifestWriter(StoredPartition stored, LocalLog local, ReplicatedStart replicated, LongSupplier clockMs) {
         this.stored = stored;
+        this.pages = new ManifestPages(stored);
         this.local = local;
         this.epoch = replicated.epoch();
         this.replicated = replicated;
@@ -96,9 +103,31 @@ final class ManifestWriter {
         }
     }
 
+    /**
+     * Compares the manifest's pages with a listing, and writes those again that the store has lost.
+     *
+     * @return the listed pages that neither this leader nor a later one uses
+     */
+    Set<PageName> comparePages(Map<PageName, Long> sizes) throws IOException {
+        acquire();
+        try {
+            if (pages.forgetMissing(sizes)) {
+                LOG.warn("{}: pages of the manifest are missing in remote storage; rewriting them", local.name());
+                version = Optional.empty();
+            }
+            claimed();
+            return sizes.keySet().stream()
+                    .filter(name -> name.leaderEpoch() <= epoch && !pages.isUsed(name))
+                    .collect(Collectors.toSet());
+        } finally {
+            lock.unlock();
+        }
+    }
+
     private boolean isWritten(ObjectStore.Versioned object) {
         try {
             return stored.decode(object)
+                    .manifest()
                     .stamp()
                     .equals(Objects.requireNonNull(written).stamp());
         } catch (IOException unreadable) {
@@ -138,7 +167,8 @@ final class ManifestWriter {
                         change.apply(before).stamped(epoch, clockMs.getAsLong(), local.maxCommittedOffset(), isFinal);
                 after = replicated.isAvailable() ? after : after.withoutEarlierStarts();
                 version = Optional.empty();
-                Optional<String> replaced = stored.replace(expected, after);
+                Head head = replicated.allowsPages() ? pages.store(after) : new Head(after, Optional.empty());
+                Optional<String> replaced = stored.replace(expected, head);
                 if (replaced.isPresent()) {
                     if (expected.isEmpty()) {
                         // An empty store accepts a new manifest too, and may have taken the right one's place
@@ -175,7 +205,7 @@ final class ManifestWriter {
         }
     }
 
-    private Optional<Manifest> intact(ObjectStore.Versioned object) throws IOException {
+    private Optional<Head> intact(ObjectStore.Versioned object) throws IOException {
         try {
             return Optional.of(stored.decode(object));
         } catch (DamagedObjectException e) {
@@ -185,7 +215,8 @@ final class ManifestWriter {
     }
 
     /** Returns the manifest that goes with the local log and the metadata, given the one that the store has. */
-    private Manifest matched(Optional<Manifest> found) throws IOException {
+    private Manifest matched(Optional<Head> head) throws IOException {
+        Optional<Manifest> found = head.map(Head::manifest);
         if (found.isPresent() && found.get().stamp().leaderEpoch() > epoch) {
             throw fencedBy(found.get());
         }
@@ -197,8 +228,8 @@ final class ManifestWriter {
         if (newest.isPresent()) {
             LOG.warn("{}: the manifest in remote storage is missing or outdated; rewriting it", local.name());
             losses.incrementAndGet();
-        } else {
-            newest = found;
+        } else if (head.isPresent()) {
+            newest = Optional.of(withPages(head.get()));
         }
         long localStart = local.offsets().localStartOffset();
         Manifest manifest = newest.isEmpty()
@@ -213,6 +244,24 @@ final class ManifestWriter {
         }
         return followingLog(manifest, localStart)
                 .startingAt(Math.min(start, local.offsets().highWatermark()), clockMs.getAsLong());
+    }
+
+    private Manifest withPages(Head head) throws IOException {
+        Manifest own = written;
+        if (own != null && own.stamp().equals(head.manifest().stamp())) {
+            return own;
+        }
+        StoredPartition.Current loaded = pages.load(head);
+        if (!loaded.lost().isEmpty()) {
+            LOG.warn(
+                    "{}: {} pages of the manifest in remote storage are missing or unreadable, such as {}; searching"
+                            + " the uploaded segments",
+                    local.name(),
+                    loaded.lost().size(),
+                    loaded.lost().getFirst());
+            losses.incrementAndGet();
+        }
+        return loaded.manifest();
     }
 
     /**

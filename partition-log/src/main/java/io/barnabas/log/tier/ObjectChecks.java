@@ -4,6 +4,7 @@ import io.barnabas.log.tier.rules.Manifest;
 import io.barnabas.log.tier.rules.RemoteSegment;
 import io.barnabas.log.tier.rules.SegmentName;
 import java.io.IOException;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -87,11 +88,14 @@ final class ObjectChecks {
 
     /** Returns the live segments that are known to be damaged. */
     List<RemoteSegment> damagedIn(Manifest manifest) {
-        return damaged.isEmpty()
-                ? List.of()
-                : manifest.live().stream()
-                        .filter(segment -> isDamaged(segment.name()))
-                        .toList();
+        return damaged.keySet().stream()
+                .flatMap(name ->
+                        manifest
+                                .between(Math.max(name.baseOffset(), manifest.startOffset()), name.nextOffset())
+                                .stream()
+                                .filter(segment -> segment.name().equals(name)))
+                .sorted(Comparator.comparingLong(RemoteSegment::fromOffset))
+                .toList();
     }
 
     /** Whether damage was found since the last sweep began. */

@@ -54,8 +54,7 @@ public record OutdatedLogCheck(LocalLog local, TieredStorage node, int knownEpoc
     private Optional<Manifest> read(RemoteStorageConfig config, String directory) {
         try {
             return StoredPartition.of(config.store(), directory, local.partition())
-                    .manifest()
-                    .map(StoredPartition.Current::manifest)
+                    .manifestWithoutSegments()
                     .filter(manifest ->
                             manifest.stamp().writtenMs() >= config.starts().rivalGivenUpMs());
         } catch (IOException e) {

@@ -6,13 +6,17 @@ import io.barnabas.log.proto.AbortedRange;
 import io.barnabas.log.proto.FirstOfEpoch;
 import io.barnabas.log.proto.IndexedChunk;
 import io.barnabas.log.proto.LastOfProducer;
+import io.barnabas.log.proto.ListedPage;
 import io.barnabas.log.proto.ListedSegment;
 import io.barnabas.log.proto.ListedStart;
 import io.barnabas.log.proto.StoredKeyFilter;
 import io.barnabas.log.proto.StoredManifest;
+import io.barnabas.log.proto.StoredPage;
 import io.barnabas.log.proto.StoredSegmentIndex;
 import io.barnabas.log.tier.rules.EpochStart;
 import io.barnabas.log.tier.rules.Manifest;
+import io.barnabas.log.tier.rules.PageName;
+import io.barnabas.log.tier.rules.PagedSegments;
 import io.barnabas.log.tier.rules.RemoteIndex;
 import io.barnabas.log.tier.rules.RemoteSegment;
 import io.barnabas.log.tier.rules.SegmentName;
@@ -20,10 +24,11 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /**
- * The bytes of manifests and of segment indexes: a message of {@code remote.proto}, and a trailer by which the index is
+ * The bytes of manifests, their pages and segment indexes: a message of {@code remote.proto}, and a trailer by which the index is
  * found from the end of its object.
  *
  * <pre>
@@ -34,9 +39,28 @@ final class RemoteCodec {
     static final int TRAILER = 2 * Integer.BYTES;
     private static final int VERSION = 1;
 
+    /** A reader of version 1 would not see the segments in pages. */
+    private static final int VERSION_WITH_PAGES = 2;
+
     private RemoteCodec() {}
 
+    /**
+     * The content of a manifest's own object.
+     *
+     * @param manifest has holes in place of the pages that the table lists
+     */
+    record Head(Manifest manifest, Optional<PageName> table) {}
+
+    /** A page of a manifest, which has segments, or the table, which has pages. */
+    record Page(PageName name, PagedSegments segments, List<PageName> pages) {}
+
+    /** Encodes a manifest as one object. */
     static byte[] encode(Manifest manifest) {
+        return encode(new Head(manifest, Optional.empty()));
+    }
+
+    static byte[] encode(Head head) {
+        Manifest manifest = head.manifest();
         Manifest.Stamp stamp = manifest.stamp();
         StoredManifest.Builder message = StoredManifest.newBuilder()
                 .setVersion(VERSION)
@@ -49,6 +73,7 @@ final class RemoteCodec {
                 .setStartMovedMs(manifest.start().movedMs())
                 .setEndOffset(manifest.endOffset())
                 .setCleanedTo(manifest.cleanedTo());
+        head.table().ifPresent(table -> message.setVersion(VERSION_WITH_PAGES).setTable(encode(table)));
         manifest.segments().forEach(segment -> message.addSegments(encode(segment)));
         manifest.abandoned().forEach(segment -> message.addAbandoned(encode(segment)));
         manifest.epochs().forEach(epoch -> message.addEpochs(encode(epoch)));
@@ -59,17 +84,10 @@ final class RemoteCodec {
         return framed(message.build().toByteArray());
     }
 
-    static Manifest manifest(ByteBuffer bytes) throws IOException {
+    static Head head(ByteBuffer bytes) throws IOException {
         StoredManifest message = StoredManifest.parseFrom(unframed(bytes));
-        requireKnown(message.getVersion());
-        for (List<ListedSegment> segments : List.of(message.getSegmentsList(), message.getAbandonedList())) {
-            for (ListedSegment segment : segments) {
-                requireSize(segment.getRecordBytes());
-                requireSize(segment.getFilterBytes());
-                requireSize(segment.getIndexBytes());
-            }
-        }
-        return new Manifest(
+        requireKnown(message.getVersion(), message.hasTable() ? VERSION_WITH_PAGES : VERSION);
+        Manifest manifest = new Manifest(
                 new Manifest.Stamp(
                         message.getLeaderEpoch(),
                         message.getRevision(),
@@ -84,9 +102,51 @@ final class RemoteCodec {
                                 .toList()),
                 message.getEndOffset(),
                 message.getCleanedTo(),
-                message.getSegmentsList().stream().map(RemoteCodec::decode).toList(),
-                message.getAbandonedList().stream().map(RemoteCodec::decode).toList(),
+                PagedSegments.of(segments(message.getSegmentsList())),
+                segments(message.getAbandonedList()),
                 decode(message.getEpochsList()));
+        return new Head(manifest, message.hasTable() ? Optional.of(decode(message.getTable())) : Optional.empty());
+    }
+
+    static byte[] encode(Page page) {
+        StoredPage.Builder message =
+                StoredPage.newBuilder().setVersion(VERSION_WITH_PAGES).setName(encode(page.name()));
+        page.segments().forEach(segment -> message.addSegments(encode(segment)));
+        page.pages().forEach(name -> message.addPages(encode(name)));
+        return framed(message.build().toByteArray());
+    }
+
+    static Page page(PageName name, ByteBuffer bytes) throws IOException {
+        StoredPage message = StoredPage.parseFrom(unframed(bytes));
+        requireKnown(message.getVersion(), VERSION_WITH_PAGES);
+        if (!decode(message.getName()).equals(name) || message.getSegmentsCount() > PagedSegments.PAGE_SIZE) {
+            throw new DamagedObjectException("it is not the page that was written");
+        }
+        return new Page(
+                name,
+                PagedSegments.of(segments(message.getSegmentsList())),
+                message.getPagesList().stream().map(RemoteCodec::decode).toList());
+    }
+
+    private static ListedPage encode(PageName name) {
+        return ListedPage.newBuilder()
+                .setFromOffset(name.fromOffset())
+                .setLeaderEpoch(name.leaderEpoch())
+                .setId(name.id())
+                .build();
+    }
+
+    private static PageName decode(ListedPage listed) {
+        return new PageName(listed.getFromOffset(), listed.getLeaderEpoch(), listed.getId());
+    }
+
+    private static List<RemoteSegment> segments(List<ListedSegment> listed) throws IOException {
+        for (ListedSegment segment : listed) {
+            requireSize(segment.getRecordBytes());
+            requireSize(segment.getFilterBytes());
+            requireSize(segment.getIndexBytes());
+        }
+        return listed.stream().map(RemoteCodec::decode).toList();
     }
 
     private static ListedSegment encode(RemoteSegment segment) {
@@ -159,7 +219,7 @@ final class RemoteCodec {
 
     static RemoteIndex index(ByteBuffer bytes) throws IOException {
         StoredSegmentIndex message = StoredSegmentIndex.parseFrom(unframed(bytes));
-        requireKnown(message.getVersion());
+        requireKnown(message.getVersion(), VERSION);
         List<RemoteIndex.Chunk> chunks = new ArrayList<>();
         int position = 0;
         for (IndexedChunk chunk : message.getChunksList()) {
@@ -191,9 +251,9 @@ final class RemoteCodec {
                 List.copyOf(filters));
     }
 
-    private static void requireKnown(int version) throws IOException {
-        if (version != VERSION) {
-            throw new IOException("it has format " + version + ", and this release reads " + VERSION);
+    private static void requireKnown(int version, int known) throws IOException {
+        if (version != known) {
+            throw new IOException("it has format " + version + ", and this release reads " + known);
         }
     }
 

@@ -435,8 +435,8 @@ public final class RemoteLog {
     private void poll(ObjectStore store, String directory) {
         try {
             StoredPartition.of(store, directory, local.partition())
-                    .manifest()
-                    .ifPresent(found -> known = new Known(directory, found.manifest()));
+                    .manifestWithoutSegments()
+                    .ifPresent(found -> known = new Known(directory, found));
             local.remoteChanged();
         } catch (IOException e) {
             LOG.debug("{}: the manifest cannot be read, so compaction waits", local.name(), e);

@@ -15,6 +15,10 @@ record ReplicatedStart(TieredStorage node, String directory, int partition, int 
         return starts().isAvailable();
     }
 
+    boolean allowsPages() {
+        return starts().allowsManifestPages();
+    }
+
     /** The offset as this node knows it, which may be an older one. */
     OptionalLong known() {
         return starts().known(directory, partition);

@@ -3,6 +3,8 @@ package io.barnabas.log.tier;
 import io.barnabas.log.segment.BatchRegion;
 import io.barnabas.log.store.ObjectStore;
 import io.barnabas.log.tier.rules.Manifest;
+import io.barnabas.log.tier.rules.PageName;
+import io.barnabas.log.tier.rules.PagedSegments;
 import io.barnabas.log.tier.rules.RemoteIndex;
 import io.barnabas.log.tier.rules.RemoteSegment;
 import io.barnabas.log.tier.rules.SegmentName;
@@ -19,15 +21,18 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
 
 /**
- * The objects of one partition: its manifest, and its segments, each of which is batches as the log has them followed by the
- * shards of its key filters, if it has any, and a {@link RemoteIndex}. Every call blocks.
+ * The objects of one partition: its manifest with its {@linkplain ManifestPages pages}, and its segments, each of which is
+ * batches as the log has them followed by the shards of its key filters, if it has any, and a {@link RemoteIndex}.
+ * Every call blocks.
  *
  * @param directory the partition's directory in the store, ending with {@code /}
  */
@@ -39,18 +44,29 @@ public record StoredPartition(ObjectStore store, String directory) {
         return new StoredPartition(store, topicDirectory + partition + "/");
     }
 
-    /** A manifest, and the version by which it is replaced. */
-    public record Current(Manifest manifest, String version) {}
+    /** @param lost the manifest's pages that are missing, damaged or archived; it has holes in their place */
+    public record Current(Manifest manifest, List<PageName> lost) {}
+
+    /** The sizes of the objects in the directory. */
+    record Listing(Map<SegmentName, Long> segments, Map<PageName, Long> pages) {}
 
     /** A segment that is in the store, with its index. */
     public record Indexed(RemoteSegment segment, RemoteIndex index) {}
 
-    /** Reads the manifest; empty when there is none. */
+    /** Reads the manifest with all its pages; empty when there is none. */
     public Optional<Current> manifest() throws IOException {
+        Optional<RemoteCodec.Head> head = head();
+        return head.isEmpty() ? Optional.empty() : Optional.of(new ManifestPages(this).load(head.get()));
+    }
+
+    /** Reads the manifest's stamp, offsets and epochs with one small request. The result lists no segments. */
+    public Optional<Manifest> manifestWithoutSegments() throws IOException {
+        return head().map(head -> head.manifest().withSegments(PagedSegments.of(List.of())));
+    }
+
+    private Optional<RemoteCodec.Head> head() throws IOException {
         Optional<ObjectStore.Versioned> stored = manifestObject();
-        return stored.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new Current(decode(stored.get()), stored.get().version()));
+        return stored.isEmpty() ? Optional.empty() : Optional.of(decode(stored.get()));
     }
 
     Optional<ObjectStore.Versioned> manifestObject() throws IOException {
@@ -58,9 +74,9 @@ public record StoredPartition(ObjectStore store, String directory) {
     }
 
     /** @throws DamagedObjectException when the checksum is wrong; a manifest of a later release fails otherwise */
-    Manifest decode(ObjectStore.Versioned manifest) throws IOException {
+    RemoteCodec.Head decode(ObjectStore.Versioned manifest) throws IOException {
         try {
-            return RemoteCodec.manifest(manifest.bytes());
+            return RemoteCodec.head(manifest.bytes());
         } catch (IOException e) {
             throw explained(directory + MANIFEST, e);
         }
@@ -73,39 +89,43 @@ public record StoredPartition(ObjectStore store, String directory) {
     }
 
     /** Replaces the manifest if it is unchanged; returns the new version, or empty. */
-    Optional<String> replace(Optional<String> version, Manifest manifest) throws IOException {
-        return store.replace(directory + MANIFEST, version, RemoteCodec.encode(manifest));
+    Optional<String> replace(Optional<String> version, RemoteCodec.Head head) throws IOException {
+        return store.replace(directory + MANIFEST, version, RemoteCodec.encode(head));
     }
 
     /** Lists the segments' objects with their sizes, whether the manifest has them or not. */
     public Map<SegmentName, Long> objects() throws IOException {
-        return segmentsOf(store.list(directory));
+        return sizesOf(store.list(directory), SegmentName::parse);
     }
 
     /**
      * As {@link #objects}, for a partition that has a manifest. A listing without it comes from another store, such as an
      * empty mount point, and says nothing about the segments. Such a store may have received a manifest, but never has the
      * cluster's marker, which is therefore read before and after the listing.
+     *
+     * @param fromOffset objects whose names begin with a lower offset may be left out
      */
-    Map<SegmentName, Long> objectsBesideManifest() throws IOException {
+    Listing objectsBesideManifest(long fromOffset) throws IOException {
         ObjectStore.requireMarker(store);
-        List<ObjectStore.Listed> listing = store.list(directory);
+        List<ObjectStore.Listed> listing =
+                store.listAfter(directory, fromOffset == 0 ? "" : String.format(Locale.ROOT, "%020d", fromOffset));
         ObjectStore.requireMarker(store);
         if (listing.stream().noneMatch(listed -> listed.name().equals(MANIFEST))) {
             throw new IOException(directory + MANIFEST + " is missing");
         }
-        return segmentsOf(listing);
+        return new Listing(sizesOf(listing, SegmentName::parse), sizesOf(listing, PageName::parse));
     }
 
-    private static Map<SegmentName, Long> segmentsOf(List<ObjectStore.Listed> listing) {
-        Map<SegmentName, Long> objects = new HashMap<>();
+    private static <N> Map<N, Long> sizesOf(List<ObjectStore.Listed> listing, Function<String, Optional<N>> parser) {
+        Map<N, Long> objects = new HashMap<>();
         for (ObjectStore.Listed listed : listing) {
-            SegmentName.parse(listed.name()).ifPresent(name -> objects.put(name, listed.size()));
+            parser.apply(listed.name()).ifPresent(name -> objects.put(name, listed.size()));
         }
         return objects;
     }
 
-    void delete(Collection<SegmentName> names) throws IOException {
+    /** Deletes segments or pages by their names. */
+    void delete(Collection<?> names) throws IOException {
         store.delete(names.stream().map(name -> directory + name).toList());
     }
 

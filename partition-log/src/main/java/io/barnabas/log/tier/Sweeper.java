@@ -3,6 +3,7 @@ package io.barnabas.log.tier;
 import io.barnabas.log.RemoteStorageConfig;
 import io.barnabas.log.rules.OffsetRange;
 import io.barnabas.log.tier.rules.Manifest;
+import io.barnabas.log.tier.rules.PageName;
 import io.barnabas.log.tier.rules.RemoteSegment;
 import io.barnabas.log.tier.rules.SegmentName;
 import io.barnabas.log.tier.rules.SweepRule;
@@ -34,6 +35,9 @@ final class Sweeper {
     /** The most objects that one sweep takes into the manifest. */
     private static final int MOST_FILLED = 1_000;
 
+    /** A sweep lists all objects, so its pause grows by one grace period for this many segments, up to a day. */
+    private static final int SEGMENTS_PER_GRACE = 25_000;
+
     private final StoredPartition stored;
     private final LocalLog local;
     private final ManifestWriter writer;
@@ -41,6 +45,7 @@ final class Sweeper {
     private final ObjectChecks checks;
     private final LongSupplier expiryMs;
     private Set<SegmentName> condemned = Set.of();
+    private Set<PageName> condemnedPages = Set.of();
     private long condemnedMs;
     private volatile long sweptMs;
     private volatile long sweptRevision = -1;
@@ -80,7 +85,8 @@ final class Sweeper {
         boolean hasChanged = manifest.hasExpired(expiredMs(config))
                 || isUnfinished
                 || manifest.stamp().revision() != sweptRevision;
-        long pauseMs = hasChanged ? graceMs(config) : routineMs(config);
+        int periods = 1 + manifest.segments().size() / SEGMENTS_PER_GRACE;
+        long pauseMs = hasChanged ? Math.min(periods * graceMs(config), routineMs(config)) : routineMs(config);
         if (failure.isPresent()
                 || !manifest.holes().isEmpty()
                 || !checks.damagedIn(manifest).isEmpty()) {
@@ -127,7 +133,12 @@ final class Sweeper {
      * @param uploading the objects that were on their way into the manifest
      * @param isComplete whether all objects that fill holes have been taken
      */
-    record Compared(Manifest manifest, Set<SegmentName> objects, Set<SegmentName> uploading, boolean isComplete) {}
+    record Compared(
+            Manifest manifest,
+            Set<SegmentName> objects,
+            Set<SegmentName> uploading,
+            Set<PageName> unusedPages,
+            boolean isComplete) {}
 
     /** Makes the manifest list the objects that are there, and deletes nothing. */
     Compared compare(RemoteStorageConfig config) throws IOException {
@@ -135,8 +146,10 @@ final class Sweeper {
         sweptLosses = writer.losses();
         Manifest before = writer.verified();
         sweptLosses = writer.losses();
-        Map<SegmentName, Long> sizes = stored.objectsBesideManifest();
+        StoredPartition.Listing listing = stored.objectsBesideManifest(0);
+        Map<SegmentName, Long> sizes = listing.segments();
         Set<SegmentName> uploading = uploader.unlisted();
+        Set<PageName> unusedPages = writer.comparePages(listing.pages());
         Set<SegmentName> missing = SweepRule.missing(before.live(), sizes);
         Set<SegmentName> usable = new HashSet<>(sizes.keySet());
         usable.removeIf(name -> missing.contains(name) || checks.isDamaged(name));
@@ -145,7 +158,7 @@ final class Sweeper {
         boolean isRepaired = !reduced.equals(before) || !found.isEmpty();
         long expiredMs = expiredMs(config);
         // The write proves that no later leader has taken over, and settles earlier writes whose outcome was unknown.
-        Manifest after = isRepaired || !condemned.isEmpty() || before.hasExpired(expiredMs)
+        Manifest after = isRepaired || !condemned.isEmpty() || !condemnedPages.isEmpty() || before.hasExpired(expiredMs)
                 ? writer.update(manifest ->
                         filled(withoutLost(manifest, missing, usable), found).forgetting(expiredMs))
                 : before;
@@ -162,7 +175,7 @@ final class Sweeper {
         // An operator may have put a good copy in its place.
         checks.damagedIn(after).forEach(checks::queue);
         sweptRevision = after.stamp().revision();
-        return new Compared(after, sizes.keySet(), uploading, found.size() < MOST_FILLED);
+        return new Compared(after, sizes.keySet(), uploading, unusedPages, found.size() < MOST_FILLED);
     }
 
     private Manifest withoutLost(Manifest manifest, Set<SegmentName> missing, Set<SegmentName> usable) {
@@ -235,6 +248,7 @@ final class Sweeper {
                 stored.delete(due);
                 due.forEach(garbage::remove);
             }
+            removePages(compared.unusedPages());
             condemned = garbage;
             condemnedMs = nowMs;
         }
@@ -245,6 +259,14 @@ final class Sweeper {
         needed.stream().filter(one -> !checks.isIntact(one.name())).forEach(checks::queue);
         checks.retain(
                 compared.objects(), needed.stream().map(RemoteSegment::name).collect(Collectors.toSet()));
-        isUnfinished = !garbage.isEmpty();
+        isUnfinished = !garbage.isEmpty() || !compared.unusedPages().isEmpty();
+    }
+
+    private void removePages(Set<PageName> unused) throws IOException {
+        List<PageName> due = unused.stream().filter(condemnedPages::contains).toList();
+        if (!due.isEmpty()) {
+            stored.delete(due);
+        }
+        condemnedPages = unused;
     }
 }

@@ -6,13 +6,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.barnabas.log.AbortedTransaction;
 import io.barnabas.log.tier.rules.EpochStart;
 import io.barnabas.log.tier.rules.Manifest;
+import io.barnabas.log.tier.rules.PageName;
+import io.barnabas.log.tier.rules.PagedSegments;
 import io.barnabas.log.tier.rules.RemoteIndex;
 import io.barnabas.log.tier.rules.RemoteSegment;
 import io.barnabas.log.tier.rules.SegmentName;
+import io.barnabas.seeds.GoldenBytes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** The bytes that are in users' buckets, which every later release must read. */
@@ -24,7 +28,7 @@ class RemoteCodecTest {
             new Manifest.Start(12, 6),
             28,
             20,
-            List.of(SEGMENT),
+            PagedSegments.of(List.of(SEGMENT)),
             List.of(SEGMENT.within(15, 99)),
             List.of(new EpochStart(2, 10)));
     private static final RemoteIndex INDEX = new RemoteIndex(
@@ -48,7 +52,7 @@ class RemoteCodecTest {
                         Base64.getEncoder().encodeToString(RemoteCodec.encode(MANIFEST)),
                         Base64.getEncoder().encodeToString(RemoteCodec.encode(INDEX))))
                 .containsExactly(MANIFEST_1, INDEX_1);
-        assertThat(RemoteCodec.manifest(bytes(MANIFEST_1))).isEqualTo(MANIFEST);
+        assertThat(RemoteCodec.head(bytes(MANIFEST_1)).manifest()).isEqualTo(MANIFEST);
         assertThat(RemoteCodec.index(bytes(INDEX_1))).isEqualTo(INDEX);
         assertThat(NAME).hasToString("00000000000000000010-30-3-1800000000000.segment");
         assertThat(SegmentName.parse(NAME.toString())).contains(NAME);
@@ -60,7 +64,36 @@ class RemoteCodecTest {
         String golden = "CAEQ////////////ATDiBDgJQOIEcgByBQjYBBAFAAAAHhVHz3g=";
         assertThat(Base64.getEncoder().encodeToString(RemoteCodec.encode(moved)))
                 .isEqualTo(golden);
-        assertThat(RemoteCodec.manifest(bytes(golden))).isEqualTo(moved);
+        assertThat(RemoteCodec.head(bytes(golden)).manifest()).isEqualTo(moved);
+    }
+
+    @Test
+    void pagesOfFeatureLevelTenAreWrittenAndRead() throws Exception {
+        RemoteCodec.Page page = new RemoteCodec.Page(new PageName(11, 4, -2), MANIFEST.segments(), List.of());
+        RemoteCodec.Page table =
+                new RemoteCodec.Page(new PageName(0, 4, 7), PagedSegments.of(List.of()), List.of(page.name()));
+        RemoteCodec.Head head = new RemoteCodec.Head(MANIFEST, Optional.of(table.name()));
+
+        GoldenBytes.hold(
+                RemoteCodecTest.class,
+                "manifest-pages.properties",
+                List.of(
+                        new GoldenBytes.Sample(
+                                "manifest",
+                                head,
+                                RemoteCodec.encode(head),
+                                bytes -> RemoteCodec.head(ByteBuffer.wrap(bytes))),
+                        sample(table),
+                        sample(page)));
+        assertThat(PageName.parse(page.name().toString())).contains(page.name());
+    }
+
+    private static GoldenBytes.Sample sample(RemoteCodec.Page page) {
+        return new GoldenBytes.Sample(
+                page.name().toString(),
+                page,
+                RemoteCodec.encode(page),
+                bytes -> RemoteCodec.page(page.name(), ByteBuffer.wrap(bytes)));
     }
 
     @Test
@@ -69,7 +102,7 @@ class RemoteCodecTest {
                 new RemoteSegment(NAME, 10, 30, -1, 60, -1, 0), new RemoteSegment(NAME, 10, 30, 4_000, -1, -1, 0))) {
             byte[] manifest = RemoteCodec.encode(Manifest.empty(10).with(segment, List.of()));
 
-            assertThatThrownBy(() -> RemoteCodec.manifest(ByteBuffer.wrap(manifest)))
+            assertThatThrownBy(() -> RemoteCodec.head(ByteBuffer.wrap(manifest)))
                     .isExactlyInstanceOf(IOException.class)
                     .hasMessage("it has the invalid size -1");
         }
@@ -90,8 +123,8 @@ class RemoteCodecTest {
         for (int at = 0; at < whole.length; at++) {
             ByteBuffer changed = ByteBuffer.wrap(whole.clone()).put(at, (byte) (whole[at] ^ 4));
             ByteBuffer shorter = ByteBuffer.wrap(whole, 0, at);
-            assertThatThrownBy(() -> RemoteCodec.manifest(changed)).hasMessageContaining("checksum");
-            assertThatThrownBy(() -> RemoteCodec.manifest(shorter)).hasMessageContaining("checksum");
+            assertThatThrownBy(() -> RemoteCodec.head(changed)).hasMessageContaining("checksum");
+            assertThatThrownBy(() -> RemoteCodec.head(shorter)).hasMessageContaining("checksum");
         }
     }
 }

@@ -79,11 +79,12 @@ public final class ManifestFuzz {
     private static void readManifest(byte[] bytes) throws IOException {
         Manifest manifest;
         try {
-            manifest = RemoteCodec.manifest(ByteBuffer.wrap(bytes));
+            manifest = RemoteCodec.head(ByteBuffer.wrap(bytes)).manifest();
         } catch (IOException refused) {
             return;
         }
-        assertThat(RemoteCodec.manifest(ByteBuffer.wrap(RemoteCodec.encode(manifest))))
+        assertThat(RemoteCodec.head(ByteBuffer.wrap(RemoteCodec.encode(manifest)))
+                        .manifest())
                 .isEqualTo(manifest);
         assertThat(manifest.segments()).allMatch(segment -> segment.recordBytes() >= 0 && segment.indexBytes() >= 0);
         manifest.segmentAt(manifest.startOffset());

@@ -3,7 +3,6 @@ package io.barnabas.log.tier.rules;
 import io.barnabas.log.PartitionReplica.EpochEnd;
 import io.barnabas.log.rules.OffsetRange;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +32,7 @@ public record Manifest(
         Start start,
         long endOffset,
         long cleanedTo,
-        List<RemoteSegment> segments,
+        PagedSegments segments,
         List<RemoteSegment> abandoned,
         List<EpochStart> epochs) {
     /**
@@ -103,7 +102,13 @@ public record Manifest(
     /** Returns the manifest of a log that starts at an offset, of which nothing is uploaded. */
     public static Manifest empty(long offset) {
         return new Manifest(
-                new Stamp(-1, 0, 0, offset, false), new Start(offset, 0), offset, 0, List.of(), List.of(), List.of());
+                new Stamp(-1, 0, 0, offset, false),
+                new Start(offset, 0),
+                offset,
+                0,
+                PagedSegments.of(List.of()),
+                List.of(),
+                List.of());
     }
 
     public long startOffset() {
@@ -117,7 +122,7 @@ public record Manifest(
 
     /** The segments that reach beyond an offset. */
     public List<RemoteSegment> from(long offset) {
-        return segments.subList(firstBeyond(offset), segments.size());
+        return segments.subList(segments.firstBeyond(offset), segments.size());
     }
 
     /** The segments that have offsets of a range. */
@@ -127,20 +132,6 @@ public record Manifest(
                 : from(fromOffset).stream()
                         .takeWhile(one -> one.fromOffset() < toOffset)
                         .toList();
-    }
-
-    private int firstBeyond(long offset) {
-        int low = 0;
-        int high = segments.size();
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (segments.get(middle).toOffset() <= offset) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        return low;
     }
 
     /** Returns the segment that holds an offset; empty in a hole and beyond the end. */
@@ -164,11 +155,13 @@ public record Manifest(
     public List<OffsetRange> holesFrom(long offset) {
         List<OffsetRange> holes = new ArrayList<>();
         long next = offset;
-        for (RemoteSegment segment : from(offset)) {
-            if (segment.fromOffset() > next) {
-                holes.add(new OffsetRange(next, segment.fromOffset()));
+        for (SegmentPage page : segments.pages()) {
+            for (OffsetRange held : page.ranges()) {
+                if (held.from() > next) {
+                    holes.add(new OffsetRange(next, held.from()));
+                }
+                next = Math.max(next, held.to());
             }
-            next = segment.toOffset();
         }
         if (next < endOffset) {
             holes.add(new OffsetRange(next, endOffset));
@@ -197,11 +190,6 @@ public record Manifest(
      * @param itsEpochs the leader epochs of the segment's batches
      */
     public Manifest with(RemoteSegment added, List<EpochStart> itsEpochs) {
-        List<RemoteSegment> all = new ArrayList<>(segments.subList(0, firstBeyond(added.fromOffset())));
-        all.add(added);
-        from(added.fromOffset()).stream()
-                .dropWhile(later -> later.fromOffset() < added.toOffset())
-                .forEach(all::add);
         Map<Integer, Long> firsts = new TreeMap<>();
         Stream.concat(epochs.stream(), itsEpochs.stream().filter(epoch -> epoch.offset() < added.toOffset()))
                 .forEach(epoch -> firsts.merge(epoch.epoch(), epoch.offset(), Math::min));
@@ -210,7 +198,7 @@ public record Manifest(
                 start,
                 Math.max(endOffset, added.toOffset()),
                 cleanedTo,
-                Collections.unmodifiableList(all),
+                segments.with(added),
                 abandoned,
                 firsts.entrySet().stream()
                         .map(first -> new EpochStart(first.getKey(), first.getValue()))
@@ -219,14 +207,16 @@ public record Manifest(
 
     /** Returns this manifest without some segments, which leave holes. */
     public Manifest without(Predicate<RemoteSegment> gone) {
-        return new Manifest(
-                stamp,
-                start,
-                endOffset,
-                cleanedTo,
-                segments.stream().filter(gone.negate()).toList(),
-                abandoned,
-                epochs);
+        return withSegments(segments.edited(page -> page.filter(gone.negate())));
+    }
+
+    /** Returns this manifest with pages of segments in its holes. */
+    public Manifest withPages(List<SegmentPage> pages) {
+        return pages.isEmpty() ? this : withSegments(segments.withPages(pages));
+    }
+
+    public Manifest withSegments(PagedSegments others) {
+        return new Manifest(stamp, start, endOffset, cleanedTo, others, abandoned, epochs);
     }
 
     /** Returns this manifest with an end at or beyond an offset; what was not uploaded below is a hole. */
@@ -243,9 +233,9 @@ public record Manifest(
         if (offset <= startOffset()) {
             return this;
         }
-        List<RemoteSegment> all = segments.stream()
-                .map(one -> one.toOffset() <= offset && one.expiredMs() == 0 ? one.expiredAt(nowMs) : one)
-                .toList();
+        PagedSegments all = segments.editedUpTo(
+                offset,
+                page -> page.map(one -> one.toOffset() <= offset && one.expiredMs() == 0 ? one.expiredAt(nowMs) : one));
         return new Manifest(stamp, start.movedTo(offset, nowMs), endOffset, cleanedTo, all, abandoned, epochs)
                 .reaching(offset);
     }
@@ -266,7 +256,7 @@ public record Manifest(
     /** Returns this manifest without the segments that expired, or were abandoned, at or before a time. */
     public Manifest forgetting(long timeMs) {
         Predicate<RemoteSegment> stays = one -> one.expiredMs() == 0 || one.expiredMs() > timeMs;
-        List<RemoteSegment> kept = segments.stream().filter(stays).toList();
+        PagedSegments kept = segments.edited(page -> page.filter(stays));
         int oldest = epochOf(kept.isEmpty() ? endOffset - 1 : kept.getFirst().fromOffset());
         return new Manifest(
                 stamp,
@@ -285,10 +275,8 @@ public record Manifest(
                 offset < startOffset() ? new Start(offset, start.movedMs()) : start,
                 Math.min(offset, endOffset),
                 Math.min(offset, cleanedTo),
-                segments.stream()
-                        .filter(one -> one.fromOffset() < offset)
-                        .map(one -> one.within(0, offset))
-                        .toList(),
+                segments.edited(
+                        page -> page.filter(one -> one.fromOffset() < offset).map(one -> one.within(0, offset))),
                 abandoned,
                 epochs.stream().filter(epoch -> epoch.offset() < offset).toList());
     }

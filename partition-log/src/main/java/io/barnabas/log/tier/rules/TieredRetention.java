@@ -4,7 +4,7 @@ import io.barnabas.log.rules.RetentionRule;
 import io.barnabas.log.rules.SegmentFacts;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
 /** Decides what retention deletes of a tiered log: from the whole log, and from the local disk alone. */
 public final class TieredRetention {
@@ -19,13 +19,27 @@ public final class TieredRetention {
      */
     public static long logStart(
             RetentionRule rule, Manifest manifest, List<SegmentFacts> pending, long highWatermark, long nowMs) {
-        List<SegmentFacts> all = Stream.concat(
-                        manifest.live().stream()
-                                .filter(one -> !one.isPlaceholder())
-                                .map(RemoteSegment::facts),
-                        pending.stream())
-                .toList();
-        return rule.startAfter(all, manifest.startOffset(), highWatermark, nowMs);
+        List<RemoteSegment> live = manifest.live();
+        // Few segments expire at a time, so the rule gets the oldest ones, and more only if it deletes them all.
+        for (int count = PagedSegments.PAGE_SIZE; ; count *= 2) {
+            List<SegmentFacts> facts = live.stream()
+                    .limit(count)
+                    .filter(one -> !one.isPlaceholder())
+                    .map(RemoteSegment::facts)
+                    .collect(Collectors.toCollection(ArrayList::new));
+            long readTo = facts.isEmpty() ? 0 : facts.getLast().nextOffset();
+            if (count < live.size()) {
+                // The others count by their size. With an end beyond the high watermark, they stay.
+                long from = live.get(count).fromOffset();
+                facts.add(new SegmentFacts(
+                        from, Long.MAX_VALUE, manifest.segments().recordBytesFrom(from), 0, 0));
+            }
+            facts.addAll(pending);
+            long start = rule.startAfter(facts, manifest.startOffset(), highWatermark, nowMs);
+            if (start < readTo || count >= live.size()) {
+                return start;
+            }
+        }
     }
 
     /**

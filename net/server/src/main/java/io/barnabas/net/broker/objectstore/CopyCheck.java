@@ -2,7 +2,6 @@ package io.barnabas.net.broker.objectstore;
 
 import io.barnabas.log.store.ObjectStore;
 import io.barnabas.log.tier.StoredPartition;
-import io.barnabas.log.tier.rules.Manifest;
 import io.barnabas.log.tier.rules.RemoteSegment;
 import io.barnabas.log.tier.rules.SegmentName;
 import io.barnabas.metadata.rules.image.MetadataImage;
@@ -25,7 +24,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Compares the copy of a cluster's directory at a new {@code storage.url} with the original, before the cluster moves there.
- * The copy must have each tiered partition's manifest, and each live segment with its size.
+ * The copy must have each tiered partition's manifest with its pages, and each live segment with its size.
  */
 final class CopyCheck {
     private static final Logger LOG = LoggerFactory.getLogger(CopyCheck.class);
@@ -81,10 +80,11 @@ final class CopyCheck {
     }
 
     static Optional<String> difference(StoredPartition original, StoredPartition copy) throws IOException {
-        Optional<Manifest> manifest = original.manifest().map(StoredPartition.Current::manifest);
+        Optional<StoredPartition.Current> manifest = original.manifest();
         Map<SegmentName, Long> sizes = original.objects();
-        // Without a manifest, any object may be the only one that has its records.
-        List<SegmentName> needed = manifest.map(known -> known.live().stream().map(RemoteSegment::name))
+        // Without a whole manifest, any object may be the only one that has its records.
+        List<SegmentName> needed = manifest.filter(known -> known.lost().isEmpty())
+                .map(known -> known.manifest().live().stream().map(RemoteSegment::name))
                 .orElseGet(() -> sizes.keySet().stream())
                 .filter(sizes::containsKey)
                 .toList();
@@ -100,8 +100,18 @@ final class CopyCheck {
                 return Optional.of(copy.directory() + name + " has " + size + " bytes instead of " + sizes.get(name));
             }
         }
-        return manifest.isPresent() && copy.manifest().isEmpty()
-                ? Optional.of(copy.directory() + "manifest is missing")
-                : Optional.empty();
+        return manifest.isEmpty() ? Optional.empty() : manifestDifference(manifest.get(), copy);
+    }
+
+    private static Optional<String> manifestDifference(StoredPartition.Current original, StoredPartition copy)
+            throws IOException {
+        Optional<StoredPartition.Current> copied = copy.manifest();
+        if (copied.isEmpty()) {
+            return Optional.of(copy.directory() + "manifest is missing");
+        }
+        return copied.get().lost().stream()
+                .filter(page -> !original.lost().contains(page))
+                .findFirst()
+                .map(page -> copy.directory() + page + " is missing or unreadable");
     }
 }

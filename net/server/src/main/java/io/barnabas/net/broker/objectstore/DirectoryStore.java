@@ -172,6 +172,11 @@ public final class DirectoryStore implements ObjectStore {
 
     @Override
     public List<Listed> list(String directory) throws IOException {
+        return listAfter(directory, "");
+    }
+
+    @Override
+    public List<Listed> listAfter(String directory, String name) throws IOException {
         Path path = directory.isEmpty() ? root : fileOf(directory.replaceFirst("/$", ""));
         return explaining(() -> {
             List<Listed> listed = new ArrayList<>();
@@ -179,7 +184,8 @@ public final class DirectoryStore implements ObjectStore {
                 for (Path entry : entries) {
                     if (isTemporary(entry)) {
                         deleteIfStale(entry);
-                    } else if (!NFS_DELETED.matcher(nameOf(entry)).matches()) {
+                    } else if (nameOf(entry).compareTo(name) > 0
+                            && !NFS_DELETED.matcher(nameOf(entry)).matches()) {
                         describe(entry).ifPresent(listed::add);
                     }
                 }

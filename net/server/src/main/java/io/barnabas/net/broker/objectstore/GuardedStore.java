@@ -105,7 +105,12 @@ public final class GuardedStore implements ObjectStore {
 
     @Override
     public List<Listed> list(String directory) throws IOException {
-        return call(Call.LIST, 1, deadline, _ -> 0, _ -> store.list(directory));
+        return listAfter(directory, "");
+    }
+
+    @Override
+    public List<Listed> listAfter(String directory, String name) throws IOException {
+        return call(Call.LIST, 1, deadline, _ -> 0, _ -> store.listAfter(directory, name));
     }
 
     @Override

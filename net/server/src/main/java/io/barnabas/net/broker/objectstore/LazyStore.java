@@ -50,7 +50,12 @@ final class LazyStore implements ObjectStore {
 
     @Override
     public List<Listed> list(String directory) throws IOException {
-        return store().list(directory);
+        return listAfter(directory, "");
+    }
+
+    @Override
+    public List<Listed> listAfter(String directory, String name) throws IOException {
+        return store().listAfter(directory, name);
     }
 
     @Override

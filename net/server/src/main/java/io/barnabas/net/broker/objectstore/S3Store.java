@@ -197,11 +197,17 @@ final class S3Store implements ObjectStore {
 
     @Override
     public List<Listed> list(String directory) throws IOException {
+        return listAfter(directory, "");
+    }
+
+    @Override
+    public List<Listed> listAfter(String directory, String name) throws IOException {
         return explaining(() -> {
             List<Listed> listed = new ArrayList<>();
             ListObjectsV2Request.Builder request = ListObjectsV2Request.builder()
                     .bucket(bucket)
                     .prefix(directory)
+                    .startAfter(name.isEmpty() ? null : directory + name)
                     .delimiter("/");
             while (listed.size() <= MAX_LISTED) {
                 ListObjectsV2Response page = client.listObjectsV2(request.build());

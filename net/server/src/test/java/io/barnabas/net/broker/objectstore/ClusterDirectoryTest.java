@@ -7,6 +7,7 @@ import io.barnabas.log.store.ObjectStore;
 import io.barnabas.log.tier.RemoteBytes;
 import io.barnabas.log.tier.StoredPartition;
 import io.barnabas.log.tier.rules.Manifest;
+import io.barnabas.log.tier.rules.PagedSegments;
 import io.barnabas.log.tier.rules.RemoteSegment;
 import io.barnabas.log.tier.rules.SegmentName;
 import io.barnabas.metadata.rules.MetadataCommand;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -87,6 +89,31 @@ class ClusterDirectoryTest {
                 assertThat(StorageSetup.prepare(image, change, true).unset()).isEqualTo(change.unset());
             }
         }
+    }
+
+    @Test
+    void aCopyNeedsThePagesOfItsManifest() throws IOException {
+        ObjectStore store = new DirectoryStore(root);
+        StoredPartition original = StoredPartition.of(store, "old/", 0);
+        StoredPartition copy = StoredPartition.of(store, "new/", 0);
+        PagedSegments segments = PagedSegments.of(LongStream.range(0, 2 * PagedSegments.PAGE_SIZE)
+                .mapToObj(i -> new RemoteSegment(NAME, i, i + 1, 90, 10, 1, 0))
+                .toList());
+        byte[] manifest = RemoteBytes.withPagesIn(
+                original, Manifest.empty(0).withSegments(segments).stamped(0, 1, 0, false));
+        List<ObjectStore.Listed> pages = store.list("old/0/");
+        store.put(ObjectStore.MARKER, ObjectStore.Content.of(new byte[1]));
+        for (String directory : List.of("old/0/", "new/0/")) {
+            store.put(directory + NAME, ObjectStore.Content.of(new byte[100]));
+            store.put(directory + "manifest", ObjectStore.Content.of(manifest));
+        }
+
+        assertThat(pages).hasSize(2);
+        for (ObjectStore.Listed page : pages) {
+            assertThat(CopyCheck.difference(original, copy).orElseThrow()).endsWith(".page is missing or unreadable");
+            Files.copy(root.resolve("old/0/" + page.name()), root.resolve("new/0/" + page.name()));
+        }
+        assertThat(CopyCheck.difference(original, copy)).isEmpty();
     }
 
     @Test

@@ -137,6 +137,15 @@ abstract class ObjectStoreContract {
     }
 
     @Test
+    void aListCanBeginAfterAName() throws IOException {
+        put("a/b/01-x", "a/b/02-x", "a/b/manifest", "a/c");
+
+        assertThat(PrefixedStore.under(store, "a").listAfter("b/", "02"))
+                .map(Listed::name)
+                .containsExactlyInAnyOrder("02-x", "manifest");
+    }
+
+    @Test
     void aDirectoryGoesWithItsLastObject() throws IOException {
         put("a/b/c/1", "a/b/c/2", "a/3");
 

@@ -208,8 +208,8 @@ public final class StoredCluster {
                 writtenMs = Math.max(
                         writtenMs,
                         StoredPartition.of(objects, directory, partition)
-                                .manifest()
-                                .map(current -> current.manifest().stamp().writtenMs())
+                                .manifestWithoutSegments()
+                                .map(manifest -> manifest.stamp().writtenMs())
                                 .orElse(0L));
             }
             return writtenMs;
@@ -222,8 +222,8 @@ public final class StoredCluster {
     public boolean isDeleted(String directory) {
         try {
             return StoredPartition.of(objects, directory, 0)
-                    .manifest()
-                    .filter(current -> current.manifest().stamp().isFinal())
+                    .manifestWithoutSegments()
+                    .filter(manifest -> manifest.stamp().isFinal())
                     .isPresent();
         } catch (IOException damaged) {
             return false;

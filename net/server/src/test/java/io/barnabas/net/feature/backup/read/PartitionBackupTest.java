@@ -12,6 +12,7 @@ import io.barnabas.log.store.ObjectStore;
 import io.barnabas.log.tier.RemoteBytes;
 import io.barnabas.log.tier.StoredPartition;
 import io.barnabas.log.tier.rules.Manifest;
+import io.barnabas.log.tier.rules.PagedSegments;
 import io.barnabas.log.tier.rules.RemoteIndex;
 import io.barnabas.log.tier.rules.SegmentName;
 import io.barnabas.net.broker.objectstore.StorageUrl;
@@ -28,11 +29,13 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.LongStream;
 import java.util.zip.CRC32C;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -152,6 +155,30 @@ class PartitionBackupTest {
         assertThat(backup.isRebuilt()).isTrue();
         assertThat(offsets(backup.reader(0))).containsExactly(0L, 1L, 2L, 3L, 4L, 6L);
         assertThat(backup.gaps()).containsExactly(new Gap(5, 6, true, "no object contains these records"));
+    }
+
+    @Test
+    @Tag("cluster")
+    void allRecordsAreReadWithTheManifestsPagesAndWithoutThem() throws IOException {
+        List<Long> all =
+                LongStream.range(0, PagedSegments.PAGE_SIZE + 100).boxed().toList();
+        for (long offset : all) {
+            upload(offset, offset + 1, offset + 1);
+        }
+        store.put(ObjectStore.MARKER, ObjectStore.Content.of(new byte[1]));
+        Files.write(root.resolve(stored.directory() + "manifest"), RemoteBytes.withPagesIn(stored, manifest));
+
+        for (boolean arePagesLost : List.of(false, true)) {
+            PartitionBackup backup = new PartitionBackup(stored, OptionalLong.empty(), 0, false);
+
+            assertThat(offsets(backup.reader(0))).isEqualTo(all);
+            assertThat(backup.gaps()).isEmpty();
+            assertThat(backup.usesUnlistedObjects()).isEqualTo(arePagesLost);
+            store.delete(store.list(stored.directory()).stream()
+                    .map(listed -> stored.directory() + listed.name())
+                    .filter(key -> key.endsWith(".page"))
+                    .toList());
+        }
     }
 
     @Test
