@@ -21,6 +21,11 @@ public record QuorumLogStarts(MetadataQuorum quorum) implements TieredLogStarts 
     }
 
     @Override
+    public boolean allowsManifestPages() {
+        return quorum.image().has(FeatureLevels.Feature.MANIFEST_PAGES);
+    }
+
+    @Override
     public OptionalLong known(String directory, int partition) {
         MetadataImage image = quorum.image();
         return StorageLayout.topicAt(image, directory)
