@@ -54,6 +54,9 @@ final class IsrController {
     /** A partition takes no records during its transfer, so transfers must not queue up. */
     static final int MOST_TRANSFERS_AT_ONCE = 1_000;
 
+    /** Each renewal is an entry of its own in the metadata log. */
+    static final int MOST_RENEWALS_AT_ONCE = 100;
+
     private final int nodeId;
     private final MetadataQuorum quorum;
     private final PartitionHost host;
@@ -62,6 +65,10 @@ final class IsrController {
     private final LongSupplier clockNs;
     private final IsrSchedule schedule;
     private final Set<UUID> transferring = ConcurrentHashMap.newKeySet();
+    private final Set<UUID> renewing = new HashSet<>();
+
+    /** Partitions whose renewal has ended, successfully or not; added by other threads. */
+    private final Queue<UUID> renewed = new ConcurrentLinkedQueue<>();
     /** Partitions whose proposal or transfer has ended, successfully or not; added by other threads. */
     private final Queue<UUID> ended = new ConcurrentLinkedQueue<>();
     /** Partitions that need a change of members, and had no room in a proposal. */
@@ -104,6 +111,12 @@ final class IsrController {
         long now = clockNs.getAsLong();
         int room = proposing ? 0 : MOST_CHANGES_AT_ONCE;
         List<UUID> changed = host.takeChanged();
+        // Before the image is read: a renewal names no generation, so one that an older image repeats would take
+        // effect.
+        for (UUID id = renewed.poll(); id != null; id = renewed.poll()) {
+            renewing.remove(id);
+            ended.add(id);
+        }
         MetadataImage image = quorum.image();
         Set<UUID> due = schedule.due(image, changed, host::isAlive, network.get(), now);
         for (UUID id = ended.poll(); id != null; id = ended.poll()) {
@@ -167,6 +180,10 @@ final class IsrController {
                         toBalance.add(id);
                     }
                 }
+                yield Optional.empty();
+            }
+            case IsrChange.Renew(int node) -> {
+                renew(image, id, partition, node);
                 yield Optional.empty();
             }
             case IsrChange.Change change ->
@@ -249,6 +266,16 @@ final class IsrController {
                             error.toString());
                 }
             }));
+        }
+    }
+
+    private void renew(MetadataImage image, UUID id, PartitionInfo partition, int node) {
+        if (renewing.size() >= MOST_RENEWALS_AT_ONCE) {
+            waitingChanges.add(id);
+        } else if (renewing.add(id)) {
+            TopicInfo topic = image.topicOf(id).orElseThrow();
+            var _ = quorum.propose(new MetadataCommand.RenewReplica(topic.id(), partition.partition(), node))
+                    .whenComplete((_, _) -> renewed.add(id));
         }
     }
 

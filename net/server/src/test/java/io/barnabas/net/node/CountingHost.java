@@ -5,6 +5,8 @@ import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.PartitionSpec;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.image.Endpoint;
+import io.barnabas.metadata.rules.image.PartitionMembers;
+import io.barnabas.metadata.rules.image.ReplicaName;
 import io.barnabas.net.broker.connection.testing.FakeHost;
 import io.barnabas.net.broker.connection.testing.FakeQuorum;
 import java.lang.reflect.Proxy;
@@ -39,6 +41,9 @@ final class CountingHost extends FakeHost {
     final Set<Integer> silent = new HashSet<>();
     /** Followers that do not keep up, by partition. */
     final Map<UUID, Integer> slow = new HashMap<>();
+
+    /** The replicas on node 3 that have missed a removal. */
+    final Set<ReplicaName> outdated = new HashSet<>();
 
     /** Decides when a replica has been added, and whether that fails. */
     volatile Function<PartitionSpec, CompletableFuture<Void>> adding = _ -> CompletableFuture.completedFuture(null);
@@ -123,8 +128,12 @@ final class CountingHost extends FakeHost {
     @Override
     public Optional<LedPartition> led(UUID id) {
         lookups.incrementAndGet();
-        long generation = quorum.image().partitionOf(id).orElseThrow().members().generation();
-        return Optional.of(new LedPartition(0, generation, true, Map.of(2, follower(id, 2), 3, follower(id, 3))));
+        PartitionMembers members = quorum.image().partitionOf(id).orElseThrow().members();
+        long generation = members.generation();
+        Set<Integer> outdatedNodes =
+                members.nameOn(3).filter(outdated::contains).isPresent() ? Set.of(3) : Set.of();
+        return Optional.of(
+                new LedPartition(0, generation, true, Map.of(2, follower(id, 2), 3, follower(id, 3)), outdatedNodes));
     }
 
     private LedPartition.Follower follower(UUID id, int node) {

@@ -102,6 +102,24 @@ class IsrControllerTest {
     }
 
     @Test
+    void outdatedReplicasLeaveTheIsrThenBeginAnewAndJoin() {
+        int partitions = 3 * IsrController.MOST_RENEWALS_AT_ONCE;
+        lead(partitions, 1, 2, 3);
+        host.outdated.add(membersOfFirst().nameOn(3).orElseThrow());
+        host.changed.addAll(quorum.image().partitionIds(_ -> true));
+        long index = quorum.image().index();
+
+        run(LAG_TIME);
+        assertThat(quorum.image().index()).as("no voter is renewed").isEqualTo(index);
+
+        run(Duration.ofSeconds(5));
+        assertThat(withVoters(1, 2, 3)).isEqualTo(partitions);
+        assertThat(quorum.image()
+                        .partitionIds(partition -> partition.members().current().containsAll(host.outdated)))
+                .isEmpty();
+    }
+
+    @Test
     void theSweepFindsAFollowerWhoseEventWasMissed() {
         lead(10, 1, 2, 3);
         host.slow.put(ONE, 3);

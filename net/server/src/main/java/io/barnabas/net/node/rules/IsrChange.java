@@ -29,6 +29,9 @@ public sealed interface IsrChange {
     /** Transfer leadership to this node, since the leader itself is to leave. */
     record TransferLeadership(int node) implements IsrChange {}
 
+    /** Let the learner on this node begin anew, because it has missed the removal of a tombstone or marker. */
+    record Renew(int node) implements IsrChange {}
+
     /**
      * Decides for the leader.
      *
@@ -56,6 +59,12 @@ public sealed interface IsrChange {
                             || cannotDecide(members, members.current(), isMissing)
                             || cannotDecide(members, members.next(), isMissing);
             return isStuck ? new Change(Kind.TAKE_BACK, List.of()) : new Rest();
+        }
+        for (int node : led.outdated()) {
+            // An outdated voter does not keep up, so it leaves the ISR first.
+            if (!members.voters().contains(node)) {
+                return new Renew(node);
+            }
         }
         Set<ReplicaName> names = new HashSet<>();
         wanted.forEach(node -> members.nameOn(node).ifPresent(names::add));

@@ -69,6 +69,7 @@ class IsrChangeTest {
         int leader = first;
         for (int steps = 0; steps < 10; steps++) {
             switch (step(leader)) {
+                case IsrChange.Renew renew -> throw new AssertionError("no replica is outdated");
                 case IsrChange.Rest rest -> {
                     return leader;
                 }
