@@ -19,6 +19,11 @@
       <artifactId>jspecify</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.rocksdb</groupId>
+      <artifactId>rocksdbjni</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>io.barnabas</groupId>
       <artifactId>test-seeds</artifactId>
       <scope>test</scope>

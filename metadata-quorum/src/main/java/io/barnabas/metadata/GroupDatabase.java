@@ -1,5 +1,6 @@
 package io.barnabas.metadata;
 
+import io.barnabas.tasks.DatabaseOptions;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,7 +23,6 @@ import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
-import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
@@ -62,13 +62,10 @@ final class GroupDatabase implements AutoCloseable {
                     .setCacheIndexAndFilterBlocks(false))
             .setWriteBufferSize(WRITE_BUFFER_BYTES)
             .setCompressionType(CompressionType.LZ4_COMPRESSION);
-    private final DBOptions options = new DBOptions()
+    private final DBOptions options = DatabaseOptions.bounded(new DBOptions())
             .setCreateMissingColumnFamilies(true)
             .setMaxOpenFiles(OPEN_FILES)
-            .setMaxBackgroundJobs(2)
-            .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
-            .setKeepLogFileNum(1)
-            .setStatsDumpPeriodSec(0);
+            .setMaxBackgroundJobs(2);
     private final WriteOptions withoutLog = new WriteOptions().setDisableWAL(true);
     private final List<ColumnFamilyHandle> families = new ArrayList<>();
     private final RocksDB db;

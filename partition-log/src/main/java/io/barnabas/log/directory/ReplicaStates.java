@@ -4,6 +4,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.barnabas.log.index.DatabaseFiles;
 import io.barnabas.log.index.TableFormat;
 import io.barnabas.log.proto.DurableLog;
+import io.barnabas.tasks.DatabaseOptions;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -20,7 +21,6 @@ import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.rocksdb.InfoLogLevel;
 import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -44,16 +44,13 @@ final class ReplicaStates implements Closeable {
         RocksDB.loadLibrary();
     }
 
-    private final Options options = new Options()
+    private final Options options = DatabaseOptions.bounded(new Options())
             .setCreateIfMissing(true)
             .setTableFormatConfig(TableFormat.pinned())
             // All or nothing: a replica that forgets its vote may vote for another candidate in the same epoch.
             .setWalRecoveryMode(WALRecoveryMode.AbsoluteConsistency)
             .setWriteBufferSize(BUFFER_BYTES)
-            .setMaxBackgroundJobs(1)
-            .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
-            .setKeepLogFileNum(2)
-            .setStatsDumpPeriodSec(0);
+            .setMaxBackgroundJobs(1);
     private final WriteOptions synced = new WriteOptions().setSync(true);
     private final RocksDB db;
     private final GroupCommit<Change> changes;

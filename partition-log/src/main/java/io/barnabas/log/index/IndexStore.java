@@ -1,5 +1,6 @@
 package io.barnabas.log.index;
 
+import io.barnabas.tasks.DatabaseOptions;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -21,7 +22,6 @@ import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
 import org.rocksdb.FlushOptions;
-import org.rocksdb.InfoLogLevel;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -70,16 +70,13 @@ final class IndexStore implements AutoCloseable {
         segmentOptions = familyOptions(resources)
                 .useFixedLengthPrefixExtractor(IndexKeys.PARTITION_AND_SEGMENT)
                 .setMemtablePrefixBloomSizeRatio(MEMTABLE_BLOOM);
-        options = new DBOptions()
+        options = DatabaseOptions.bounded(new DBOptions())
                 .setCreateIfMissing(true)
                 .setCreateMissingColumnFamilies(true)
                 .setAtomicFlush(true)
                 .setWriteBufferManager(resources.buffers())
                 .setMaxOpenFiles(OPEN_FILES)
-                .setMaxBackgroundJobs(2)
-                .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
-                .setKeepLogFileNum(2)
-                .setStatsDumpPeriodSec(0);
+                .setMaxBackgroundJobs(2);
         List<ColumnFamilyDescriptor> descriptors = List.of(
                 family("default", plainOptions),
                 family("offsets", partitionOptions),

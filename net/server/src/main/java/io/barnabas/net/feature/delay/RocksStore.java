@@ -2,6 +2,7 @@ package io.barnabas.net.feature.delay;
 
 import io.barnabas.net.Causes;
 import io.barnabas.net.feature.delay.rules.SortedStore;
+import io.barnabas.tasks.DatabaseOptions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -14,7 +15,6 @@ import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
 import org.rocksdb.CompressionType;
 import org.rocksdb.FlushOptions;
-import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
 import org.rocksdb.Options;
 import org.rocksdb.ReadOptions;
@@ -72,7 +72,7 @@ final class RocksStore implements SortedStore, AutoCloseable {
         Utils.delete(directory.toFile());
         Files.createDirectories(directory);
         this.directory = directory;
-        this.options = new Options()
+        this.options = DatabaseOptions.bounded(new Options())
                 .setCreateIfMissing(true)
                 .setWriteBufferManager(memory.buffers)
                 .setWriteBufferSize(BUFFER_BYTES)
@@ -80,9 +80,6 @@ final class RocksStore implements SortedStore, AutoCloseable {
                 .setMaxOpenFiles(MAX_OPEN_FILES)
                 .setCompressionType(CompressionType.LZ4_COMPRESSION)
                 .setAvoidFlushDuringShutdown(true)
-                .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
-                .setStatsDumpPeriodSec(0)
-                .setStatsPersistPeriodSec(0)
                 .setTableFormatConfig(new BlockBasedTableConfig()
                         .setBlockCache(memory.cache)
                         .setFilterPolicy(memory.filter)
