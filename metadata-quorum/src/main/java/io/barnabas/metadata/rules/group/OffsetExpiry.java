@@ -84,6 +84,9 @@ final class OffsetExpiry {
 
     /** Returns the number of offsets that it has read. */
     private int check(Group group, Turn turn) {
+        if (group instanceof ShareGroup share) {
+            share.forgetDeletedTopics(turn);
+        }
         // Read first, so that the offset of a transaction that commits meanwhile is in one of the two.
         Set<TopicPartition> pending = groups.offsets().pending(group.id());
         List<CommittedOffset> offsets = groups.offsets().offsets(group.id());

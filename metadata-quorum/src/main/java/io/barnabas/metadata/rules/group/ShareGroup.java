@@ -245,10 +245,19 @@ final class ShareGroup implements Group {
         return members.isEmpty();
     }
 
-    /** The group is always kept: with it, the records that it has not delivered yet would be lost to its members. */
+    /** Progress never expires: the records that the group has not delivered yet would be lost to its members. */
     @Override
     public boolean isKept() {
-        return true;
+        return progress.size() > 0 || !state.firstPartitions().isEmpty();
+    }
+
+    /** Removes what is left of deleted topics, also of those that were deleted while the group had no coordinator. */
+    void forgetDeletedTopics(Turn turn) {
+        progress.forgetDeleted(turn);
+        Map<String, Integer> existing = new TreeMap<>(state.firstPartitions());
+        if (existing.keySet().removeIf(topic -> turn.image().topic(topic).isEmpty())) {
+            write(new ShareGroupState(id, state.groupEpoch(), state.subscriptionHash(), existing), turn);
+        }
     }
 
     @Override

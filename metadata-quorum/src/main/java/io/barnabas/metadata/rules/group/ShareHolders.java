@@ -163,6 +163,14 @@ final class ShareHolders {
         return Set.copyOf(known.stream().map(TopicPartition::topic).toList());
     }
 
+    void forgetDeleted(Turn turn) {
+        for (ShareHolder holder : List.copyOf(holders.values())) {
+            if (turn.image().topic(holder.topicId()).isEmpty()) {
+                group.write(new GroupRecord.ShareHolderRemoved(group.id(), holder.topic(), holder.partition()), turn);
+            }
+        }
+    }
+
     private boolean refuseWithMembers(long ticket, Turn turn) {
         if (!group.isEmpty()) {
             turn.fail(

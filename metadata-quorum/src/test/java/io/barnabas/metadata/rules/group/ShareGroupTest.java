@@ -7,6 +7,8 @@ import io.barnabas.metadata.rules.group.GroupRecord.ShareProgress;
 import io.barnabas.metadata.rules.group.GroupRecord.ShareRun;
 import io.barnabas.metadata.rules.group.GroupResponse.ShareHeartbeatDone;
 import io.barnabas.metadata.rules.group.GroupResponse.ShareTaken;
+import io.barnabas.metadata.rules.image.MetadataImage;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -17,6 +19,8 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Groups whose members share partitions, by the rules of KIP-932. */
 class ShareGroupTest {
@@ -146,6 +150,41 @@ class ShareGroupTest {
         beat("a", -1);
         shard.pass(30L * 24 * 3_600_000);
         assertThat(shard.machine().list()).extracting(GroupSummary::state).containsExactly("Empty");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aGroupKeepsItsProgressForYearsAndGoesAfterItsTopics(boolean seesDeletion) {
+        MetadataImage withoutTopic = shard.image();
+        UUID topic = shard.topic("t", 1);
+        join("a");
+        take(topic, 0, 4);
+        ShareProgress progress = new ShareProgress(GROUP, "t", 0, 10, List.of());
+        shard.call(new GroupRequest.WriteShare(progress, 0, 4));
+        beat("a", -1);
+        shard.pass(Duration.ofDays(800).toMillis());
+        assertThat(take(topic, 0, 5).progress()).contains(progress);
+
+        if (seesDeletion) {
+            shard.deleteTopic("t");
+        } else {
+            shard.image(withoutTopic);
+        }
+        shard.pass(Duration.ofDays(1).toMillis());
+
+        shard.restart();
+        assertThat(shard.machine().list()).isEmpty();
+        assertThat(shard.store().progress(GROUP)).isEmpty();
+    }
+
+    @Test
+    void aGroupThatNeverHadMembersKeepsItsPositions() {
+        UUID topic = shard.topic("t", 1);
+        shard.call(new GroupRequest.MoveShares(GROUP, List.of(new GroupRequest.SharePosition(topic, "t", 0, 7))));
+
+        shard.pass(Duration.ofDays(30).toMillis());
+
+        assertThat(take(topic, 0, 1).progress()).contains(new ShareProgress(GROUP, "t", 0, 7, List.of()));
     }
 
     @Test
