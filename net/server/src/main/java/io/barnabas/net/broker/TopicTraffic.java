@@ -1,6 +1,7 @@
 package io.barnabas.net.broker;
 
 import io.barnabas.log.PartitionReplica;
+import io.barnabas.metadata.rules.image.MetadataImage;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
@@ -72,7 +73,12 @@ public final class TopicTraffic {
         return known != null ? known : topics.computeIfAbsent(topic, name -> new Counts());
     }
 
-    /** Returns the counters of all topics that clients have used; callers may remove those of deleted topics. */
+    /** Removes the counters of deleted topics. */
+    public void forgetDeleted(MetadataImage image) {
+        topics.keySet().removeIf(topic -> image.topic(topic).isEmpty());
+    }
+
+    /** Returns the counters of all topics that clients have used. */
     public Map<String, Counts> topics() {
         return topics;
     }

@@ -265,8 +265,8 @@ public final class NodeMetrics {
     }
 
     private void traffic(MetadataImage image, List<MetricSnapshot> all) {
+        broker.traffic().forgetDeleted(image);
         Map<String, TopicTraffic.Counts> topics = broker.traffic().topics();
-        topics.keySet().removeIf(topic -> image.topic(topic).isEmpty());
         add(all, topics, Metric.BYTES_IN, counts -> counts.bytesIn.sum());
         add(all, topics, Metric.BYTES_OUT, counts -> counts.bytesOut.sum());
         add(all, topics, Metric.MESSAGES_IN, counts -> counts.recordsIn.sum());
