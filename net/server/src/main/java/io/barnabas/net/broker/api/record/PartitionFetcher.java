@@ -125,7 +125,7 @@ final class PartitionFetcher {
         if (found.records().sizeInBytes() == 0) {
             return new PartitionResult(data, found.isWithheld() ? Kind.WITHHELD : Kind.AWAITS_VIEW, null);
         }
-        return new PartitionResult(data, found.reachesEnd() ? Kind.RECORDS : Kind.REMOTE_RECORDS, null);
+        return new PartitionResult(data, found.reachesEnd() ? Kind.RECORDS : Kind.SOME_RECORDS, null);
     }
 
     private static boolean stillLeads(Source source, int clientEpoch) {
@@ -236,8 +236,10 @@ final class PartitionFetcher {
                                     .setFirstOffset(aborted.firstOffset()))
                             .toList());
                 }
-                yield new PartitionResult(
-                        data, records.offsets().isRemote(offset) ? Kind.REMOTE_RECORDS : Kind.RECORDS, replica);
+                boolean isAll = !records.offsets().isRemote(offset)
+                        && offset + records.records().offsetCount()
+                                >= records.offsets().limit(isolation);
+                yield new PartitionResult(data, isAll ? Kind.RECORDS : Kind.SOME_RECORDS, replica);
             }
         };
     }

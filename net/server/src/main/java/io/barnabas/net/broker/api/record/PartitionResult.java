@@ -26,10 +26,10 @@ record PartitionResult(
         LOADING,
         /** No records of {@code __consumer_offsets}. The read has to be repeated when the view says so. */
         AWAITS_VIEW,
-        /** Records from the local log. */
+        /** All records that the client may read. */
         RECORDS,
-        /** Records from the remote storage or a view. Such a read ends with its chunk, and no wait makes it longer. */
-        REMOTE_RECORDS,
+        /** Records up to a size limit, or to the end of a segment or a remote chunk. No wait makes such a read longer. */
+        SOME_RECORDS,
         /** An error, a diverging epoch or another replica to read from. The fetch is answered at once. */
         ERROR
     }

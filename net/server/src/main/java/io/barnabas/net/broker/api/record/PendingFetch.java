@@ -61,6 +61,9 @@ final class PendingFetch {
     private long bytes;
     /** Whether a result does not allow the fetch to wait. */
     private boolean isUrgent;
+
+    /** Whether a read has left records behind, which the client can only get with its next fetch. */
+    private boolean hasLeftRecords;
     /** Whether the room that is left is not worth another read from disk. */
     private boolean isFull;
 
@@ -153,7 +156,8 @@ final class PendingFetch {
             add(read, result.join());
         }
         long waitNanos = deadlineNanos - System.nanoTime();
-        if (isUrgent || bytes >= minBytes || waitNanos <= 0 || !turn.awaitChange(wake)) {
+        boolean hasEnough = bytes >= minBytes || (hasLeftRecords && bytes > 0);
+        if (isUrgent || hasEnough || waitNanos <= 0 || !turn.awaitChange(wake)) {
             respond();
         } else if (timer == null) {
             context.departure().hurry(hurry);
@@ -200,7 +204,8 @@ final class PendingFetch {
         Key key = read.key();
         results.put(key, result);
         bytes += result.bytes();
-        isUrgent |= result.isError() || result.kind() == Kind.REMOTE_RECORDS;
+        isUrgent |= result.isError();
+        hasLeftRecords |= result.kind() == Kind.SOME_RECORDS || result.kind() == Kind.WITHHELD;
         Registration earlier = loads.remove(key);
         if (earlier != null) {
             earlier.close();

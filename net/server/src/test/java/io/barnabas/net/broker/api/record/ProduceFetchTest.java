@@ -325,6 +325,27 @@ class ProduceFetchTest extends ServedBrokerTest {
     }
 
     @Test
+    void minBytesAreNotWaitedForWhenRecordsWereLeftBehind() throws IOException {
+        produce(9, topic, 0, ALL, Requests.batch(1));
+        produce(9, topic, 0, ALL, Requests.batch(1));
+        produce(9, topic, 1, ALL, Requests.batch(1));
+        int limit = Requests.batch(1).sizeInBytes() + 1;
+
+        var fullPartition = Requests.fetch(11, topic, Requests.wanted(0, 0).setPartitionMaxBytes(limit));
+        assertThat(offsets(only(fetch(11, fullPartition.setMinBytes(limit).setMaxWaitMs(Integer.MAX_VALUE)))))
+                .containsExactly(0L);
+
+        var fullResponse = Requests.fetch(11, topic, Requests.wanted(1, 0), Requests.wanted(0, 0))
+                .setMaxBytes(limit);
+        assertThat(fetch(11, fullResponse.setMinBytes(limit).setMaxWaitMs(Integer.MAX_VALUE))
+                        .responses()
+                        .getFirst()
+                        .partitions())
+                .extracting(partition -> offsets(partition).size())
+                .containsExactly(1, 0);
+    }
+
+    @Test
     void minBytesAreWaitedFor() throws IOException {
         produce(9, topic, 0, ALL, Requests.batch(1));
         int size = Requests.batch(1).sizeInBytes();

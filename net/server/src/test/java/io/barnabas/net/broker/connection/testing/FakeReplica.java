@@ -398,6 +398,7 @@ public final class FakeReplica implements PartitionReplica, AutoCloseable {
             return new ReadOutcome.Loading(offsets(), "the download goes on");
         }
         long position = fileSize;
+        long end = offset;
         int size = 0;
         for (Stored stored : batches) {
             if (stored.lastOffset() < offset || stored.lastOffset() >= limit) {
@@ -409,19 +410,27 @@ public final class FakeReplica implements PartitionReplica, AutoCloseable {
             }
             position = size == 0 ? stored.position() : position;
             size += next;
+            end = stored.lastOffset() + 1;
         }
-        return new ReadOutcome.Records(new Slice(position, size), offsets());
+        return new ReadOutcome.Records(new Slice(position, size, end - offset), offsets());
     }
 
     private final class Slice implements LogSlice {
         private final long position;
         private final int size;
+        private final long offsetCount;
         private final AtomicBoolean released = new AtomicBoolean();
 
-        Slice(long position, int size) {
+        Slice(long position, int size, long offsetCount) {
             this.position = position;
             this.size = size;
+            this.offsetCount = offsetCount;
             openSlices.incrementAndGet();
+        }
+
+        @Override
+        public long offsetCount() {
+            return offsetCount;
         }
 
         @Override
