@@ -119,6 +119,11 @@ final class DeferredFiles implements SegmentFiles {
     }
 
     @Override
+    public long modifiedMs(Path file) throws IOException {
+        return beneath.modifiedMs(file);
+    }
+
+    @Override
     public void rename(Path from, Path to) throws IOException {
         beneath.rename(from, to);
     }

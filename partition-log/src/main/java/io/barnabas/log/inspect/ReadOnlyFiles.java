@@ -36,6 +36,11 @@ enum ReadOnlyFiles implements SegmentFiles {
     }
 
     @Override
+    public long modifiedMs(Path file) throws IOException {
+        return Files.getLastModifiedTime(file).toMillis();
+    }
+
+    @Override
     public void createDirectory(Path directory) {
         throw new ReadOnlyFileSystemException();
     }

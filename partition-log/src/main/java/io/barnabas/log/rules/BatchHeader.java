@@ -288,6 +288,11 @@ public record BatchHeader(
         return hasDeleteHorizon() || maxTimestamp >= baseTimestamp;
     }
 
+    /** Whether the batch has records, and the header gives no time for them. */
+    public boolean lacksTimestamp() {
+        return recordCount > 0 && maxTimestamp < 0 && (baseTimestamp < 0 || hasDeleteHorizon());
+    }
+
     /** Sequence of the last record. */
     public int lastSequence() {
         return sequenceOf(lastOffsetDelta);

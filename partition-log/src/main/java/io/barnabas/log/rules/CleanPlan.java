@@ -32,7 +32,7 @@ public record CleanPlan(long fromOffset, long toOffset, long cleanBytes, long di
         long dirty = 0;
         boolean late = false;
         for (SegmentFacts segment : segments.subList(0, segments.size() - 1)) {
-            boolean young = config.minLagMs() > 0 && segment.maxTimestamp() > nowMs - config.minLagMs();
+            boolean young = config.minLagMs() > 0 && segment.newestMs() > nowMs - config.minLagMs();
             if (young || segment.nextOffset() > finalTo) {
                 break;
             }

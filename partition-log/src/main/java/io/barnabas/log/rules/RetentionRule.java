@@ -31,8 +31,9 @@ public record RetentionRule(long ms, long bytes) {
             return start;
         }
         for (SegmentFacts segment : segments) {
-            long newest = segment.maxTimestamp() >= 0 ? segment.maxTimestamp() : segment.firstAppendMs();
-            if (segment.sizeInBytes() == 0 || segment.nextOffset() > highWatermark || nowMs - newest <= ms) {
+            if (segment.sizeInBytes() == 0
+                    || segment.nextOffset() > highWatermark
+                    || nowMs - segment.newestMs() <= ms) {
                 break;
             }
             start = segment.nextOffset();

@@ -153,7 +153,7 @@ final class CleanShutdown {
         return extent;
     }
 
-    /** The facts of each segment, oldest first. */
+    /** The facts of each segment, oldest first. One without timestamps has no known age, and -1 as its newest time. */
     List<SegmentFacts> facts() {
         return parts.entrySet().stream()
                 .map(each -> new SegmentFacts(

@@ -72,6 +72,11 @@ record DirectSegmentFiles(OpenSegments openSegments, boolean evicts) implements 
     }
 
     @Override
+    public long modifiedMs(Path file) throws IOException {
+        return Files.getLastModifiedTime(file).toMillis();
+    }
+
+    @Override
     public void rename(Path from, Path to) throws IOException {
         Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
     }

@@ -34,6 +34,12 @@ final class Segment {
     private final TailPositions tail = new TailPositions();
     private volatile Extent extent;
     private volatile long firstAppendMs;
+
+    /** The time of the last append, or a later one. A segment without any timestamp ages from it. */
+    private volatile long lastAppendMs = -1;
+
+    /** When this process last appended records without a timestamp, which may lie beside records with old ones. */
+    private volatile long untimedAppendMs = -1;
     /** The file's size: what follows the extent is {@link SpaceAhead}, or what a failed append has left. */
     private long fileSize;
 
@@ -89,8 +95,22 @@ final class Segment {
     SegmentFacts facts() {
         Extent now = extent;
         // The timestamps of a segment that was not read since the start are not known: it must not count as old.
-        long newest = now.isRead() ? now.maxTimestamp() : Long.MAX_VALUE;
-        return new SegmentFacts(baseOffset, now.nextOffset(), now.size(), newest, firstAppendMs);
+        long newestMs = Long.MAX_VALUE;
+        if (now.isRead()) {
+            newestMs = now.maxTimestamp() < 0 ? lastAppendMs : Math.max(now.maxTimestamp(), untimedAppendMs);
+        }
+        return new SegmentFacts(baseOffset, now.nextOffset(), now.size(), newestMs, firstAppendMs);
+    }
+
+    /** Sets the time of the last append to a segment that was found on the disk. */
+    void lastAppendedAt(long timeMs) {
+        lastAppendMs = timeMs;
+    }
+
+    /** Takes over the append times of a segment that this one replaces. */
+    void inheritTimes(Segment old) {
+        lastAppendMs = Math.max(lastAppendMs, old.lastAppendMs);
+        untimedAppendMs = Math.max(untimedAppendMs, old.untimedAppendMs);
     }
 
     boolean isOlderThan(long ageMs, long nowMs) {
@@ -125,6 +145,7 @@ final class Segment {
         if (before.size() == 0) {
             firstAppendMs = nowMs;
         }
+        lastAppendMs = nowMs;
         ByteBuffer prefixes = ByteBuffer.allocate(batches.size() * BatchHeader.PREFIX);
         List<ByteBuffer> bytes = new ArrayList<>(batches.size() * 2);
         int written = 0;
@@ -152,6 +173,9 @@ final class Segment {
                 entries.add(after, header);
                 tail.add(header, after.size(), writtenNs);
                 after = plus(after, header);
+                if (header.lacksTimestamp()) {
+                    untimedAppendMs = nowMs;
+                }
             }
             if (before.size() == 0 && after.maxTimestamp() >= 0) {
                 // The next append would otherwise have to open the file for it.

@@ -85,6 +85,9 @@ public interface SegmentFiles {
     /** When a file was created, in milliseconds since 1970, as well as the file system knows. */
     long createdMs(Path file) throws IOException;
 
+    /** When a file was last written, in milliseconds since 1970. */
+    long modifiedMs(Path file) throws IOException;
+
     /** Renames a file within its directory, atomically; a file that has the new name is replaced. */
     void rename(Path from, Path to) throws IOException;
 

@@ -211,7 +211,10 @@ public final class SegmentLog implements Compactable, Closeable {
         Segment active = segments.open().getLast();
         active.mend();
         long size = active.extent().size();
-        boolean full = !fits(batch, size, active.firstTimestamp(), nowMs);
+        boolean full = !fits(batch, size, active.firstTimestamp(), nowMs)
+                || (batch.header().lacksTimestamp()
+                        && config.isTooOldForUntimed(
+                                active.extent().maxTimestamp(), active.facts().firstAppendMs(), nowMs));
         if (size == 0 || !(full || active.isOlderThan(config.segmentMs(), nowMs))) {
             return active;
         }

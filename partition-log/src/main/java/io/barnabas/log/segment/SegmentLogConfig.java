@@ -42,6 +42,18 @@ public record SegmentLogConfig(
                 && Math.min(batchMs, nowMs) - firstMs > segmentMs;
     }
 
+    /**
+     * Whether records without a timestamp need a new segment. After a restart or an upload they would expire by the timestamps
+     * beside them. A hundredth of the retention time is tolerated, which limits the number of segments.
+     *
+     * @param maxTimestamp the largest timestamp in the segment, -1 when it has none
+     */
+    boolean isTooOldForUntimed(long maxTimestamp, long firstAppendMs, long nowMs) {
+        return retentionMs >= 0
+                && maxTimestamp >= 0
+                && nowMs - Math.max(maxTimestamp, firstAppendMs) > retentionMs / 100;
+    }
+
     /** Returns the part of a partition's settings that concerns its segments, with the memory that its node provides. */
     public static SegmentLogConfig of(LogConfig config, DecompressionBudget decompression) {
         LogConfig.Segments segments = config.segments();

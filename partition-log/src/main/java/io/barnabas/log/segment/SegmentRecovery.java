@@ -139,6 +139,9 @@ final class SegmentRecovery {
         file.closeWhenCold();
         long size = file.size();
         long nextBase = i + 1 < bases.size() ? bases.get(i + 1) : Long.MAX_VALUE;
+        if (size > 0) {
+            segment.lastAppendedAt(lastAppendMs(segment, nextBase));
+        }
         if (clean.isPresent()) {
             segment.resume(clean.get().extentOf(base, path, size));
             segment.entries().startAt(size);
@@ -190,6 +193,15 @@ final class SegmentRecovery {
             segment.trim();
             segment.seal();
         }
+    }
+
+    /** The file's modification time, as in Kafka. Compaction renews that, so the beginning of the next segment limits it. */
+    private long lastAppendMs(Segment segment, long nextBase) throws IOException {
+        long firstMs = segment.facts().firstAppendMs();
+        long modifiedMs = Math.max(firstMs, files.modifiedMs(segment.file().path()));
+        long nextMs = nextBase == Long.MAX_VALUE ? modifiedMs : firstAppendMs(fileOf(directory, nextBase), nextBase);
+        // An empty segment has no time.
+        return nextMs > firstMs ? Math.min(modifiedMs, nextMs) : modifiedMs;
     }
 
     private long firstAppendMs(Path path, long base) throws IOException {

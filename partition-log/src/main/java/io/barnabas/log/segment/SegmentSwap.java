@@ -41,6 +41,7 @@ final class SegmentSwap {
                 .min()
                 .orElseThrow();
         Segment next = new Segment(fromOffset, file, index, config, Extent.empty(fromOffset), firstAppendMs);
+        old.forEach(next::inheritTimes);
         return Optional.of(new Replacement(log, old, index, file, next));
     }
 

@@ -59,8 +59,7 @@ final class LogUploader {
         if (first.baseOffset() < offset) {
             long bytes = offset < first.nextOffset() ? segments.bytesToSegmentEnd(offset) : 0;
             pending.set(
-                    0,
-                    new SegmentFacts(offset, first.nextOffset(), bytes, first.maxTimestamp(), first.firstAppendMs()));
+                    0, new SegmentFacts(offset, first.nextOffset(), bytes, first.newestMs(), first.firstAppendMs()));
         }
         return pending;
     }

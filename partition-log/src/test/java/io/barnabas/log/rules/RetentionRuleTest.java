@@ -32,13 +32,6 @@ class RetentionRuleTest {
     }
 
     @Test
-    void recordsWithoutTimestampsAgeFromTheFirstAppend() {
-        List<SegmentFacts> untimed =
-                List.of(new SegmentFacts(0, 10, 1000, -1, 100), new SegmentFacts(10, 20, 1, -1, 300));
-        assertThat(new RetentionRule(50, -1).startAfter(untimed, 0, 20, 200)).isEqualTo(10);
-    }
-
-    @Test
     void nothingAboveTheHighWatermarkGoes() {
         assertThat(new RetentionRule(50, -1).startAfter(THREE, 0, 25, 1000)).isEqualTo(20);
         assertThat(new RetentionRule(-1, 0).startAfter(THREE, 0, 15, 0)).isEqualTo(10);

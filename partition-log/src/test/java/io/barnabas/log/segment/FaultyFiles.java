@@ -58,6 +58,11 @@ final class FaultyFiles implements SegmentFiles {
     }
 
     @Override
+    public long modifiedMs(Path file) throws IOException {
+        return real.modifiedMs(file);
+    }
+
+    @Override
     public void rename(Path from, Path to) throws IOException {
         calls.add("rename " + from.getFileName() + " to " + to.getFileName());
         real.rename(from, to);

@@ -35,6 +35,11 @@ public class ForwardingFiles implements SegmentFiles {
     }
 
     @Override
+    public long modifiedMs(Path file) throws IOException {
+        return beneath.modifiedMs(file);
+    }
+
+    @Override
     public void rename(Path from, Path to) throws IOException {
         beneath.rename(from, to);
     }

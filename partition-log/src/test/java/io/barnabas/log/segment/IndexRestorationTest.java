@@ -205,16 +205,14 @@ class IndexRestorationTest {
             sink.clear();
             long end = written.getLast().header().nextOffset();
             try (SegmentLog log = SegmentLog.open(temp.resolve("log"), CONFIG, sink, end)) {
-                assertThat(log.facts().getFirst().maxTimestamp())
-                        .as("not read yet")
-                        .isEqualTo(Long.MAX_VALUE);
+                assertThat(log.facts().getFirst().newestMs()).as("not read yet").isEqualTo(Long.MAX_VALUE);
                 checkQueries(log, random);
                 restoreAll(log, index);
                 checkEntries(log, sink);
                 checkQueries(log, random);
                 SegmentMark mark = sink.markOf(0).orElseThrow();
                 assertThat(mark.nextOffset()).isEqualTo(log.facts().getFirst().nextOffset());
-                assertThat(mark.maxTimestamp()).isEqualTo(log.facts().getFirst().maxTimestamp());
+                assertThat(mark.maxTimestamp()).isEqualTo(log.facts().getFirst().newestMs());
             }
         }
     }

@@ -241,6 +241,11 @@ public final class PowerLossFiles implements SegmentFiles {
     }
 
     @Override
+    public long modifiedMs(Path file) throws IOException {
+        return createdMs(file);
+    }
+
+    @Override
     public synchronized void rename(Path from, Path to) throws IOException {
         powered();
         Inode file = names.get(from);

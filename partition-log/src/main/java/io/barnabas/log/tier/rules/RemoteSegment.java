@@ -63,7 +63,7 @@ public record RemoteSegment(
 
     /** The facts by which retention and compaction decide. */
     public SegmentFacts facts() {
-        long writtenMs = maxTimestamp < 0 ? name.uploadedMs() : Math.min(maxTimestamp, name.uploadedMs());
-        return new SegmentFacts(fromOffset, toOffset, recordBytes, maxTimestamp, writtenMs);
+        long newestMs = maxTimestamp < 0 ? name.uploadedMs() : maxTimestamp;
+        return new SegmentFacts(fromOffset, toOffset, recordBytes, newestMs, Math.min(newestMs, name.uploadedMs()));
     }
 }

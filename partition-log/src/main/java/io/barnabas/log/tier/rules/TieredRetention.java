@@ -72,7 +72,7 @@ public final class TieredRetention {
         List<SegmentFacts> aged = new ArrayList<>(segments);
         for (int i = 0; i + 1 < segments.size(); i++) {
             SegmentFacts one = segments.get(i);
-            if (one.maxTimestamp() > nowMs) {
+            if (one.newestMs() > nowMs) {
                 SegmentFacts next = segments.get(i + 1);
                 long closedMs = next.sizeInBytes() > 0 ? next.firstAppendMs() : one.firstAppendMs();
                 aged.set(
