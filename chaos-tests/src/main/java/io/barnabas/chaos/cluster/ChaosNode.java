@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -27,6 +28,8 @@ import java.util.stream.Stream;
  * For one thread at a time.
  */
 public final class ChaosNode {
+
+    private static final String JAVA_OPTIONS = "BARNABAS_JAVA_OPTS";
 
     private final int id;
     private final Path home;
@@ -49,7 +52,9 @@ public final class ChaosNode {
         this.launcher = launcher;
         this.network = network;
         this.disk = disk;
-        this.environment = environment;
+        this.environment = new TreeMap<>(environment);
+        String inherited = System.getenv().getOrDefault(JAVA_OPTIONS, "");
+        this.environment.put(JAVA_OPTIONS, "-ea " + environment.getOrDefault(JAVA_OPTIONS, inherited));
     }
 
     public int id() {
@@ -99,6 +104,10 @@ public final class ChaosNode {
             InetSocketAddress address = new InetSocketAddress(network.host(id), network.port(id, 0));
             process = Optional.of(NodeProcess.start(id, address, log(), network.inside(id, line)));
         }
+    }
+
+    boolean wasStarted() {
+        return process.isPresent();
     }
 
     /** Returns the process of the last start. */

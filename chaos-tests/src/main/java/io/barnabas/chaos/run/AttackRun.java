@@ -5,6 +5,8 @@ import io.barnabas.chaos.attack.Newcomers;
 import io.barnabas.chaos.attack.Target;
 import io.barnabas.chaos.cluster.ChaosCluster;
 import io.barnabas.chaos.cluster.ChaosNode;
+import io.barnabas.chaos.cluster.NodeLogs;
+import io.barnabas.chaos.rules.check.Judgement;
 import io.barnabas.chaos.rules.check.Report;
 import io.barnabas.chaos.rules.history.Replay;
 import io.barnabas.chaos.rules.timeline.LongestWaits;
@@ -122,6 +124,7 @@ public final class AttackRun {
     public Outcome run() throws InterruptedException {
         Path file = ChaosRun.journal(options.directory());
         boolean disks = options.attacks().stream().anyMatch(Attack::needsDisks);
+        Judgement internalErrors;
         try {
             Files.createDirectories(options.directory());
             try (Journal journal = new Journal(file);
@@ -141,6 +144,7 @@ public final class AttackRun {
                 Recorder recorder = new Recorder(System::nanoTime, journal);
                 recorder.started("attacks", SEED, NODES, System.currentTimeMillis());
                 runOn(cluster, recorder);
+                internalErrors = NodeLogs.internalErrors(List.of(cluster));
             }
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write " + file, e);
@@ -150,7 +154,7 @@ public final class AttackRun {
         List<Harm> harms = done.stream()
                 .map(one -> new Harm(one.attack(), one.ended(), waits.of(one.attack()), one.newcomerNs(), one.effect()))
                 .toList();
-        return new Outcome(harms, ChaosRun.examine(Journal.of(file)), recovered);
+        return new Outcome(harms, ChaosRun.examine(Journal.of(file)).with(List.of(internalErrors)), recovered);
     }
 
     /**

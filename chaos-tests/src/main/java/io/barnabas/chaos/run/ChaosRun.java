@@ -3,6 +3,7 @@ package io.barnabas.chaos.run;
 import io.barnabas.chaos.bucket.S3Server;
 import io.barnabas.chaos.cluster.ChaosCluster;
 import io.barnabas.chaos.cluster.NodeClock;
+import io.barnabas.chaos.cluster.NodeLogs;
 import io.barnabas.chaos.rules.Promises;
 import io.barnabas.chaos.rules.check.Examination;
 import io.barnabas.chaos.rules.check.Judgement;
@@ -171,6 +172,7 @@ public final class ChaosRun {
             Recorder recorder = new Recorder(System::nanoTime, journal, figures);
             recorder.started(options.name(), options.seed(), options.nodes(), System.currentTimeMillis());
             runOn(cluster, Optional.ofNullable(bucket), plan, recorder, figures);
+            judgements.add(NodeLogs.internalErrors(List.of(cluster)));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write " + file, e);
         } catch (InterruptedException e) {

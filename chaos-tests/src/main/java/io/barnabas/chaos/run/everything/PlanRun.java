@@ -3,6 +3,7 @@ package io.barnabas.chaos.run.everything;
 import io.barnabas.chaos.cluster.ChaosCluster;
 import io.barnabas.chaos.cluster.ClusterPair;
 import io.barnabas.chaos.cluster.NodeClock;
+import io.barnabas.chaos.cluster.NodeLogs;
 import io.barnabas.chaos.rules.check.Judgement;
 import io.barnabas.chaos.rules.everything.Action;
 import io.barnabas.chaos.rules.everything.Excuse;
@@ -14,6 +15,7 @@ import io.barnabas.net.Causes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -157,13 +159,16 @@ public final class PlanRun {
             topics.noteExpiry();
         }
         Observations.Copies copies = clusters.countCopies();
-        return GeneralChecks.of(new Observations(
+        List<Judgement> judgements = new ArrayList<>(GeneralChecks.of(new Observations(
                 List.copyOf(ledger.writes),
                 ledger.answers(clusters.producerIds()),
                 List.copyOf(ledger.excuses),
                 copies,
                 state,
                 List.copyOf(ledger.unresolved),
-                clusters.processes()));
+                clusters.processes())));
+        judgements.add(NodeLogs.internalErrors(
+                clusters.all().stream().map(Site::cluster).toList()));
+        return judgements;
     }
 }

@@ -2,6 +2,7 @@ package io.barnabas.chaos.run.standby;
 
 import io.barnabas.chaos.cluster.ChaosCluster;
 import io.barnabas.chaos.cluster.ClusterPair;
+import io.barnabas.chaos.cluster.NodeLogs;
 import io.barnabas.chaos.rules.check.Judgement;
 import io.barnabas.chaos.rules.standby.LagFigures;
 import io.barnabas.chaos.rules.standby.Round;
@@ -135,7 +136,9 @@ public final class StandbyRun {
             } finally {
                 rounds.stop();
             }
-            return new Outcome(pair.description(), figures, promises.judgements(), promises.lag(), troubles);
+            List<Judgement> judgements = new ArrayList<>(promises.judgements());
+            judgements.add(NodeLogs.internalErrors(List.of(pair.first(), pair.second())));
+            return new Outcome(pair.description(), figures, judgements, promises.lag(), troubles);
         }
     }
 
