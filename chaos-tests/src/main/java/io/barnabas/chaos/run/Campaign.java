@@ -70,16 +70,13 @@ final class Campaign {
      */
     boolean run() {
         follow();
-        commentary.note(faults.scenariosWithoutFault().stream()
-                .map(scenario -> "no fault was injected in " + scenario)
-                .toList());
         healAll();
         recorder.turnBegins("");
         waitUntil(System.nanoTime() + CALM_NS);
         return recovered;
     }
 
-    /** Returns the result of the check that {@link #run} has injected a fault. */
+    /** Returns the result of the check that {@link #run} has injected a fault of each scenario. */
     Judgement judgement() {
         return faults.judgement();
     }

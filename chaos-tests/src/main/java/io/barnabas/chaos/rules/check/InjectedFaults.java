@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Tracks which faults of a plan were injected, so that a run without any does not pass. For one thread. */
+/** Tracks which faults of a plan were injected, so that a scenario without any does not pass. For one thread. */
 public final class InjectedFaults {
 
     private final Plan plan;
@@ -45,7 +45,7 @@ public final class InjectedFaults {
     }
 
     /** Returns the names of the scenarios that had a turn but no fault, each with the reason. */
-    public List<String> scenariosWithoutFault() {
+    private List<String> scenariosWithoutFault() {
         return plan.scenarios().stream()
                 .filter(scenario -> !injected.contains(scenario))
                 .map(scenario -> scenario + " (" + reason(scenario) + ")")
@@ -56,12 +56,12 @@ public final class InjectedFaults {
         return reasons.getOrDefault(scenario, "the run ended before its turn");
     }
 
-    /** Returns a judgement that is undecided if no fault was injected. */
+    /** Returns a judgement that is undecided if a scenario has had a turn, but no fault. */
     public Judgement judgement() {
-        Findings findings = new Findings("the run injects a fault");
+        Findings findings = new Findings("each scenario injects a fault");
         findings.checked(injected.size());
-        if (injected.isEmpty()) {
-            findings.undecided("no fault was injected, so the run has not tested recovery: "
+        if (injected.isEmpty() || !scenariosWithoutFault().isEmpty()) {
+            findings.undecided("no fault was injected in "
                     + String.join(", ", scenariosWithoutFault())
                     + "; check the nodes' logs, and repeat the run with a longer --duration or on a less busy machine");
         }

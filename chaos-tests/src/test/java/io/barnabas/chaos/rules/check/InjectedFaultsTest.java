@@ -39,12 +39,18 @@ class InjectedFaultsTest {
     }
 
     @Test
-    void oneFaultSufficesAndAScenarioWithoutOneIsNamed() {
+    void eachScenarioNeedsOneFault() {
         faults.missed(FIRST, "the command timed out");
         faults.injected(SECOND);
 
+        assertThat(faults.judgement().undecided())
+                .singleElement()
+                .asString()
+                .contains("reassign (the command timed out)")
+                .doesNotContain("kill-each");
+
+        faults.injected(FIRST);
         assertThat(faults.judgement().passed()).isTrue();
-        assertThat(faults.scenariosWithoutFault()).containsExactly("reassign (the command timed out)");
     }
 
     @Test
