@@ -23,6 +23,7 @@ import io.barnabas.chaos.run.load.Journal;
 import io.barnabas.chaos.run.load.LoadContext;
 import io.barnabas.chaos.run.load.ProbeLoad;
 import io.barnabas.chaos.run.load.Recorder;
+import io.barnabas.chaos.run.load.ReplicaComparison;
 import io.barnabas.chaos.run.load.Workload;
 import io.barnabas.chaos.run.load.Workloads;
 import java.io.IOException;
@@ -352,6 +353,9 @@ public final class ChaosRun {
             }
             commentary.say("reading all records back");
             afterwards(workloads, workload -> () -> workload.readBack(READING), commentary);
+            if (recovered) {
+                judgements.add(ReplicaComparison.of(admin));
+            }
             if (trial.isPresent()) {
                 ClusterLoss loss = new ClusterLoss(cluster, bucket.orElseThrow(), commentary);
                 // A cluster that has not recovered has already failed the run, and this step would only wait for

@@ -7,6 +7,7 @@ import io.barnabas.chaos.rules.everything.FinalState;
 import io.barnabas.chaos.rules.everything.PlanTopic;
 import io.barnabas.chaos.rules.everything.RandomPlan;
 import io.barnabas.chaos.rules.everything.Write;
+import io.barnabas.chaos.run.load.ReplicaComparison;
 import io.barnabas.net.Causes;
 import java.io.IOException;
 import java.time.Duration;
@@ -84,11 +85,21 @@ final class FinalReader {
                     readRestored();
                     readStandby(reader);
                 }
+                compareReplicas();
                 inSync = reader.inSync(names::contains);
             } catch (ExecutionException | KafkaException | IOException e) {
                 failures.add("a request fails: " + Causes.message(e));
             }
             return new FinalState(reader.records(), isCommitted, saved, positions, inSync, schemas, copies, failures);
+        }
+    }
+
+    /** The manual warns that a replica on an old copy of its disk may use offsets again, without being detected. */
+    private void compareReplicas() throws InterruptedException {
+        if (ledger.excuses.stream().noneMatch(excuse -> excuse.kind() == Excuse.Kind.OUTDATED_DISK)) {
+            try (Admin admin = clusters.first().admin()) {
+                ledger.judgements.add(ReplicaComparison.of(admin));
+            }
         }
     }
 

@@ -1,5 +1,6 @@
 package io.barnabas.chaos.run.everything;
 
+import io.barnabas.chaos.rules.check.Judgement;
 import io.barnabas.chaos.rules.everything.Answers;
 import io.barnabas.chaos.rules.everything.EndOffset;
 import io.barnabas.chaos.rules.everything.Excuse;
@@ -37,6 +38,9 @@ final class Ledger {
     final Collection<String> unresolved = new ConcurrentLinkedQueue<>();
 
     final Collection<Restored> restored = new ConcurrentLinkedQueue<>();
+
+    /** The results of the checks that need a running cluster. */
+    final Collection<Judgement> judgements = new ConcurrentLinkedQueue<>();
 
     /** The time at which each client has sent its last successful request. */
     final Map<String, Long> progressMs = new ConcurrentHashMap<>();

@@ -167,6 +167,7 @@ public final class PlanRun {
                 state,
                 List.copyOf(ledger.unresolved),
                 clusters.processes())));
+        judgements.addAll(ledger.judgements);
         judgements.add(NodeLogs.internalErrors(
                 clusters.all().stream().map(Site::cluster).toList()));
         return judgements;
