@@ -9,6 +9,7 @@ import java.util.Set;
  * The answers that clients and the operator got during a plan, other than acknowledgements of records.
  *
  * @param endOffsets in the order of their requests
+ * @param rowChanges in the order in which they were sent
  * @param taken the keys that each topic's share group has received
  * @param producers the clients whose records have each producer id
  * @param firstLossMs the time at which the operator first did something that may lose records
@@ -18,6 +19,7 @@ public record Answers(
         List<Registration> registrations,
         List<Lookup> lookups,
         List<Success> successes,
+        List<RowChange> rowChanges,
         Map<String, Set<String>> taken,
         Map<Long, Set<String>> producers,
         long firstLossMs) {

@@ -17,6 +17,8 @@ public record Excuse(Kind kind, String topic, long untilMs, Set<String> kept) {
         DELETED,
         /** The records are older than the topic's retention. */
         EXPIRED,
+        /** An application has committed nothing for so long that its offsets may have expired. The topic is {@link #groupOf}. */
+        OFFSETS_EXPIRED,
         /** The operator chose to recover partitions, and the command announced a loss. */
         CHOSEN_RECOVERY,
         /** {@code status} advised that recovery. It covers only records that have lost a copy. */
@@ -30,7 +32,7 @@ public record Excuse(Kind kind, String topic, long untilMs, Set<String> kept) {
 
         /** Whether a log may have lost its end, so that transactions may be incomplete and offsets are used again. */
         public boolean isDamage() {
-            return this != DELETED && this != EXPIRED && this != FAILOVER;
+            return this != DELETED && this != EXPIRED && this != OFFSETS_EXPIRED && this != FAILOVER;
         }
     }
 
@@ -53,8 +55,13 @@ public record Excuse(Kind kind, String topic, long untilMs, Set<String> kept) {
                     case DELETED, EXPIRED, CHOSEN_RECOVERY -> true;
                     case ADVISED_RECOVERY, OUTDATED_DISK -> reduced.contains(write.key());
                     case QUORUM_RECOVERY -> !kept.contains(write.key()) || reduced.contains(write.key());
-                    case FAILOVER -> false;
+                    case FAILOVER, OFFSETS_EXPIRED -> false;
                 };
+    }
+
+    /** Returns the name under which the group that reads a topic is excused, which no topic has. */
+    public static String groupOf(String input) {
+        return "the group of " + input;
     }
 
     boolean covers(String name, long atMs) {

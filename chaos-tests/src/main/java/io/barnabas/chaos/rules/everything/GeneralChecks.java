@@ -18,7 +18,8 @@ public final class GeneralChecks {
                         NothingGoesBack.of(seen),
                         ReportsAreTrue.of(seen),
                         heals(seen),
-                        nodesRun(seen))
+                        nodesRun(seen),
+                        LastValuesKept.of(seen))
                 .map(Findings::judgement)
                 .toList();
     }

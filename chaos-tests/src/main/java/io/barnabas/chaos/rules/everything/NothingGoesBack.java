@@ -69,8 +69,10 @@ final class NothingGoesBack {
                 findings.checked();
                 int expected = input.offset() < position ? 1 : 0;
                 int copies = state.find(FinalState.COPY + write.key()).size();
-                // After a failover, an application may process its input again.
-                if (excuses.contains(Excuse.Kind.FAILOVER) ? copies < expected : copies != expected) {
+                boolean mayRepeat = excuses.contains(Excuse.Kind.FAILOVER)
+                        || seen.excuses(Excuse.groupOf(write.topic()), write.sentMs())
+                                .contains(Excuse.Kind.OFFSETS_EXPIRED);
+                if (mayRepeat ? copies < expected : copies != expected) {
                     write.report(
                             findings, "was processed " + copies + " times, and the group is at offset " + position);
                 }

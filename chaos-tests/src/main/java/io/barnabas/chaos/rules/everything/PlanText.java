@@ -20,6 +20,7 @@ public final class PlanText {
         List<String> lines = new ArrayList<>();
         lines.add("cluster seed=" + plan.seed() + " codec=" + plan.codec() + " max-value-bytes=" + plan.maxValueBytes()
                 + " balance=" + plan.balanceMode()
+                + (plan.aging().isScaled() ? " day-seconds=" + plan.aging().daySeconds() : "")
                 + field("features", joined(plan.features().stream().sorted().map(PlanText::word))));
         for (PlanTopic topic : plan.topics()) {
             lines.add(
@@ -97,10 +98,11 @@ public final class PlanText {
         String codec = line.required("codec");
         int maxValueBytes = line.number("max-value-bytes");
         String balance = line.required("balance");
+        Aging aging = line.fields.containsKey("day-seconds") ? new Aging(line.number("day-seconds")) : Aging.NONE;
         Set<RandomPlan.Feature> features = line.list("features")
                 .map(word -> constant(RandomPlan.Feature.values(), word))
                 .collect(Collectors.toSet());
-        return steps -> new RandomPlan(seed, codec, maxValueBytes, balance, features, topics, steps);
+        return steps -> new RandomPlan(seed, codec, maxValueBytes, balance, aging, features, topics, steps);
     }
 
     private static PlanTopic topic(Line line) {

@@ -16,6 +16,7 @@ public record RandomPlan(
         String codec,
         int maxValueBytes,
         String balanceMode,
+        Aging aging,
         Set<Feature> features,
         List<PlanTopic> topics,
         List<PlanStep> steps) {
@@ -134,6 +135,6 @@ public record RandomPlan(
     Optional<RandomPlan> with(List<PlanStep> others) {
         return validationError(features, topics, others).isPresent()
                 ? Optional.empty()
-                : Optional.of(new RandomPlan(seed, codec, maxValueBytes, balanceMode, features, topics, others));
+                : Optional.of(new RandomPlan(seed, codec, maxValueBytes, balanceMode, aging, features, topics, others));
     }
 }

@@ -32,6 +32,10 @@ public final class RandomPlans {
     /** An operator may need longer to decide on a failover than the link's requests need to time out. */
     private static final int DECISION_SECONDS = 35;
 
+    private static final Aging FAST_AGING = new Aging(1);
+    /** The last is longer than producers, transactional ids and offsets are kept. */
+    private static final List<Integer> ABSENCE_SECONDS = List.of(14, 14, 21, 21, 21, 28, 28, 70);
+
     private static final Set<Action> NEED_TIME = EnumSet.of(
             Action.START,
             Action.LOSE_DIRECTORY,
@@ -58,7 +62,9 @@ public final class RandomPlans {
     private enum Crisis {
         NONE,
         FAILOVER,
-        LOST_MAJORITY
+        LOST_MAJORITY,
+        /** Something is away for weeks, while a topic is compacted. */
+        ABSENCE
     }
 
     private final SplittableRandom random;
@@ -101,6 +107,8 @@ public final class RandomPlans {
 
     private RandomPlan draw(long seed, boolean upgrades) {
         Crisis crisis = any(List.of(Crisis.values()));
+        // An earlier release, and a mirror that takes over after a gap, are known to keep deleted keys.
+        boolean ages = !upgrades && crisis != Crisis.FAILOVER && (crisis == Crisis.ABSENCE || chance(30));
         if (chance(60)) {
             features.add(RandomPlan.Feature.SCHEMAS);
         }
@@ -108,8 +116,14 @@ public final class RandomPlans {
             features.add(RandomPlan.Feature.STANDBY);
         }
         TOPICS.forEach(name -> topics.add(topic(name, upgrades)));
+        if (ages) {
+            topics.addFirst(compacted(topics.removeFirst()));
+        }
         if (upgrades) {
             addUpgrade();
+        }
+        if (crisis == Crisis.ABSENCE) {
+            addAbsence();
         }
         for (Action action : actions(crisis)) {
             switch (action) {
@@ -125,6 +139,7 @@ public final class RandomPlans {
                 any(RandomPlan.CODECS),
                 any(VALUE_BYTES),
                 any(RandomPlan.balanceModes(features)),
+                ages ? FAST_AGING : Aging.NONE,
                 features,
                 topics,
                 steps);
@@ -137,6 +152,17 @@ public final class RandomPlans {
                 .collect(Collectors.toSet());
         // The setting may exceed the number of replicas, which then caps it.
         return new PlanTopic(name, any(PARTITIONS), replicas, random.nextInt(Math.max(2, replicas)) + 1, drawn);
+    }
+
+    /** Turns a topic into a replicated changelog. */
+    private PlanTopic compacted(PlanTopic topic) {
+        Set<PlanTopic.Feature> more = EnumSet.of(PlanTopic.Feature.COMPACTION);
+        more.addAll(topic.features());
+        if (chance(50)) {
+            more.add(PlanTopic.Feature.TRANSACTIONS);
+        }
+        return new PlanTopic(
+                topic.name(), topic.partitions(), any(List.of(2, 3, 3)), Math.min(2, topic.minInsync()), more);
     }
 
     /** Returns the actions of the turns. A plan with a crisis has fewer others, since that takes many steps. */
@@ -162,7 +188,7 @@ public final class RandomPlans {
         switch (crisis) {
             case FAILOVER -> actions.add(chance(80) ? Action.FAIL_OVER : Action.SWITCH_OVER);
             case LOST_MAJORITY -> actions.add(Action.RECOVER_QUORUM);
-            case NONE -> {}
+            case NONE, ABSENCE -> {}
         }
         return shuffled(actions);
     }
@@ -222,6 +248,19 @@ public final class RandomPlans {
             addWithSequels(Action.KILL, List.of(survivor));
             addAlone(Action.RECOVER_QUORUM, List.of(lost.getFirst()));
         }
+    }
+
+    /** A node is away, and sometimes the link, the bucket or the clients too. They return during the following turns. */
+    private void addAbsence() {
+        some(List.of(Action.ISOLATE_STANDBY, Action.UNMOUNT_BUCKET, Action.HANG_TRANSACTION), random.nextInt(2))
+                .forEach(action -> addWithSequels(action, List.of()));
+        if (chance(15)) {
+            addAlone(Action.STOP_CLIENTS, List.of());
+        }
+        addWithSequels(
+                any(List.of(Action.STOP, Action.KILL, Action.CUT_POWER, Action.FREEZE, Action.ISOLATE)),
+                List.of(usual));
+        steps.add(steps.removeLast().withPause(any(ABSENCE_SECONDS)));
     }
 
     private void addFailover() {

@@ -1,5 +1,7 @@
 package io.barnabas.chaos.run.everything;
 
+import io.barnabas.chaos.rules.everything.Aging;
+import io.barnabas.chaos.rules.everything.Excuse;
 import io.barnabas.chaos.rules.everything.FinalState;
 import io.barnabas.chaos.rules.everything.PlanTopic;
 import java.time.Duration;
@@ -18,13 +20,15 @@ final class Application implements Clients.Client {
     private static final Duration POLL = Duration.ofMillis(500);
 
     private final PlanTopic topic;
+    private final Duration offsetsRetention;
     private final Ledger ledger;
     private final KafkaConsumer<String, byte[]> consumer;
     private final KafkaProducer<String, byte[]> producer;
     private boolean isInitialized;
 
-    Application(PlanTopic topic, String bootstrap, Ledger ledger) {
+    Application(PlanTopic topic, Aging aging, String bootstrap, Ledger ledger) {
         this.topic = topic;
+        this.offsetsRetention = aging.of(Aging.Scaled.OFFSETS_RETENTION_MINUTES);
         this.ledger = ledger;
         this.producer = TopicWriter.producer(bootstrap, topic.copies(), "none");
         this.consumer = LogReader.consumer(
@@ -47,6 +51,9 @@ final class Application implements Clients.Client {
         ConsumerRecords<String, byte[]> input = consumer.poll(POLL);
         if (!input.isEmpty()) {
             long sentMs = ledger.nowMs();
+            if (sentMs - ledger.progressMs.getOrDefault(name(topic), 0L) >= offsetsRetention.toMillis()) {
+                ledger.excuses.add(new Excuse(Excuse.Kind.OFFSETS_EXPIRED, Excuse.groupOf(topic.name()), sentMs));
+            }
             producer.beginTransaction();
             for (ConsumerRecord<String, byte[]> record : input) {
                 var _ = producer.send(

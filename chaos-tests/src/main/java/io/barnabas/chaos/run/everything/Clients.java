@@ -95,7 +95,9 @@ final class Clients implements AutoCloseable {
         for (PlanTopic topic : plan.topics()) {
             if (topic.has(PlanTopic.Feature.APPLICATION)) {
                 runners.add(new Runner(
-                        Role.APPLICATION, Application.name(topic), () -> new Application(topic, primary(), ledger)));
+                        Role.APPLICATION,
+                        Application.name(topic),
+                        () -> new Application(topic, plan.aging(), primary(), ledger)));
             }
             if (topic.has(PlanTopic.Feature.QUEUE)) {
                 Set<String> taken = ledger.taken(topic.name());

@@ -217,7 +217,10 @@ final class FinalReader {
             standby.resolveConflict(PassingClients.NEW_TOPIC);
         }
         Set<String> doubtful = plan.topics().stream()
-                .filter(topic -> topic.has(PlanTopic.Feature.RETENTION) || isDeleted(topic.name()))
+                .filter(topic -> topic.has(PlanTopic.Feature.RETENTION)
+                        || (topic.has(PlanTopic.Feature.COMPACTION)
+                                && plan.aging().isScaled())
+                        || isDeleted(topic.name()))
                 .map(PlanTopic::name)
                 .collect(Collectors.toSet());
         boolean isCurrent = standby.awaitCurrent(!doubtful.isEmpty());

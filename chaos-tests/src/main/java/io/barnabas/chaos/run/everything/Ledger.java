@@ -4,6 +4,7 @@ import io.barnabas.chaos.rules.check.Judgement;
 import io.barnabas.chaos.rules.everything.Answers;
 import io.barnabas.chaos.rules.everything.EndOffset;
 import io.barnabas.chaos.rules.everything.Excuse;
+import io.barnabas.chaos.rules.everything.RowChange;
 import io.barnabas.chaos.rules.everything.Write;
 import java.time.Duration;
 import java.util.Collection;
@@ -17,6 +18,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
@@ -30,6 +32,7 @@ final class Ledger {
     private static final Duration POLL = Duration.ofMillis(100);
 
     final Collection<Write> writes = new ConcurrentLinkedQueue<>();
+    final Collection<AtomicReference<RowChange>> rowChanges = new ConcurrentLinkedQueue<>();
     final Collection<EndOffset> endOffsets = new ConcurrentLinkedQueue<>();
     final Collection<Answers.Registration> registrations = new ConcurrentLinkedQueue<>();
     final Collection<Answers.Lookup> lookups = new ConcurrentLinkedQueue<>();
@@ -155,6 +158,7 @@ final class Ledger {
                 List.copyOf(registrations),
                 List.copyOf(lookups),
                 List.copyOf(successes),
+                rowChanges.stream().map(AtomicReference::get).toList(),
                 taken,
                 clients,
                 firstLossMs.get());

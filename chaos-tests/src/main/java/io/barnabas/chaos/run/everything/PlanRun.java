@@ -53,6 +53,7 @@ public final class PlanRun {
                 "link.lag.max.ms", Long.toString(Standby.MAX_LAG.toMillis()),
                 "schema.registry.listener", "0.0.0.0:" + Registry.PORT,
                 "group.initial.rebalance.delay.ms", "0"));
+        settings.putAll(plan.aging().nodeSettings());
         settings.putAll(more);
     }
 

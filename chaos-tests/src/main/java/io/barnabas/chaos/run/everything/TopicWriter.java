@@ -2,6 +2,7 @@ package io.barnabas.chaos.run.everything;
 
 import io.barnabas.chaos.rules.everything.PlanTopic;
 import io.barnabas.chaos.rules.everything.RandomPlan;
+import io.barnabas.chaos.rules.everything.RowChange;
 import io.barnabas.chaos.rules.everything.Write;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -16,12 +17,17 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** The idempotent or transactional producer of a topic. Each record has its own key, so compaction must keep it. */
+/**
+ * The idempotent or transactional producer of a topic. Each record has its own key, so compaction must keep it. A compacted topic
+ * also gets {@link Rows}.
+ */
 final class TopicWriter implements Clients.Client {
 
     private static final long PAUSE_MS = 125;
     private static final int BYTES_PER_MS = 200;
     private static final int RECORDS_PER_TRANSACTION = 4;
+    private static final int ROW_CHANGES = 2;
+    private static final int AGING_ROW_CHANGES = 20;
 
     private final RandomPlan plan;
     private final PlanTopic topic;
@@ -29,6 +35,7 @@ final class TopicWriter implements Clients.Client {
     private final SplittableRandom random;
     private final KafkaProducer<String, byte[]> producer;
     private final String sender;
+    private final Rows rows;
     private boolean isInitialized;
 
     /** The end of the pause that limits the bytes per second. It is taken between transactions, which would otherwise time out. */
@@ -42,6 +49,7 @@ final class TopicWriter implements Clients.Client {
         this.sender = topic.has(PlanTopic.Feature.TRANSACTIONS) ? topic.name() : ledger.newSender();
         this.producer =
                 producer(bootstrap, topic.has(PlanTopic.Feature.TRANSACTIONS) ? topic.name() : "", plan.codec());
+        this.rows = new Rows(topic, producer, ledger, random);
     }
 
     static String name(PlanTopic topic) {
@@ -72,6 +80,7 @@ final class TopicWriter implements Clients.Client {
         }
         if (!topic.has(PlanTopic.Feature.TRANSACTIONS)) {
             send(this::acknowledge);
+            changeRowsAndPause();
             return;
         }
         if (!isInitialized) {
@@ -79,16 +88,23 @@ final class TopicWriter implements Clients.Client {
             isInitialized = true;
         }
         Collection<Write> writes = new ConcurrentLinkedQueue<>();
+        // Compaction removes a commit marker only after all records of its transaction.
+        boolean hasOnlyRows = topic.has(PlanTopic.Feature.COMPACTION) && random.nextBoolean();
         producer.beginTransaction();
         for (int i = 0; i < RECORDS_PER_TRANSACTION; i++) {
-            send(writes::add);
+            if (!hasOnlyRows) {
+                send(writes::add);
+            }
+            changeRowsAndPause();
         }
         if (random.nextInt(5) > 0) {
             producer.commitTransaction();
+            rows.endTransaction(RowChange.Outcome.COMMITTED);
             writes.forEach(this::acknowledge);
         } else {
             writes.forEach(
                     write -> ledger.writes.add(new Write(write.key(), topic.name(), -1, -1, write.sentMs(), true)));
+            rows.endTransaction(RowChange.Outcome.ABORTED);
             producer.abortTransaction();
         }
     }
@@ -98,7 +114,7 @@ final class TopicWriter implements Clients.Client {
         ledger.progressMs.put(name(topic), write.sentMs());
     }
 
-    private void send(Consumer<Write> acknowledged) throws InterruptedException {
+    private void send(Consumer<Write> acknowledged) {
         String key = ledger.newKey(sender);
         byte[] value = new byte[random.nextInt(8) == 0 ? 0 : random.nextInt(plan.maxValueBytes() + 1)];
         random.nextBytes(value);
@@ -121,11 +137,13 @@ final class TopicWriter implements Clients.Client {
                         false));
             }
         });
-        if (topic.has(PlanTopic.Feature.COMPACTION)) {
-            // Gives compaction something to remove.
-            var _ = producer.send(new ProducerRecord<>(topic.name(), "repeated-" + random.nextInt(4), new byte[1]));
-        }
         nextMs = Math.max(nextMs, sentMs) + value.length / BYTES_PER_MS;
+    }
+
+    private void changeRowsAndPause() throws InterruptedException {
+        if (topic.has(PlanTopic.Feature.COMPACTION)) {
+            rows.change(plan.aging().isScaled() ? AGING_ROW_CHANGES : ROW_CHANGES);
+        }
         Thread.sleep(PAUSE_MS);
     }
 

@@ -1,5 +1,6 @@
 package io.barnabas.chaos.run.everything;
 
+import io.barnabas.chaos.rules.everything.Aging;
 import io.barnabas.chaos.rules.everything.Excuse;
 import io.barnabas.chaos.rules.everything.PlanStep;
 import io.barnabas.chaos.rules.everything.PlanTopic;
@@ -32,6 +33,9 @@ final class Topics {
     private static final Duration RETENTION = Duration.ofSeconds(40);
     private static final String COPY_RATE = "replica.catchup.bytes.per.second";
     private static final int FAST_BYTES_PER_SECOND = 100 << 20;
+    /** Compaction would be too slow for a segment each second if records were larger. */
+    private static final int SMALL_VALUE_BYTES = 10_000;
+
     private static final Duration SETUP = Duration.ofSeconds(60);
 
     /** The time in which all nodes learn of a change. */
@@ -55,6 +59,9 @@ final class Topics {
 
     /** The times since which topics are known to keep their records. */
     private final Map<String, Long> keptSinceMs = new HashMap<>();
+
+    /** The aging of tombstones. A new link and the last consumer read whole topics, and must not miss any. */
+    private Aging tombstones = Aging.NONE;
 
     /** A topic that has replaced a deleted one, and that all running nodes have known since a time. */
     private record Successor(Uuid id, long sinceMs) {}
@@ -100,15 +107,20 @@ final class Topics {
                 clusters.first(),
                 admin -> firstIds.putAll(
                         ids(admin, plan.topics().stream().map(PlanTopic::name).toList())));
+        tombstones = plan.aging();
+        if (tombstones.isScaled()) {
+            for (PlanTopic topic : plan.topicsWith(PlanTopic.Feature.COMPACTION)) {
+                ensure(topic);
+            }
+        }
     }
 
     private void configure(Site site, Admin admin) throws InterruptedException, ExecutionException {
         if (!plan.topicsWith(PlanTopic.Feature.TIERING).isEmpty()) {
-            set(
-                    admin,
-                    ConfigResource.Type.BROKER,
-                    "",
-                    Map.of("storage.url", site.bucket().url(), "storage.backup.interval.ms", "1000"));
+            Map<String, String> storage =
+                    new TreeMap<>(Map.of("storage.url", site.bucket().url(), "storage.backup.interval.ms", "1000"));
+            storage.putAll(plan.aging().storageSettings());
+            set(admin, ConfigResource.Type.BROKER, "", storage);
         }
         for (PlanTopic topic : plan.topicsWith(PlanTopic.Feature.QUEUE)) {
             set(
@@ -139,6 +151,16 @@ final class Topics {
         if (topic.has(PlanTopic.Feature.TIERING)) {
             settings.putAll(
                     Map.of("remote.storage.enable", "true", "local.retention.ms", "3000", "segment.ms", "5000"));
+        }
+        if (topic.has(PlanTopic.Feature.COMPACTION) && plan.aging().isScaled()) {
+            settings.put(
+                    "delete.retention.ms",
+                    Long.toString(tombstones
+                            .of(Aging.Scaled.LOG_CLEANER_DELETE_RETENTION_MS)
+                            .toMillis()));
+            if (plan.maxValueBytes() <= SMALL_VALUE_BYTES) {
+                settings.put("segment.ms", "1000");
+            }
         }
         return settings;
     }
@@ -254,7 +276,7 @@ final class Topics {
         }
     }
 
-    /** Finds out from the healthy cluster whether the doubtful deletions have happened. */
+    /** Finds out from the healthy cluster whether the doubtful deletions have happened, and prepares the last reading. */
     void resolveDeletions() throws InterruptedException {
         Map<String, Uuid> ids = new HashMap<>();
         attempt(clusters.primary(), admin -> ids.putAll(ids(admin, halfDeleted)));
@@ -269,6 +291,7 @@ final class Topics {
                 ledger.excuses.add(new Excuse(Excuse.Kind.DELETED, topic, successor.sinceMs()));
             }
         });
+        tombstones = Aging.NONE;
         noteDeletions();
         for (PlanTopic topic : plan.topics()) {
             ensure(topic);

@@ -24,6 +24,7 @@ class GeneralChecksTest {
     private static final int REPORTS_ARE_TRUE = 4;
     private static final int HEALS = 5;
     private static final int NODES_RUN = 6;
+    private static final int LAST_VALUES = 7;
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
 
     private final List<Write> writes = new ArrayList<>(List.of(new Write("r1", "orders", 0, 5, 1_000, false)));
@@ -42,7 +43,14 @@ class GeneralChecksTest {
     private final List<FinalState.Copy> copies = new ArrayList<>();
     private final Map<Integer, String> schemas = new HashMap<>();
     private final Answers answers = new Answers(
-            ends, new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new HashMap<>(), new HashMap<>(), 4_000);
+            ends,
+            new ArrayList<>(),
+            new ArrayList<>(),
+            new ArrayList<>(),
+            new ArrayList<>(),
+            new HashMap<>(),
+            new HashMap<>(),
+            4_000);
     private boolean isHealthy = true;
 
     private static List<FinalState.Position> at(long... offsets) {
@@ -260,6 +268,60 @@ class GeneralChecksTest {
         excuse(Excuse.Kind.EXPIRED, "orders", 1_000);
         assertThat(broken()).isEmpty();
         ends.addAll(List.of(new EndOffset(ORDERS, 1, 6, 500), new EndOffset(ORDERS, 1, 0, 2_000)));
+        assertThat(broken()).containsExactly(NOTHING_GOES_BACK);
+    }
+
+    private void changeRow(boolean isTombstone, long offset, RowChange.Outcome outcome) {
+        answers.rowChanges().add(new RowChange("row", "orders", isTombstone, 1_000, offset, outcome));
+    }
+
+    private List<Integer> brokenWithRowAt(long... offsets) {
+        records.put("row", at(offsets));
+        return broken();
+    }
+
+    @Test
+    void aKeyHasItsLastCommittedValue() {
+        changeRow(false, 10, RowChange.Outcome.COMMITTED);
+        changeRow(false, 11, RowChange.Outcome.COMMITTED);
+        changeRow(false, 12, RowChange.Outcome.ABORTED);
+        changeRow(true, 13, RowChange.Outcome.ABORTED);
+        assertThat(brokenWithRowAt(10, 11)).isEmpty();
+        assertThat(brokenWithRowAt(11)).isEmpty();
+        assertThat(brokenWithRowAt(10)).containsExactly(LAST_VALUES);
+        assertThat(brokenWithRowAt(12)).containsExactly(LAST_VALUES);
+        assertThat(brokenWithRowAt()).containsExactly(LAST_VALUES);
+        excuse(Excuse.Kind.EXPIRED, "orders", 1_000);
+        assertThat(broken()).isEmpty();
+    }
+
+    @Test
+    void aDeletedKeyStaysDeleted() {
+        changeRow(false, 10, RowChange.Outcome.COMMITTED);
+        changeRow(true, 11, RowChange.Outcome.COMMITTED);
+        assertThat(brokenWithRowAt()).isEmpty();
+        assertThat(brokenWithRowAt(10, 11)).isEmpty();
+        assertThat(brokenWithRowAt(10)).containsExactly(LAST_VALUES);
+    }
+
+    @Test
+    void aChangeWithoutAnAnswerMayHaveHappened() {
+        changeRow(false, 10, RowChange.Outcome.COMMITTED);
+        changeRow(false, 11, RowChange.Outcome.UNKNOWN);
+        changeRow(true, -1, RowChange.Outcome.COMMITTED);
+        assertThat(brokenWithRowAt()).isEmpty();
+        assertThat(brokenWithRowAt(10)).isEmpty();
+        assertThat(brokenWithRowAt(11)).isEmpty();
+    }
+
+    @Test
+    void anApplicationWhoseOffsetsHaveExpiredMayRepeatItsInputButNotSkipIt() {
+        positions.put(ORDERS, 6L);
+        records.put("copy-r1", at(0, 1));
+        assertThat(broken()).containsExactly(NOTHING_GOES_BACK);
+        excuse(Excuse.Kind.OFFSETS_EXPIRED, Excuse.groupOf("orders"), 5_000);
+        assertThat(broken()).isEmpty();
+        records.remove("copy-r1");
         assertThat(broken()).containsExactly(NOTHING_GOES_BACK);
     }
 
