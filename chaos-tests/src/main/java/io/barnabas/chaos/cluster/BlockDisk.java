@@ -3,7 +3,10 @@ package io.barnabas.chaos.cluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -31,7 +34,12 @@ final class BlockDisk extends NodeDisk {
     private static final int PAGES_WRITTEN_BACK = 3;
     private static final int LAST_PAGES = 4;
 
+    private static final Duration CRAWL_FROZEN = Duration.ofMillis(250);
+    private static final Duration CRAWL_THAWED = Duration.ofMillis(15);
+
     private final Path memory;
+    private volatile boolean crawls;
+    private volatile CompletableFuture<Void> crawling = CompletableFuture.completedFuture(null);
 
     private BlockDisk(Path directory, Path memory) {
         super(directory);
@@ -149,8 +157,33 @@ final class BlockDisk extends NodeDisk {
         HostCommand.run("fsfreeze", "--unfreeze", directory().toString());
     }
 
+    /** Lets writes pass only about four times a second, until {@link #stopCrawling}. */
+    void crawl() {
+        if (!isMounted()) {
+            throw new HostCommandException(directory() + " is not mounted");
+        }
+        crawls = true;
+        crawling = CompletableFuture.runAsync(
+                () -> FileSystemCalls.stutter(directory(), CRAWL_FROZEN, CRAWL_THAWED, () -> crawls),
+                task -> Thread.ofPlatform().daemon().start(task));
+    }
+
+    /** @throws CompletionException when the disk could not be slowed down */
+    void stopCrawling() {
+        crawls = false;
+        crawling.join();
+    }
+
+    /** Makes every write and sync fail until {@link #reconnect}, as ext4 does after an error of its device. Reads still work. */
+    void turnReadOnly() {
+        HostCommand.run(
+                "mount", "-o", "remount,errors=remount-ro,abort", directory().toString());
+    }
+
     @Override
     public void close() {
+        crawls = false;
+        crawling.exceptionally(_ -> null).join();
         unmountAbove(memory);
         HostCommand.attempt("umount", "-l", memory.toString());
     }

@@ -29,6 +29,9 @@ import java.util.stream.Stream;
  */
 public final class ChaosNode {
 
+    /** The words that a node logs when it ends because it cannot write its metadata. */
+    public static final String METADATA_FAILED = "stops: the metadata directory";
+
     private static final String JAVA_OPTIONS = "BARNABAS_JAVA_OPTS";
 
     private final int id;
@@ -179,7 +182,7 @@ public final class ChaosNode {
     public boolean hasFailedSinceFill() {
         try (InputStream in = Files.newInputStream(log())) {
             in.skipNBytes(logBytesAtFill);
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8).contains("stops: the metadata directory");
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8).contains(METADATA_FAILED);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read " + log(), e);
         }
@@ -255,6 +258,20 @@ public final class ChaosNode {
 
     public void letDiskGoOn() {
         blockDisk().goOn();
+    }
+
+    /** Delays every write until {@link #speedDiskUp}. Needs a block disk. */
+    public void slowDiskDown() {
+        blockDisk().crawl();
+    }
+
+    public void speedDiskUp() {
+        blockDisk().stopCrawling();
+    }
+
+    /** Makes writes fail until {@link #reconnectDisk}. Needs a block disk. */
+    public void makeDiskReadOnly() {
+        blockDisk().turnReadOnly();
     }
 
     private BlockDisk blockDisk() {

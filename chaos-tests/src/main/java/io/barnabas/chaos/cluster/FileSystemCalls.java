@@ -1,15 +1,23 @@
 package io.barnabas.chaos.cluster;
 
 import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 
-/** The system calls that simulate a power cut. No command of Debian's base system makes them, so libc is called. */
+/** The system calls that simulate a power cut or a slow disk. No command of Debian's base system makes them, so libc is called. */
 final class FileSystemCalls {
 
     /** _IOR('X', 125, __u32) of linux/fs.h. */
     private static final long SHUTDOWN = 0x8004_587DL;
 
+    /** FIFREEZE and FITHAW of linux/fs.h. */
+    private static final long FREEZE = 0xC004_5877L;
+
+    private static final long THAW = 0xC004_5878L;
     /** SYNC_FILE_RANGE_WAIT_BEFORE, _WRITE and _WAIT_AFTER. */
     private static final int WRITE_AND_WAIT = 7;
 
@@ -51,6 +59,24 @@ final class FileSystemCalls {
     static void writeBack(Path path, long position, long length) {
         call(path, "write back", (file, _) ->
                 (int) Libc.SYNC_FILE_RANGE.invokeExact(file, position, length, WRITE_AND_WAIT));
+    }
+
+    /**
+     * Freezes and thaws a mounted file system in turn, while a condition holds. Needs root.
+     *
+     * @throws HostCommandException when the kernel refuses
+     */
+    static void stutter(Path mountPoint, Duration frozen, Duration thawed, BooleanSupplier continues) {
+        call(mountPoint, "freeze", (file, _) -> {
+            int result = 0;
+            while (result == 0 && continues.getAsBoolean()) {
+                result = (int) Libc.IOCTL.invokeExact(file, FREEZE, MemorySegment.NULL);
+                LockSupport.parkNanos(frozen.toNanos());
+                result |= (int) Libc.IOCTL.invokeExact(file, THAW, MemorySegment.NULL);
+                LockSupport.parkNanos(thawed.toNanos());
+            }
+            return result;
+        });
     }
 
     /** A system call on an open file, which returns 0 on success. */

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** The action of a step. Each is allowed in any state, so that a plan stays valid when steps are removed. */
+/** The action of a step. Each is allowed in nearly any state, so that a plan stays valid when steps are removed. */
 public enum Action {
     KILL(Kind.FAULT, Need.NODES),
     STOP(Kind.FAULT, Need.NODES),
@@ -24,6 +24,10 @@ public enum Action {
     CRASH_STANDBY(Kind.FAULT, Need.STANDBY),
     /** A producer dies in a transaction. It has written to each topic, or to the output of the topic's application. */
     HANG_TRANSACTION(Kind.FAULT),
+
+    HANG_DISK(Kind.LASTING_FAULT, Need.NODES),
+    SLOW_DISK(Kind.LASTING_FAULT, Need.NODES),
+    READ_ONLY_DISK(Kind.LASTING_FAULT, Need.NODES),
 
     /** Restarts a node on an empty disk, and keeps the real one. */
     EMPTY_MOUNT(Kind.MISTAKE, Need.NODES),
@@ -82,6 +86,8 @@ public enum Action {
 
     public enum Kind {
         FAULT,
+        /** Stays to the end of the plan, while new clients must be served. */
+        LASTING_FAULT,
         MISTAKE,
         OPERATION,
         /** Has an effect only once in a plan. */
@@ -129,6 +135,11 @@ public enum Action {
     /** Whether the manual promises that clients can write while the action is carried out, if there is no fault. */
     public boolean keepsTopicsAvailable() {
         return kind == Kind.OPERATION || this == SLOW_COPIES || this == FAST_COPIES || this == APPLY;
+    }
+
+    /** Whether the action touches no process and no disk. A process that waits for a hung disk cannot even be killed. */
+    boolean canFollowLastingFault() {
+        return keepsTopicsAvailable() && this != DECOMMISSION && this != RESTORE_TOPIC;
     }
 
     /** Returns the actions of which one usually follows a few steps later, on the same node. */

@@ -49,6 +49,8 @@ public record PlanStep(
     }
 
     boolean isHarmful() {
-        return action.kind() == Action.Kind.FAULT || action.kind() == Action.Kind.MISTAKE;
+        return action.kind() == Action.Kind.FAULT
+                || action.kind() == Action.Kind.LASTING_FAULT
+                || action.kind() == Action.Kind.MISTAKE;
     }
 }

@@ -78,6 +78,7 @@ public record RandomPlan(
             return Optional.of("the plan has no fault and no mistake");
         }
         boolean hasJoined = false;
+        boolean hasLastingFault = false;
         boolean isUpgraded = !features.contains(Feature.UPGRADE);
         for (PlanStep step : steps) {
             hasJoined |= step.action() == Action.JOIN;
@@ -89,6 +90,10 @@ public record RandomPlan(
             if (affected.isEmpty()) {
                 return Optional.of("the plan has no topic '" + step.topic() + "'");
             }
+            if (hasLastingFault && !step.action().canFollowLastingFault()) {
+                return Optional.of(line + " cannot follow a lasting fault of a disk");
+            }
+            hasLastingFault |= step.action().kind() == Action.Kind.LASTING_FAULT;
             if (!hasJoined && step.nodes().contains(MAX_NODES)) {
                 return Optional.of(line + " needs an earlier step 'join'");
             }

@@ -64,7 +64,9 @@ public final class RandomPlans {
         FAILOVER,
         LOST_MAJORITY,
         /** Something is away for weeks, while a topic is compacted. */
-        ABSENCE
+        ABSENCE,
+        /** A disk fails for good, after all other faults have ended. */
+        FAILING_DISK
     }
 
     private final SplittableRandom random;
@@ -81,6 +83,8 @@ public final class RandomPlans {
     /** The node that keeps its disk, so that the cluster can always be recovered. */
     private final int spared;
 
+    private final Crisis crisis;
+
     private int nodes = RandomPlan.FIRST_NODES;
     private int turn;
 
@@ -94,6 +98,7 @@ public final class RandomPlans {
         }
         // The manual warns that a founder on an empty disk may begin a second cluster.
         spared = isGrown ? 1 : all.getLast();
+        crisis = any(List.of(Crisis.values()));
     }
 
     public static RandomPlan of(long seed) {
@@ -106,7 +111,6 @@ public final class RandomPlans {
     }
 
     private RandomPlan draw(long seed, boolean upgrades) {
-        Crisis crisis = any(List.of(Crisis.values()));
         // An earlier release, and a mirror that takes over after a gap, are known to keep deleted keys.
         boolean ages = !upgrades && crisis != Crisis.FAILOVER && (crisis == Crisis.ABSENCE || chance(30));
         if (chance(60)) {
@@ -125,7 +129,7 @@ public final class RandomPlans {
         if (crisis == Crisis.ABSENCE) {
             addAbsence();
         }
-        for (Action action : actions(crisis)) {
+        for (Action action : actions()) {
             switch (action) {
                 case RECOVER_QUORUM -> addLostMajority();
                 case FAIL_OVER -> addFailover();
@@ -134,6 +138,9 @@ public final class RandomPlans {
             steps.addAll(sequels.getOrDefault(turn++, List.of()));
         }
         sequels.tailMap(turn).values().forEach(steps::addAll);
+        if (crisis == Crisis.FAILING_DISK) {
+            addFailingDisk();
+        }
         return new RandomPlan(
                 seed,
                 any(RandomPlan.CODECS),
@@ -154,19 +161,20 @@ public final class RandomPlans {
         return new PlanTopic(name, any(PARTITIONS), replicas, random.nextInt(Math.max(2, replicas)) + 1, drawn);
     }
 
-    /** Turns a topic into a replicated changelog. */
+    /** Turns a topic into a changelog that accepts writes while a node is away. */
     private PlanTopic compacted(PlanTopic topic) {
         Set<PlanTopic.Feature> more = EnumSet.of(PlanTopic.Feature.COMPACTION);
         more.addAll(topic.features());
         if (chance(50)) {
             more.add(PlanTopic.Feature.TRANSACTIONS);
         }
+        int replicas = any(List.of(2, 3, 3));
         return new PlanTopic(
-                topic.name(), topic.partitions(), any(List.of(2, 3, 3)), Math.min(2, topic.minInsync()), more);
+                topic.name(), topic.partitions(), replicas, Math.min(replicas - 1, topic.minInsync()), more);
     }
 
     /** Returns the actions of the turns. A plan with a crisis has fewer others, since that takes many steps. */
-    private List<Action> actions(Crisis crisis) {
+    private List<Action> actions() {
         boolean isCalm = crisis == Crisis.NONE;
         List<Action> actions = new ArrayList<>(some(ofKind(Action.Kind.FAULT), isCalm ? random.nextInt(1, 3) : 1));
         if (isCalm && chance(50)) {
@@ -188,7 +196,7 @@ public final class RandomPlans {
         switch (crisis) {
             case FAILOVER -> actions.add(chance(80) ? Action.FAIL_OVER : Action.SWITCH_OVER);
             case LOST_MAJORITY -> actions.add(Action.RECOVER_QUORUM);
-            case NONE, ABSENCE -> {}
+            case NONE, ABSENCE, FAILING_DISK -> {}
         }
         return shuffled(actions);
     }
@@ -263,6 +271,13 @@ public final class RandomPlans {
         steps.add(steps.removeLast().withPause(any(ABSENCE_SECONDS)));
     }
 
+    private void addFailingDisk() {
+        addAlone(chance(50) ? Action.HANG_DISK : any(ofKind(Action.Kind.LASTING_FAULT)), List.of(usual));
+        // The probes take their own time.
+        steps.add(steps.removeLast().withPause(0));
+        some(CHANGE_METADATA, random.nextInt(2)).forEach(action -> add(action, nodesBut(usual)));
+    }
+
     private void addFailover() {
         DISTURB_LINK.stream().filter(_ -> chance(50)).forEach(action -> addWithSequels(action, List.of()));
         maybeStopClients();
@@ -318,7 +333,7 @@ public final class RandomPlans {
                 : targets.stream().map(List::of).toList();
         for (List<Integer> target : each) {
             // Without its sequel, a fault lasts until the end of the plan.
-            if (!action.sequels().isEmpty() && chance(85)) {
+            if (!action.sequels().isEmpty() && (crisis == Crisis.FAILING_DISK || chance(85))) {
                 sequels.computeIfAbsent(turn + random.nextInt(3), _ -> new ArrayList<>())
                         .add(step(any(action.sequels()), target));
             }

@@ -65,6 +65,7 @@ final class Healing {
     /** Returns whether the cluster has become healthy. */
     boolean run() throws InterruptedException {
         site.bucket().mount();
+        machines.repairDisks();
         for (int node : machines.installed()) {
             machines.reconnect(node);
             machines.thaw(node);

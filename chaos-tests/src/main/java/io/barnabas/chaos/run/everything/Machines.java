@@ -1,6 +1,8 @@
 package io.barnabas.chaos.run.everything;
 
 import io.barnabas.chaos.cluster.ChaosCluster;
+import io.barnabas.chaos.cluster.ChaosNode;
+import io.barnabas.chaos.rules.everything.Action;
 import io.barnabas.chaos.rules.everything.Observations;
 import io.barnabas.chaos.rules.everything.RandomPlan;
 import io.barnabas.chaos.rules.plan.Link;
@@ -49,6 +51,9 @@ final class Machines {
 
     private final List<Long> crashesMs = new ArrayList<>();
     private final List<String> failures = new ArrayList<>();
+    /** The repairs of the disks that have lasting faults. */
+    private final Map<Integer, Runnable> diskRepairs = new HashMap<>();
+
     private int starts;
 
     Machines(ChaosCluster cluster, Ledger ledger, Commentary commentary) {
@@ -84,9 +89,9 @@ final class Machines {
         return running.equals(installed) && areReachable();
     }
 
-    /** Whether the nodes that run can reach each other. */
+    /** Whether the nodes that run can reach each other, and none lags because of its disk. */
     boolean areReachable() {
-        return frozen.isEmpty() && disconnected.isEmpty();
+        return frozen.isEmpty() && disconnected.isEmpty() && diskRepairs.isEmpty();
     }
 
     /** Whether the nodes that run can reach each other, and can write. */
@@ -214,6 +219,39 @@ final class Machines {
         } finally {
             cluster.node(node).letDiskGoOn();
         }
+    }
+
+    /** Gives a node's disk a fault that lasts until {@link #repairDisks}. */
+    void failDisk(int node, Action fault) {
+        ChaosNode machine = cluster.node(node);
+        switch (fault) {
+            case HANG_DISK -> {
+                machine.stallDisk();
+                diskRepairs.put(node, machine::letDiskGoOn);
+            }
+            case SLOW_DISK -> {
+                machine.slowDiskDown();
+                diskRepairs.put(node, machine::speedDiskUp);
+            }
+            case READ_ONLY_DISK -> {
+                allowEnd(node, ChaosNode.METADATA_FAILED);
+                // A node that is still starting names the file that it cannot write.
+                if (!machine.serves()) {
+                    allowEnd(node, machine.data().toString());
+                }
+                machine.makeDiskReadOnly();
+                diskRepairs.put(node, () -> {
+                    kill(node);
+                    machine.reconnectDisk();
+                });
+            }
+            default -> throw new IllegalArgumentException(fault + " is not a lasting fault");
+        }
+    }
+
+    void repairDisks() {
+        diskRepairs.values().forEach(Runnable::run);
+        diskRepairs.clear();
     }
 
     void disconnect(int node, Set<Link> links, LinkCondition condition) {

@@ -71,6 +71,7 @@ final class Operator {
             case CUT_POWER -> machines.cutPower(step.nodes(), draw());
             case UNMOUNT_BUCKET -> site.bucket().unmount();
             case MOUNT_BUCKET -> site.bucket().mount();
+            case HANG_DISK, SLOW_DISK, READ_ONLY_DISK -> new LastingFault(clusters, step).inject();
             case JOIN -> machines.join();
             case MOVE -> operations.move(step);
             case SET_REPLICAS -> operations.setReplicas(step);

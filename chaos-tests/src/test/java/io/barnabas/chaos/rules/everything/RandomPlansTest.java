@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.seeds.Seeds;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -65,15 +66,33 @@ class RandomPlansTest {
     }
 
     @Test
+    void onlyOperationsFollowALastingFault() {
+        List<String> lines = new ArrayList<>(START);
+        lines.addAll(List.of("hang-disk nodes=1", "balance"));
+        assertThat(PlanText.parse(lines).steps()).hasSize(2);
+        lines.add("fill-disk nodes=1");
+        assertThatThrownBy(() -> PlanText.parse(lines)).hasMessageContaining("cannot follow a lasting fault");
+    }
+
+    @Test
     void aValueThatCannotWorkIsRefused() {
         Map.of(
-                        "replicas=1>replicas=9", "line 2: replicas must be from 1 to 3",
-                        "partitions=1>partitions=-1", "line 2: partitions must be from 1",
-                        "codec=none>codec=brotli", "codec must be one of",
-                        "balance=off>balance=off features=grown", "balance must be one of [heal, all]",
-                        "bytes=10>bytes=2000000000", "max-value-bytes must be from 0",
-                        "pause=1>pause=-1", "line 3: pause must be from 0",
-                        "pause=1>pause=5s", "line 3: a number is not a whole one without a unit")
+                        "replicas=1>replicas=9",
+                        "line 2: replicas must be from 1 to 3",
+                        "partitions=1>partitions=-1",
+                        "line 2: partitions must be from 1",
+                        "codec=none>codec=brotli",
+                        "codec must be one of",
+                        "balance=off>balance=off features=grown",
+                        "balance must be one of [heal, all]",
+                        "bytes=10>bytes=2000000000",
+                        "max-value-bytes must be from 0",
+                        "balance=off>balance=off day-seconds=0",
+                        "line 1: day-seconds must be from 1",
+                        "pause=1>pause=-1",
+                        "line 3: pause must be from 0",
+                        "pause=1>pause=5s",
+                        "line 3: a number is not a whole one without a unit")
                 .forEach((change, cause) -> {
                     String[] texts = change.split(">", 2);
                     assertThatThrownBy(() -> PlanText.parse(

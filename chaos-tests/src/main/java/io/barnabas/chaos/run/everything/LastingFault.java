@@ -1,0 +1,99 @@
+package io.barnabas.chaos.run.everything;
+
+import io.barnabas.chaos.rules.check.Findings;
+import io.barnabas.chaos.rules.check.NewClientsServed;
+import io.barnabas.chaos.rules.check.Place;
+import io.barnabas.chaos.rules.everything.Action;
+import io.barnabas.chaos.rules.everything.Answers;
+import io.barnabas.chaos.rules.everything.PlanStep;
+import io.barnabas.chaos.rules.everything.PlanText;
+import io.barnabas.chaos.run.load.ProbeRounds;
+import java.time.Duration;
+import java.util.Set;
+import org.apache.kafka.clients.admin.Admin;
+
+/** Injects a lasting fault of a disk. If it is the cluster's only problem, new clients must be served meanwhile. */
+record LastingFault(Clusters clusters, PlanStep step) {
+
+    /** The time within which the cluster must work around a disk. */
+    private static final Duration FAILOVER = Duration.ofSeconds(15);
+
+    /** The time that the cluster gets to recover from earlier steps. */
+    private static final Duration RECOVERY = Duration.ofSeconds(30);
+
+    private static final Duration PAUSE = Duration.ofSeconds(2);
+
+    void inject() throws InterruptedException {
+        Findings findings =
+                new Findings("with one failing disk, new producers, groups and transactions are served after "
+                        + FAILOVER.toSeconds() + " s");
+        Site site = clusters.first();
+        if (step.nodes().size() == 1 && becomesHealthy()) {
+            try (Admin admin = site.cluster().admin();
+                    ProbeRounds probes = new ProbeRounds(admin, site.cluster().addresses())) {
+                probe(probes, findings);
+            }
+            if (step.action() != Action.SLOW_DISK && isReportedHealthy()) {
+                clusters.ledger().successes.add(new Answers.Success("status, after " + PlanText.line(step), false));
+            }
+        } else {
+            clusters.commentary().say("  the cluster has further problems, so new clients are not probed");
+            failDisks();
+        }
+        clusters.ledger().judgements.add(findings.judgement());
+    }
+
+    private void probe(ProbeRounds probes, Findings findings) throws InterruptedException {
+        ProbeRounds.Round before = probes.run(LogReader.TIMEOUT);
+        before.failures().forEach(failure -> findings.broken("before the fault, " + failure, Place.of("cluster")));
+        failDisks();
+        // Only a write reveals the fault, and the plan's clients may not write to this disk.
+        probes.run(Duration.ZERO);
+        Thread.sleep(FAILOVER);
+        // The first round has measured how busy the machine is.
+        ProbeRounds.Round during =
+                probes.run(NewClientsServed.LIMIT.plus(before.longestWait().multipliedBy(2)));
+        findings.checked(during.probes());
+        during.failures()
+                .forEach(failure ->
+                        findings.broken("after '" + PlanText.line(step) + "', " + failure, Place.of("cluster")));
+        clusters.commentary()
+                .say("  new clients have waited for up to "
+                        + before.longestWait().toMillis() + " ms before the fault, and "
+                        + during.longestWait().toMillis() + " ms with it");
+    }
+
+    private void failDisks() {
+        Set.copyOf(step.nodes()).forEach(node -> clusters.first().machines().failDisk(node, step.action()));
+    }
+
+    private boolean becomesHealthy() throws InterruptedException {
+        Site site = clusters.first();
+        Machines machines = site.machines();
+        // After these events, a healthy cluster may have fewer voters, or refuse writes.
+        if (clusters.hasFailedOver()
+                || site.recoveries().hasRecovered()
+                || !site.disks().withoutMetadata().isEmpty()
+                || !machines.members().equals(machines.installed())
+                || !site.terminal().unfinished("node decommission").isEmpty()) {
+            return false;
+        }
+        long deadlineMs = clusters.ledger().nowMs() + RECOVERY.toMillis();
+        machines.awaitServing(machines.members());
+        while (machines.areWell()
+                && machines.areUnhindered()
+                && clusters.ledger().nowMs() < deadlineMs) {
+            if (machines.members().stream()
+                            .allMatch(node -> site.cluster().node(node).serves())
+                    && isReportedHealthy()) {
+                return true;
+            }
+            Thread.sleep(PAUSE);
+        }
+        return false;
+    }
+
+    private boolean isReportedHealthy() throws InterruptedException {
+        return clusters.first().terminal().run("status", Terminal.Wait.USUAL).exit() == 0;
+    }
+}
