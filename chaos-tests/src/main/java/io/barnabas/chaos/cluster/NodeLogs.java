@@ -3,6 +3,7 @@ package io.barnabas.chaos.cluster;
 import io.barnabas.chaos.rules.check.Findings;
 import io.barnabas.chaos.rules.check.Judgement;
 import io.barnabas.chaos.rules.check.Place;
+import io.barnabas.tasks.InternalErrors;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -12,9 +13,6 @@ import java.util.stream.Stream;
 
 /** Checks the logs of nodes, each of which has the output of all starts of its node. */
 public final class NodeLogs {
-
-    /** The nodes log every unexpected exception with these words. */
-    private static final String INTERNAL_ERROR = "Internal error in ";
 
     private NodeLogs() {}
 
@@ -32,7 +30,7 @@ public final class NodeLogs {
         for (Path log : logs) {
             // A killed node may leave half a character, which would not be valid in UTF-8.
             try (Stream<String> lines = Files.lines(log, StandardCharsets.ISO_8859_1)) {
-                lines.filter(line -> line.contains(INTERNAL_ERROR))
+                lines.filter(line -> line.contains(InternalErrors.LOG_PREFIX))
                         .findFirst()
                         .ifPresent(line -> findings.broken(log + ": " + line, Place.of("cluster")));
                 findings.checked();

@@ -17,7 +17,7 @@ class NodeLogsTest {
 
     @Test
     void anInternalErrorBeforeTheLastStartFailsTheRun() throws IOException {
-        Path log = Files.writeString(directory.resolve("node.log"), "ERROR the disk is full\n");
+        Path log = Files.writeString(directory.resolve("output"), "ERROR the disk is full\n");
         Files.write(log, new byte[] {(byte) 0xc3}, StandardOpenOption.APPEND);
         assertThat(NodeLogs.internalErrorsIn(List.of(log)).passed()).isTrue();
 
