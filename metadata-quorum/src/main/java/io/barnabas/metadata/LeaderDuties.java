@@ -123,7 +123,8 @@ final class LeaderDuties implements AutoCloseable {
         dialAbsentNodes(division);
         boolean mayLead = mayLead();
         if (!mayLead && division.getInfo().isLeader() && steppingDown.isDone()) {
-            steppingDown = quorum.stepDown();
+            // The followers of a slow disk have the whole log, so one of them need not wait for an election timeout.
+            steppingDown = isLeftBehind() ? quorum.resignLeadership() : quorum.stepDown();
         }
         if (!mayLead || !division.getInfo().isLeaderReady()) {
             return;
@@ -138,7 +139,11 @@ final class LeaderDuties implements AutoCloseable {
     }
 
     private boolean mayLead() {
-        return network.mayLead() && quorum.disk() != MetadataDisk.LEFT_BEHIND;
+        return network.mayLead() && !isLeftBehind();
+    }
+
+    private boolean isLeftBehind() {
+        return quorum.disk() == MetadataDisk.LEFT_BEHIND;
     }
 
     /**
@@ -168,7 +173,7 @@ final class LeaderDuties implements AutoCloseable {
      */
     private void settle(RaftServer.Division division) {
         DivisionInfo info = division.getInfo();
-        if (!network.reachesMajority()) {
+        if (!network.reachesMajority() || isLeftBehind()) {
             adaptiveTimeout.excuse(clockMs.getAsLong());
         }
         int factor = Math.max(
