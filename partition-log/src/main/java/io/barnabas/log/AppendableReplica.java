@@ -13,11 +13,11 @@ public interface AppendableReplica {
 
     /**
      * Appends one record batch (magic 2), on the leader. The bytes from position to limit must be one whole batch and stay
-     * unchanged until the replica has run {@code release}.
+     * unchanged.
      *
      * @param producer is asked before the first batch of a transaction is stored; the producer's later batches wait behind
      *     it
-     * @param release run when the replica no longer needs the bytes, which may be long after the future has completed; may be
+     * @param release run when their memory need not be counted, which may be long after the future has completed; may be
      *     run more than once, and on any thread
      * @return completes as {@code acks} asks; never exceptionally: a failure is an {@link AppendOutcome.Refused}
      */

@@ -21,12 +21,14 @@ public record LedPartition(
      * @param isAlive whether its node is heard
      * @param keepsUp whether it has durably what was committed a moment ago
      * @param lacksRoom whether its disk is full while the leader's is not, so that it should not lead
+     * @param offset the offset up to which its disk has the log; -1 when that is unknown
+     * @param leaderOffset the same for the leader's disk
      */
-    public record Follower(boolean isAlive, boolean keepsUp, boolean lacksRoom) {
+    public record Follower(boolean isAlive, boolean keepsUp, boolean lacksRoom, long offset, long leaderOffset) {
 
-        /** Creates a follower that has room. */
+        /** Creates a follower that has room, and all that the leader has stored. */
         public Follower(boolean isAlive, boolean keepsUp) {
-            this(isAlive, keepsUp, false);
+            this(isAlive, keepsUp, false, 0, 0);
         }
     }
 

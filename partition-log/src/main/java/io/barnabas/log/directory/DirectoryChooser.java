@@ -40,12 +40,17 @@ final class DirectoryChooser {
         if (online.size() == 1) {
             return online.getFirst();
         }
-        List<DirectoryChoice.Candidate> candidates = online.stream()
-                .map(directory -> new DirectoryChoice.Candidate(
-                        directory.id(),
-                        reserved.getOrDefault(directory, 0) + places.count(directory.id()),
-                        directory.space().roomBytes()))
+        List<LogDirectory> usable = online.stream()
+                .filter(directory ->
+                        directory.isResponsive() && directory.space().roomBytes() > 0)
                 .toList();
+        List<DirectoryChoice.Candidate> candidates = (usable.isEmpty() ? online : usable)
+                .stream()
+                        .map(directory -> new DirectoryChoice.Candidate(
+                                directory.id(),
+                                reserved.getOrDefault(directory, 0) + places.count(directory.id()),
+                                directory.space().roomBytes()))
+                        .toList();
         return DirectoryChoice.choose(candidates)
                 .flatMap(id -> online.stream()
                         .filter(directory -> directory.id().equals(id))

@@ -27,6 +27,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import org.rocksdb.Env;
+import org.rocksdb.Priority;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -92,6 +94,10 @@ public final class LogDirectories implements Closeable {
     }
 
     private void openAll() throws IOException {
+        // All databases of the process share RocksDB's threads. The two on a hung disk must not take them all.
+        for (Priority pool : List.of(Priority.HIGH, Priority.LOW)) {
+            Env.getDefault().incBackgroundThreadsIfNeeded(2 * directories.size() + 1, pool);
+        }
         for (LogDirectory directory : online()) {
             try {
                 Files.createDirectories(directory.partitions());
@@ -509,7 +515,7 @@ public final class LogDirectories implements Closeable {
     }
 
     /** Checks whether a log directory can still be written; takes it offline when not. */
-    void check(LogDirectory directory) {
+    public void check(LogDirectory directory) {
         if (closed || !directory.isOnline()) {
             return;
         }

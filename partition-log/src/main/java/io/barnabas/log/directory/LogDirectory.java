@@ -53,6 +53,7 @@ public final class LogDirectory {
     private volatile @Nullable LogIndex index;
     private volatile @Nullable ReplicaStates states;
     private volatile boolean hasNewStates;
+    private volatile boolean isResponsive = true;
     private @Nullable FileChannel probe;
     private final AtomicLong probesWanted = new AtomicLong();
     private long probesPassed;
@@ -146,6 +147,15 @@ public final class LogDirectory {
     /** Why the directory is offline; empty when it is online. */
     public Optional<String> offline() {
         return Optional.ofNullable(offline);
+    }
+
+    /** Sets whether the disk has had no long delays of late. New replicas prefer such a disk. */
+    public void setResponsive(boolean responsive) {
+        isResponsive = responsive;
+    }
+
+    boolean isResponsive() {
+        return isResponsive;
     }
 
     boolean isOnline() {

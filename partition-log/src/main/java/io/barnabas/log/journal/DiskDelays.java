@@ -21,6 +21,15 @@ public final class DiskDelays {
     /** Two seconds: the age from which an fsync may be the beginning of a hang. */
     private static final int LONG_SYNC = 4;
 
+    /** Twice as many, so that a disk has not stalled while a similar one is still {@linkplain #isResponsive responsive}. */
+    private static final int STALLED_INTERVALS = 2 * SLOW_INTERVALS;
+
+    /** Five seconds: the age from which a write blocks the disk. */
+    private static final int LONG_WRITE = 10;
+
+    /** Eight seconds, so that a leader on such a disk gives way before it takes its follower for lagging. */
+    private static final int UNWRITABLE = 16;
+
     /** The turn of a writer that has no round under way. */
     static final long IDLE = -1;
 
@@ -29,11 +38,18 @@ public final class DiskDelays {
     /** The syncs of segments that are under way, each with the number of samples before its start. */
     private final Map<Thread, Long> syncs = new ConcurrentHashMap<>();
 
+    /** The same for the writes of batches outside of rounds. */
+    private final Map<Thread, Long> writes = new ConcurrentHashMap<>();
+
     private volatile long samples;
+    private volatile boolean isStalled;
+    private volatile boolean isBlocked;
+    private volatile boolean isUnwritable;
     private volatile boolean isHung;
     private volatile boolean isSlow;
     private volatile long longSyncAt = -WINDOW;
     private long lastTurn = IDLE;
+    private long turnAge;
 
     /** One bit for each interval of the window, set if a write has waited throughout. */
     private int waits;
@@ -51,6 +67,19 @@ public final class DiskDelays {
         syncs.remove(Thread.currentThread());
     }
 
+    /** Notes that this thread begins a write for which batches wait, with its sync if they wait for that too. */
+    public void writeBegins() {
+        writes.put(Thread.currentThread(), samples);
+    }
+
+    public void writeEnded() {
+        writes.remove(Thread.currentThread());
+    }
+
+    private long oldestAge(Map<Thread, Long> begun) {
+        return samples - begun.values().stream().min(Long::compare).orElse(samples);
+    }
+
     /**
      * Takes a sample. Called by one thread, every {@link #SAMPLE_MS}.
      *
@@ -58,9 +87,11 @@ public final class DiskDelays {
      */
     void sample(long turn) {
         long now = samples;
-        long age = now - syncs.values().stream().min(Long::compare).orElse(now);
+        turnAge = turn != IDLE && turn == lastTurn ? turnAge + 1 : 0;
+        long writeAge = Math.max(turnAge, oldestAge(writes));
+        long age = Math.max(writeAge, oldestAge(syncs));
         // With log.flush=async no write waits for an fsync, which may have gigabytes to write.
-        boolean hasWaited = turn != IDLE && turn == lastTurn || flushMode == FlushMode.SYNC && age > 0;
+        boolean hasWaited = writeAge > 0 || flushMode == FlushMode.SYNC && age > 0;
         waits = (waits << 1 | (hasWaited ? 1 : 0)) & ((1 << WINDOW) - 1);
         lastTurn = turn;
         if (age >= LONG_SYNC) {
@@ -69,9 +100,27 @@ public final class DiskDelays {
         samples = now + 1;
         isSlow = age >= WINDOW || Integer.bitCount(waits) >= SLOW_INTERVALS;
         isHung = age >= WINDOW;
+        isStalled = isHung || Integer.bitCount(waits) >= STALLED_INTERVALS;
+        isBlocked = writeAge >= LONG_WRITE || (isBlocked && (turn != IDLE || !writes.isEmpty()));
+        isUnwritable = (flushMode == FlushMode.SYNC ? age : writeAge) >= UNWRITABLE;
     }
 
-    /** Whether a sync of segments has not returned for ten seconds. */
+    /** Whether the disk hangs, or has held up writes for six of the last ten seconds. */
+    public boolean isStalled() {
+        return isStalled;
+    }
+
+    /** Whether a write has taken five seconds, and the disk has not worked off its writes since. */
+    public boolean isBlocked() {
+        return isBlocked;
+    }
+
+    /** Whether the disk hangs so that it takes no records. With {@code log.flush=async}, a hung fsync alone does not cause that. */
+    public boolean isUnwritable() {
+        return isUnwritable;
+    }
+
+    /** Whether a write or a sync has not returned for ten seconds. */
     public boolean isHung() {
         return isHung;
     }

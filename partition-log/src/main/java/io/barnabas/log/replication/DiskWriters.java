@@ -8,6 +8,7 @@ import io.barnabas.log.journal.DiskThreads;
 import io.barnabas.log.journal.DiskWriter;
 import io.barnabas.log.journal.JournaledWrite;
 import io.barnabas.log.metrics.LogMetrics;
+import io.barnabas.tasks.RunningTask;
 import io.barnabas.tasks.Task;
 import io.barnabas.tasks.TaskRunner;
 import java.io.IOException;
@@ -21,10 +22,14 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,6 +56,8 @@ final class DiskWriters implements AutoCloseable {
     /** The journals from before the start that are still needed. No new one begins in their directories. */
     private final Map<LogDirectory, JournalRecovery> left = new ConcurrentHashMap<>();
 
+    private final Set<LogDirectory> stalled = ConcurrentHashMap.newKeySet();
+    private final List<RunningTask> probes = new CopyOnWriteArrayList<>();
     private final ScheduledExecutorService timer = TaskRunner.newThreads("log-disk-timer", 2);
 
     /** @param afterRound as for {@link DiskWriter} */
@@ -137,24 +144,63 @@ final class DiskWriters implements AutoCloseable {
         releaseJournals();
     }
 
-    /** Begins to watch for slow disks. {@code onHang} runs when one begins to hang. */
-    void watchDelays(Runnable onHang) {
+    /** Begins to watch for slow disks. {@code onStall} gets each sample of a stalled disk, until it is responsive again. */
+    void watchDelays(BiConsumer<LogDirectory, DiskDelays> onStall) {
         Duration interval = Duration.ofMillis(DiskDelays.SAMPLE_MS);
         config.tasks()
                 .start(
-                        new Task("measuring the delays of the disks", interval, () -> sampleDelays(onHang)).delayed(),
+                        new Task("measuring the delays of the disks", interval, () -> sampleDelays(onStall)).delayed(),
                         timer);
     }
 
-    private void sampleDelays(Runnable onHang) {
+    private void sampleDelays(BiConsumer<LogDirectory, DiskDelays> onStall) {
         writers.forEach((directory, writer) -> {
-            boolean wasHung = writer.delays().isHung();
             writer.sampleDelays();
-            if (!wasHung && writer.delays().isHung()) {
-                onHang.run();
-                LOG.warn("an fsync in {} has not returned for 10 s; check the disk", directory);
+            DiskDelays delays = writer.delays();
+            directory.setResponsive(delays.isResponsive());
+            if ((delays.isStalled() || delays.isBlocked()) && stalled.add(directory)) {
+                LOG.warn("the disk of {} hangs or is very slow; other replicas take over where they can", directory);
+            }
+            if (stalled.contains(directory)) {
+                onStall.accept(directory, delays);
+                if (delays.isResponsive() && !delays.isBlocked()) {
+                    stalled.remove(directory);
+                    LOG.info("the disk of {} responds again", directory);
+                }
             }
         });
+    }
+
+    /** See {@link ReplicaHost#startProbes}. */
+    void startProbes() {
+        for (LogDirectory directory : directories.online()) {
+            DiskDelays delays =
+                    writers.computeIfAbsent(directory, this::newWriter).delays();
+            Task.Step probe = () -> {
+                delays.syncBegins();
+                try {
+                    directories.check(directory);
+                } finally {
+                    delays.syncEnded();
+                }
+            };
+            probes.add(config.tasks()
+                    .start(new Task("probing the disk of " + directory, STEP_TIME, probe).delayed(), "log-disk-probe"));
+        }
+    }
+
+    /** Whether a disk is {@linkplain DiskDelays#isBlocked blocked}. On a node with one disk, producers wait instead. */
+    boolean refusesBatches(LogDirectory directory) {
+        return config.directories().size() > 1 && is(directory, DiskDelays::isBlocked);
+    }
+
+    boolean isHung(LogDirectory directory) {
+        return is(directory, DiskDelays::isHung);
+    }
+
+    private boolean is(LogDirectory directory, Predicate<DiskDelays> condition) {
+        DiskWriter writer = writers.get(directory);
+        return writer != null && condition.test(writer.delays());
     }
 
     /** Whether all disks are {@linkplain DiskDelays#isResponsive responsive}. */
@@ -212,8 +258,10 @@ final class DiskWriters implements AutoCloseable {
     public void close() {
         timer.shutdown();
         try {
-            CompletableFuture.allOf(
-                            writers.values().stream().map(DiskWriter::close).toArray(CompletableFuture[]::new))
+            CompletableFuture.allOf(Stream.concat(
+                                    probes.stream().map(RunningTask::stop),
+                                    writers.values().stream().map(DiskWriter::close))
+                            .toArray(CompletableFuture[]::new))
                     .get(CLOSE_TIMEOUT_MS, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -1,6 +1,5 @@
 package io.barnabas.log.replication;
 
-import io.barnabas.log.FlushMode;
 import io.barnabas.log.NetworkCondition;
 import io.barnabas.log.metrics.FailoverCause;
 import io.barnabas.log.replication.rules.DiskWatch;
@@ -51,6 +50,9 @@ final class ElectionTimer {
 
     /** @param electionTimeoutNs how long a follower waits for its leader to announce itself again */
     void tick(long nowNs, long electionTimeoutNs) {
+        if (driver.stall().isSuspended()) {
+            return;
+        }
         if (driver.state().role() instanceof Leading) {
             keepMajority();
             keepWriting(nowNs);
@@ -67,11 +69,8 @@ final class ElectionTimer {
             driver.happen(new Event.LeaderLost());
         }
         // Before the metadata has told of the partition, the replica does not know how many copies a record needs.
-        boolean mayWin = nowNs - yieldsUntilNs >= 0
-                && !disk.standsStill()
-                && !yieldsToOtherDisks()
-                && replica.mayStand()
-                && hearsMajority();
+        boolean mayWin = nowNs - yieldsUntilNs >= 0 && !disk.standsStill() && replica.mayStand() && hearsMajority();
+
         if (candidacy.isDue(clock.at(nowNs), electionTimeoutNs, replica.preference(), this::mayStand)) {
             clock.step();
             boolean stands = mayWin && driver.members().isVoter(driver.state().self());
@@ -104,11 +103,7 @@ final class ElectionTimer {
     private void keepWriting(long nowNs) {
         ReplicaState state = driver.state();
         if (disk.standsStill(
-                        state.log().syncedOffset(),
-                        state.highWatermark(),
-                        driver.log().queueTurns(),
-                        nowNs)
-                || yieldsToOtherDisks()) {
+                state.log().syncedOffset(), state.highWatermark(), driver.log().queueTurns(), nowNs)) {
             LOG.warn("{}: resigning as leader because its disk does not respond", replica);
             driver.resignAtOnce();
         }
@@ -145,19 +140,6 @@ final class ElectionTimer {
         return environment.hasResponsiveDisks().test(node) && !driver.space().isFull(node)
                 ? StallRule.Peer.WORKS
                 : StallRule.Peer.CANNOT_STORE;
-    }
-
-    /**
-     * Whether an fsync hangs, and the other replicas can elect a leader and commit without this one. With {@code
-     * log.flush=async} the offsets show neither, because the page cache still takes records. A new epoch needs an fsync on each
-     * replica that takes part, so giving way to disks that hang too would stop a partition that still works.
-     */
-    private boolean yieldsToOtherDisks() {
-        if (environment.flushMode() != FlushMode.ASYNC || !driver.log().isDiskHung()) {
-            return false;
-        }
-        return StallRule.canCommit(
-                driver.state(), member -> environment.hasResponsiveDisks().test(member.node()));
     }
 
     private boolean hearsMajority() {

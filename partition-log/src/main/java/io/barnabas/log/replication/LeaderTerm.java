@@ -133,6 +133,14 @@ final class LeaderTerm {
         }
     }
 
+    /** Also refuses those that wait only for the leader's disk. */
+    void refuseAll(AppendRefusal reason, String message) {
+        refuseWaiting(reason, message);
+        while (!leaderOnly.isEmpty()) {
+            leaderOnly.remove().outcome().complete(new AppendOutcome.Refused(reason, message));
+        }
+    }
+
     void trimAt(long startOffset, CompletableFuture<TrimOutcome> outcome) {
         trims.add(new WantedTrim(startOffset, outcome));
     }
@@ -213,13 +221,19 @@ final class LeaderTerm {
         Members members = state.stored().members();
         for (ReplicaId member : members.all()) {
             if (member.node() != state.self().node()) {
-                boolean keepsUp = synced.getOrDefault(member, -1L) >= watermarkBefore
-                        && !space.countsAsBehind(member.node(), members.isVoter(member));
+                long stored = synced.getOrDefault(member, -1L);
+                boolean keepsUp =
+                        stored >= watermarkBefore && !space.countsAsBehind(member.node(), members.isVoter(member));
                 boolean lacksRoom = space.isFull(member.node())
                         && !space.isFull(state.self().node());
                 followers.merge(
                         member.node(),
-                        new LedPartition.Follower(isAlive.test(member.node()), keepsUp, lacksRoom),
+                        new LedPartition.Follower(
+                                isAlive.test(member.node()),
+                                keepsUp,
+                                lacksRoom,
+                                stored,
+                                state.log().syncedOffset()),
                         (one, other) -> one.keepsUp() ? one : other);
             }
         }
@@ -230,10 +244,7 @@ final class LeaderTerm {
     void end(AppendRefusal reason, String message) {
         streams.values().forEach(FollowerStream::end);
         streams.clear();
-        refuseWaiting(reason, message);
-        while (!leaderOnly.isEmpty()) {
-            leaderOnly.remove().outcome().complete(new AppendOutcome.Refused(reason, message));
-        }
+        refuseAll(reason, message);
         trims.forEach(wanted -> wanted.outcome().complete(new TrimOutcome.Refused(reason, message)));
         trims.clear();
         if (handOver != null) {

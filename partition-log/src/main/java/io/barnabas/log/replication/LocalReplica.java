@@ -209,6 +209,11 @@ final class LocalReplica implements DelegatingReplica, KeptReplica {
         }
     }
 
+    /** Has the node check the partition's members. */
+    void noteChange() {
+        changed.set();
+    }
+
     /** @param stable the last stable offset */
     void committed(long offset, long stable) {
         // In this order, a reader that finds the high watermark current finds the last stable offset current too.

@@ -9,7 +9,7 @@ import java.util.List;
  *
  * @param header the header, with the offset and the leader epoch that the batch has in this log
  * @param bytes the whole batch as it came; its header may differ from {@code header}
- * @param release run when the bytes are in the file
+ * @param release run when the bytes are in the file, or wait for a disk that hangs
  */
 record LogBatch(BatchHeader header, ByteBuffer bytes, Runnable release) {
 

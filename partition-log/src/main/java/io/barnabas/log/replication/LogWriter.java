@@ -163,6 +163,7 @@ final class LogWriter implements DiskLog {
         CompletableFuture<Void> noted = CompletableFuture.completedFuture(null);
         long end;
         int truncations;
+        setting.disk().delays().writeBegins();
         changing.lock();
         try {
             operations = queue.take();
@@ -184,6 +185,7 @@ final class LogWriter implements DiskLog {
             return false;
         } finally {
             changing.unlock();
+            setting.disk().delays().writeEnded();
         }
         // While the recovery point is being written this thread serves other logs, whose first batches share a sync
         // with those of this one.

@@ -76,6 +76,16 @@ public interface PartitionHost extends AutoCloseable {
         return false;
     }
 
+    /** The log directories in which a write or a sync has not returned for ten seconds. Never blocks. */
+    default List<Path> hungDirectories() {
+        return List.of();
+    }
+
+    /** Whether a replica takes no part in its partition, because its disk has stalled and the others can continue. */
+    default boolean isSuspended(UUID partitionId) {
+        return false;
+    }
+
     /**
      * The log directory that holds a replica, online or not; empty when this node has no replica of the partition, or when
      * the directory is no longer among {@code log.dirs}.
@@ -108,7 +118,7 @@ public interface PartitionHost extends AutoCloseable {
     Optional<LedPartition> led(UUID partitionId);
 
     /**
-     * Returns the partitions whose replica has failed, has seen another leader, or has handled an event as the leader since
+     * Returns the partitions whose replica has failed or stalled, has seen another leader, or has handled an event as the leader since
      * the last call. Idle partitions are not among them. For one caller only.
      */
     List<UUID> takeChanged();

@@ -54,6 +54,7 @@ final class ReplicaDriver {
     private final ElectionTimer watch;
     private final LeaderRole leader;
     private final ReplicaSpace space;
+    private final ReplicaStall stall;
     private final ReplicaRemovals removals;
     private final Deque<QueuedStep> steps = new ArrayDeque<>();
     /** Written on the lane only, read by other threads too. */
@@ -94,6 +95,7 @@ final class ReplicaDriver {
                 environment,
                 environment.directories().of(replica.partitionId()).orElseThrow());
         this.removals = new ReplicaRemovals(this, replica, environment.isAlive());
+        this.stall = new ReplicaStall(this, replica, environment);
         this.watch = new ElectionTimer(this, replica, environment, ticker.electionClock());
         this.leader = new LeaderRole(this, replica, environment, log);
         due.forEach(effect -> steps.add(new QueuedStep.Take(effect, Payload.NOTHING)));
@@ -271,6 +273,10 @@ final class ReplicaDriver {
      * @param release as {@link ReplicaNetwork.Receiver#received}
      */
     void hear(ReplicaId from, Message message, ByteBuffer rest, Runnable release) {
+        if (stall.isSuspended()) {
+            release.run();
+            return;
+        }
         if (message instanceof Message.SteppedDown
                 || message instanceof Message.VoteRequest
                 || message instanceof Message.FindLeader) {
@@ -387,6 +393,15 @@ final class ReplicaDriver {
         goOn();
     }
 
+    /** Refuses the appends that wait for their turn or their answer, without waiting for the disk. */
+    void refuseWaiting(AppendOutcome.Refused answer) {
+        List<QueuedStep> appends =
+                steps.stream().filter(QueuedStep.Append.class::isInstance).toList();
+        steps.removeIf(QueuedStep.Append.class::isInstance);
+        appends.forEach(append -> append.drop(answer));
+        leader.ifElected(term -> term.refuseAll(answer.reason(), answer.message()));
+    }
+
     /** Runs a task after all steps that are due. May be called by any thread. */
     void inTurn(Runnable task) {
         replica.execute(() -> add(new QueuedStep.Run(task)));
@@ -417,6 +432,10 @@ final class ReplicaDriver {
         // Followers come first: once a batch is written it has to be read from the file.
         leader.grown();
         lane.wakeAtEndOfRound(log.submit());
+    }
+
+    ReplicaStall stall() {
+        return stall;
     }
 
     Ticker ticker() {

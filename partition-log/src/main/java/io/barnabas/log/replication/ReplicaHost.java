@@ -15,6 +15,7 @@ import io.barnabas.log.directory.LogDirectoryStatus;
 import io.barnabas.log.directory.ReplicaMoveStatus;
 import io.barnabas.log.directory.ReplicaMoves;
 import io.barnabas.log.directory.SetAsideStore;
+import io.barnabas.log.journal.DiskDelays;
 import io.barnabas.log.metrics.LogMetrics;
 import io.barnabas.log.replication.rules.ReplicaId;
 import io.barnabas.log.rules.ReplicationThrottle;
@@ -41,6 +42,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -196,7 +198,7 @@ public final class ReplicaHost implements PartitionHost {
             directories.setAsideStrays();
             host.openAll();
             host.disks.start();
-            host.disks.watchDelays(() -> host.replicas.values().forEach(idle -> idle.inLine(ReplicaDriver::wantTick)));
+            host.disks.watchDelays(host::diskStalled);
             host.neighbours.start(config.tasks());
             host.chores.start(config.tasks());
             host.space.start();
@@ -206,6 +208,18 @@ public final class ReplicaHost implements PartitionHost {
             host.close();
             throw e;
         }
+    }
+
+    /** Begins to write to each disk every second, so that an idle one that hangs or turns read-only is noticed. */
+    public void startProbes() {
+        disks.startProbes();
+    }
+
+    private void diskStalled(LogDirectory directory, DiskDelays delays) {
+        directories.replicasOf(directory).stream()
+                .flatMap(id -> Stream.ofNullable(replicas.get(id)))
+                .forEach(replica -> replica.post(running -> running.stall().update(delays)));
+        environment.lanes().wake();
     }
 
     private void openAll() {
@@ -508,6 +522,22 @@ public final class ReplicaHost implements PartitionHost {
     @Override
     public boolean isSlow(Path directory) {
         return disks.isSlow(directory);
+    }
+
+    @Override
+    public List<Path> hungDirectories() {
+        return directories.online().stream()
+                .filter(disks::isHung)
+                .map(LogDirectory::path)
+                .toList();
+    }
+
+    @Override
+    public boolean isSuspended(UUID id) {
+        return Optional.ofNullable(replicas.get(id))
+                .map(LocalReplica::running)
+                .filter(running -> running.stall().isSuspended())
+                .isPresent();
     }
 
     @Override

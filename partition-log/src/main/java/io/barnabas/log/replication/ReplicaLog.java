@@ -435,9 +435,9 @@ final class ReplicaLog implements Closeable {
         submit().wake();
     }
 
-    /** Whether an fsync of any log on this disk hangs. */
-    boolean isDiskHung() {
-        return setting.disk().delays().isHung();
+    /** Stops counting the memory of the batches that wait for the disk. They are still written. */
+    void releaseUnwritten() {
+        queue.allUnwritten().forEach(batch -> batch.release().run());
     }
 
     /** As {@link LogWriter#queueTurns}. */

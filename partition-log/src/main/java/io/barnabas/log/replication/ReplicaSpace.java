@@ -50,6 +50,11 @@ final class ReplicaSpace {
                 : noticeOf(node).isPresent();
     }
 
+    /** Whether this replica takes no batches, because they would use up the memory that it shares with other disks. */
+    boolean isBlocked() {
+        return environment.disks().refusesBatches(directory);
+    }
+
     private Optional<FullDiskNotice> noticeOf(int node) {
         return environment.fullPeers().about(node, replica.partitionId());
     }
@@ -66,6 +71,10 @@ final class ReplicaSpace {
 
     /** Returns the answer to a producer; empty when its batch has room. */
     Optional<AppendOutcome.Refused> refusal(ReplicaState state) {
+        if (isBlocked()) {
+            return Optional.of(new AppendOutcome.Refused(
+                    AppendRefusal.STORAGE_FAILED, replica + " rejects writes until its disk responds"));
+        }
         if (isFull(environment.nodeId())) {
             return Optional.of(refusal(environment.nodeId(), volume().largestTopics()));
         }
@@ -122,7 +131,9 @@ final class ReplicaSpace {
         if (mayFollow(state)) {
             return false;
         }
-        boolean skips = records.from() > state.log().endOffset() || !areMarkers(batches);
+        boolean skips = records.from() > state.log().endOffset()
+                || !areMarkers(batches)
+                || (isBlocked() && batches.hasRemaining());
         hasSkipped |= skips;
         return skips;
     }
@@ -130,8 +141,9 @@ final class ReplicaSpace {
     /** Voters go on for longer than leaders, so that the batches which a leader has accepted are committed. */
     private boolean mayFollow(ReplicaState state) {
         SpaceStage stage = volume().stage();
-        return !stage.isFull()
-                || stage == SpaceStage.FULL && state.stored().members().isVoter(state.self());
+        return !isBlocked()
+                && (!stage.isFull()
+                        || stage == SpaceStage.FULL && state.stored().members().isVoter(state.self()));
     }
 
     private static boolean areMarkers(ByteBuffer batches) {

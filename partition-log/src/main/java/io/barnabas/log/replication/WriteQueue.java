@@ -86,6 +86,11 @@ final class WriteQueue {
         }
     }
 
+    /** Returns the batches that are not in the files yet. */
+    synchronized List<LogBatch> allUnwritten() {
+        return List.copyOf(unwritten);
+    }
+
     /** Removes and returns all operations, which will never be written; the worker ends. */
     synchronized List<LogOperation> abandon() {
         unwritten.clear();

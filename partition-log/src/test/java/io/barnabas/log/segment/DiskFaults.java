@@ -25,6 +25,7 @@ public final class DiskFaults extends ForwardingFiles {
     private final AtomicLong refusedOpens = new AtomicLong();
     private volatile boolean hasDescriptors = true;
     private boolean holding;
+    private volatile Predicate<Path> heldFiles = file -> true;
     private int held;
 
     public DiskFaults() {
@@ -76,6 +77,12 @@ public final class DiskFaults extends ForwardingFiles {
     /** From now on syncs of files wait for {@link #releaseSyncs}. */
     public synchronized void holdSyncs() {
         holding = true;
+    }
+
+    /** As {@link #holdSyncs}, only below a directory. */
+    public void holdSyncsIn(Path directory) {
+        heldFiles = file -> file.startsWith(directory);
+        holdSyncs();
     }
 
     public synchronized void releaseSyncs() {
@@ -158,7 +165,9 @@ public final class DiskFaults extends ForwardingFiles {
 
         @Override
         public void force(boolean metaData) throws IOException {
-            waitWhileHeld();
+            if (heldFiles.test(path)) {
+                waitWhileHeld();
+            }
             fail(syncs, path);
             super.force(metaData);
             synced.incrementAndGet();

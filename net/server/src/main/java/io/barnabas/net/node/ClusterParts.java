@@ -137,7 +137,7 @@ final class ClusterParts {
 
     PartitionHost openPartitions(DataDirectories directories, MetadataQuorum quorum, ReplicaLinks links)
             throws IOException, NodeStartException {
-        PartitionHost host = ReplicaHost.open(new PartitionHostConfig(
+        ReplicaHost host = ReplicaHost.open(new PartitionHostConfig(
                 config.nodeId(),
                 directories.logDirectories(),
                 directories.metadata().replicaPlaces(),
@@ -160,6 +160,7 @@ final class ClusterParts {
                 directories.metadata().logFeatures(),
                 context.clock(),
                 context.tasks()));
+        host.startProbes();
         stopSteps.add("the partitions", host::close);
         return host;
     }

@@ -218,7 +218,7 @@ final class IsrController {
         if (own.isEmpty()) {
             schedule.notLed(id);
             // Only a pair or a joint configuration can be stuck without a leader, and neither waits for a fenced node.
-            return isPair && hasFailed(id)
+            return IsrChange.mayBeStuck(partition.members()) && (hasFailed(id) || host.isSuspended(id))
                     ? IsrChange.giveWay(image, partition, nodeId)
                     : IsrChange.alone(
                             partition, nodeId, node -> !image.isLive(node) || isSeveredPartner(partition, node));

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * The answer of {@code /health/ready}: whether this node takes clients, has room on its disks, and its replicas have caught up since its start.
+ * The answer of {@code /health/ready}: whether this node takes clients, has working disks with room, and its replicas have caught up since its start.
  * Offline partitions and stopped replicas do not count: a restart of the next node may be their cure, and a rolling update would wait for ever.
  */
 final class Readiness {
@@ -84,7 +84,10 @@ final class Readiness {
         if (self.isEmpty() || self.get().fenced()) {
             return Optional.of("this node is not registered yet");
         }
-        return fullDisk()
+        return host.hungDirectories().stream()
+                .findFirst()
+                .map(_ -> "a data disk of node " + broker.nodeId() + " hangs; run 'barnabas status' for advice")
+                .or(this::fullDisk)
                 .or(() -> catchingUp)
                 .or(() -> self.get().caughtUp()
                         ? Optional.empty()

@@ -45,6 +45,10 @@ final class CountingHost extends FakeHost {
     /** The replicas on node 3 that have missed a removal. */
     final Set<ReplicaName> outdated = new HashSet<>();
 
+    final Set<UUID> suspended = new HashSet<>();
+    long followerOffset;
+    long leaderOffset;
+
     /** Decides when a replica has been added, and whether that fails. */
     volatile Function<PartitionSpec, CompletableFuture<Void>> adding = _ -> CompletableFuture.completedFuture(null);
 
@@ -137,7 +141,13 @@ final class CountingHost extends FakeHost {
     }
 
     private LedPartition.Follower follower(UUID id, int node) {
-        return new LedPartition.Follower(isAlive(node), slow.getOrDefault(id, -1) != node);
+        return new LedPartition.Follower(
+                isAlive(node), slow.getOrDefault(id, -1) != node, false, followerOffset, leaderOffset);
+    }
+
+    @Override
+    public boolean isSuspended(UUID id) {
+        return suspended.contains(id);
     }
 
     @Override

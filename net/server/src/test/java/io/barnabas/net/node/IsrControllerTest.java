@@ -120,6 +120,34 @@ class IsrControllerTest {
     }
 
     @Test
+    void theFollowerOfAPairLeavesOnlyWhenItLacksWhatTheLeaderHadALagTimeAgo() {
+        lead(10, 1, 2);
+        for (int second = 0; second < 30; second++) {
+            host.leaderOffset = second + 5;
+            host.followerOffset = second;
+            host.changed.add(ONE);
+            run(Duration.ofSeconds(1));
+        }
+        assertThat(voters(ONE)).as("always five seconds behind").containsExactlyInAnyOrder(1, 2);
+
+        run(LAG_TIME.plusSeconds(1));
+        assertThat(voters(ONE)).containsExactly(1);
+    }
+
+    @Test
+    void aSuspendedMemberTakesBackAChangeAndGivesWayToItsPartner() {
+        quorum.apply(new MetadataCommand.CreateTopic(TOPIC, "orders", -1, -1, List.of(List.of(2, 1)), Map.of()));
+        quorum.apply(new MetadataCommand.ReassignPartition(TOPIC, 0, List.of(2, 1, 3), true));
+        quorum.apply(new MetadataCommand.ChangeMembers(List.of(new MembersChange(
+                TOPIC, 0, membersOfFirst().generation(), MembersChange.Kind.BEGIN, List.of(2, 1, 3)))));
+        assertThat(membersOfFirst().next()).hasSize(3);
+
+        host.suspended.add(PartitionIds.of(TOPIC, 0));
+        run(Duration.ofSeconds(1));
+        assertThat(membersOfFirst().voters()).containsExactly(2);
+    }
+
+    @Test
     void theSweepFindsAFollowerWhoseEventWasMissed() {
         lead(10, 1, 2, 3);
         host.slow.put(ONE, 3);

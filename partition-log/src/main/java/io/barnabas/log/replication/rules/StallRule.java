@@ -2,6 +2,7 @@ package io.barnabas.log.replication.rules;
 
 import io.barnabas.log.replication.rules.ReplicaState.Leading;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
 /**
@@ -91,6 +92,22 @@ public final class StallRule {
         Predicate<ReplicaId> maySucceed = member -> peers.of(member) == Peer.SEVERED
                 || (peers.of(member) == Peer.WORKS && leading.synced().containsKey(member));
         return (isStalled || !state.stored().members().isMajority(isReached)) && canCommit(state, maySucceed);
+    }
+
+    /**
+     * Whether the other members can continue without a replica whose disk has stalled. One of a pair can, as soon as the metadata
+     * has made it the only member. A change of members does not matter, because it can be taken back.
+     *
+     * @param isUnwritable whether the replica stores nothing at all. A slow one stays if {@code min.insync.replicas} needs it
+     * @param works whether another node is alive and its disks are responsive
+     */
+    public static boolean othersTakeOver(ReplicaState state, boolean isUnwritable, IntPredicate works) {
+        Set<ReplicaId> voters = state.stored().members().current();
+        long others = voters.stream()
+                .filter(voter -> voter.node() != state.self().node() && works.test(voter.node()))
+                .count();
+        return others >= (voters.size() == 2 ? 1 : voters.size() / 2 + 1)
+                && (isUnwritable || others >= state.minInsyncReplicas());
     }
 
     /** Whether some members are a majority, and enough for {@code min.insync.replicas}. */

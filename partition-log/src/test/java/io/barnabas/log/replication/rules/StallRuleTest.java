@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class StallRuleTest {
 
@@ -47,6 +50,30 @@ class StallRuleTest {
     void aFollowerThatCatchesUpIsProgress() {
         assertThat(StallRule.followerProgress(leader(false, Map.of(FOLLOWER, 2L))))
                 .isNotEqualTo(StallRule.followerProgress(leader(false, Map.of(FOLLOWER, 1L))));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "1, 0, 1, true, false",
+        "2, 1, 1, false, true",
+        "2, 0, 1, true, false",
+        "2, 1, 2, false, false",
+        "2, 1, 2, true, true",
+        "3, 2, 2, false, true",
+        "3, 1, 1, true, false",
+        "4, 2, 1, true, false"
+    })
+    void aStalledReplicaGivesWayOnlyToEnoughOthers(
+            int members, int working, int minInsync, boolean isUnwritable, boolean givesWay) {
+        Members all = Members.of(
+                1,
+                IntStream.rangeClosed(1, members)
+                        .mapToObj(node -> new ReplicaId(node, 0))
+                        .toArray(ReplicaId[]::new));
+        ReplicaState state =
+                ReplicaRules.restore(LEADER, new StoredState(1, LeaderHistory.NEW, all), 0, 0, 0, minInsync);
+        assertThat(StallRule.othersTakeOver(state, isUnwritable, node -> node <= 1 + working))
+                .isEqualTo(givesWay);
     }
 
     /** Returns a leader with three records, all of them committed. */

@@ -46,7 +46,7 @@ public sealed interface IsrChange {
         if (led.generation() != members.generation()) {
             return new Rest();
         }
-        IntPredicate keepsUp = node -> isLive.test(node) && led.keepsUp(node);
+        IntPredicate keepsUp = node -> isLive.test(node) && led.keepsUp(node) && !isGivenUp.test(node);
         Set<Integer> wanted = wanted(partition, self, isLive, keepsUp, isGivenUp);
         if (!members.next().isEmpty()) {
             if (led.changeCanEnd()) {
@@ -148,11 +148,14 @@ public sealed interface IsrChange {
         return !members.next().isEmpty() || members.current().size() == 2;
     }
 
-    /** Decides for a node whose replica has failed: of two members the other has all records, and goes on alone. */
+    /** Decides for a node whose replica has failed or stalled: of two members the other has all records, and goes on alone. */
     static IsrChange giveWay(MetadataImage image, PartitionInfo partition, int self) {
         PartitionMembers members = partition.members();
         Set<Integer> voters = members.voters();
-        if (!members.next().isEmpty() || members.current().size() != 2 || !voters.contains(self)) {
+        if (!members.next().isEmpty()) {
+            return alone(partition, self, node -> node == self || !image.isLive(node));
+        }
+        if (members.current().size() != 2 || !voters.contains(self)) {
             return new Rest();
         }
         return voters.stream()

@@ -41,10 +41,13 @@ public final class IsrSchedule {
 
     private record Deadline(long atNs, UUID partitionId) {}
 
+    /** The time since which a follower lacks an offset of the leader's disk, or does not keep up. */
+    private record Lag(long sinceNs, long offset) {}
+
     private final int nodeId;
     private final long lagTimeNs;
     /** By partition and node: since when the follower on that node does not keep up. */
-    private final Map<UUID, Map<Integer, Long>> behindSince = new HashMap<>();
+    private final Map<UUID, Map<Integer, Lag>> behindSince = new HashMap<>();
     /** In order of time, as all are equally far from their beginning. */
     private final Deque<Deadline> deadlines = new ArrayDeque<>();
 
@@ -112,16 +115,23 @@ public final class IsrSchedule {
         return changed;
     }
 
-    /** Notes which followers of a partition led here keep up; returns those that have not for longer than the lag time. */
+    /**
+     * Returns the followers of a partition led here that have not kept up for the lag time, or lack what the leader had stored that
+     * long ago. The high watermark alone would not show the lag of a follower that holds it back, as in a pair.
+     */
     public IntPredicate lagging(UUID partitionId, LedPartition led, long nowNs) {
-        Map<Integer, Long> before = behindSince.getOrDefault(partitionId, Map.of());
-        Map<Integer, Long> behind = new HashMap<>();
-        for (int node : led.followers().keySet()) {
-            if (!led.keepsUp(node)) {
-                behind.put(node, before.getOrDefault(node, nowNs));
+        Map<Integer, Lag> before = behindSince.getOrDefault(partitionId, Map.of());
+        Map<Integer, Lag> behind = new HashMap<>();
+        led.followers().forEach((node, follower) -> {
+            Lag lag = before.get(node);
+            if (lag != null
+                    && (!led.keepsUp(node) || follower.offset() < Math.min(lag.offset(), follower.leaderOffset()))) {
+                behind.put(node, lag);
+            } else if (!led.keepsUp(node) || follower.offset() < follower.leaderOffset()) {
+                behind.put(node, new Lag(nowNs, follower.leaderOffset()));
             }
-        }
-        if (!before.keySet().containsAll(behind.keySet())) {
+        });
+        if (!before.entrySet().containsAll(behind.entrySet())) {
             deadlines.add(new Deadline(nowNs + lagTimeNs, partitionId));
         }
         if (behind.isEmpty()) {
@@ -129,7 +139,7 @@ public final class IsrSchedule {
         } else {
             behindSince.put(partitionId, Map.copyOf(behind));
         }
-        return node -> nowNs - behind.getOrDefault(node, nowNs) > lagTimeNs;
+        return node -> behind.get(node) instanceof Lag lag && nowNs - lag.sinceNs() > lagTimeNs;
     }
 
     /** Forgets the followers of a partition that is not led here. */

@@ -68,7 +68,7 @@ class PreferredLeaderRuleTest {
 
     @Test
     void aReplicaOnAFullDiskDoesNotGetTheLeadBack() {
-        Follower full = new Follower(true, true, true);
+        Follower full = new Follower(true, true, true, 0, 0);
         assertThat(handOver(ledBy2(full, WELL), true)).isEmpty();
         drain(2);
         assertThat(handOver(ledBy2(full, WELL), false)).contains(3);
