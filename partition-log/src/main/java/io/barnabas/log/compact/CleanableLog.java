@@ -18,6 +18,11 @@ public interface CleanableLog {
         return true;
     }
 
+    /** Whether the log's disk hangs, so that the cleaner must not wait for it. */
+    default boolean isDiskHung() {
+        return false;
+    }
+
     /** The log's segments. */
     Compactable segments();
 

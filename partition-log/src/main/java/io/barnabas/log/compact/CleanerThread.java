@@ -2,7 +2,6 @@ package io.barnabas.log.compact;
 
 import io.barnabas.log.CleanerConfig;
 import io.barnabas.log.DecompressionBudget;
-import io.barnabas.log.ThreadPools;
 import io.barnabas.log.TimeOfDay;
 import io.barnabas.log.rules.CleanPlan;
 import io.barnabas.log.segment.CorruptLogException;
@@ -15,16 +14,19 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,8 +43,12 @@ public final class CleanerThread implements AutoCloseable {
     private final Supplier<? extends Collection<? extends CleanableLog>> logs;
     private final TimeOfDay time;
     private final CountDownLatch stopped = new CountDownLatch(1);
-    /** One for each thread. */
-    private final List<LogCleaner> cleaners;
+    private final int threads;
+    private final Supplier<LogCleaner> newCleaner;
+    private final Queue<LogCleaner> idleCleaners;
+
+    /** The names of the logs that are being cleaned. One on a hung disk stays here for later passes. */
+    private final Set<String> running = ConcurrentHashMap.newKeySet();
 
     private final Executor workers;
     private final Map<String, Long> restUntilMs = new ConcurrentHashMap<>();
@@ -65,11 +71,12 @@ public final class CleanerThread implements AutoCloseable {
         this.logs = logs;
         this.time = time;
         IoThrottle throttle = new IoThrottle(() -> config.get().ioMaxBytesPerSecond(), System::nanoTime, this::rest);
-        this.cleaners = Stream.generate(() -> new LogCleaner(
-                        () -> config.get().dedupeBufferBytes(), decompression, throttle, this::isStopped))
-                .limit(threads)
-                .toList();
-        this.workers = ThreadPools.onDemand("log-cleaner", threads);
+        this.threads = threads;
+        this.idleCleaners = new ArrayBlockingQueue<>(threads);
+        this.newCleaner =
+                () -> new LogCleaner(() -> config.get().dedupeBufferBytes(), decompression, throttle, this::isStopped);
+        this.workers = Executors.newCachedThreadPool(
+                Thread.ofPlatform().daemon().name("log-cleaner-", 0).factory());
         this.thread = Thread.ofPlatform().name("log-cleaner").daemon().unstarted(this::run);
     }
 
@@ -124,15 +131,15 @@ public final class CleanerThread implements AutoCloseable {
         }
         due.sort(Comparator.comparingDouble(Due::dirtyRatio).reversed());
         Queue<Due> left = new ConcurrentLinkedQueue<>(due);
-        CompletableFuture.allOf(cleaners.stream()
-                        .limit(due.size())
-                        .map(cleaner -> CompletableFuture.runAsync(() -> cleanNext(cleaner, left), workers))
+        CompletableFuture.allOf(due.stream()
+                        .limit(threads)
+                        .map(_ -> CompletableFuture.runAsync(() -> cleanNext(left), workers))
                         .toArray(CompletableFuture[]::new))
                 .join();
         return !due.isEmpty();
     }
 
-    private void cleanNext(LogCleaner cleaner, Queue<Due> left) {
+    private void cleanNext(Queue<Due> left) {
         for (Due next = left.poll(); next != null; next = left.poll()) {
             long begunMs = time.expiryMs();
             if (isStopped() || begunMs == TimeOfDay.UNKNOWN) {
@@ -140,12 +147,30 @@ public final class CleanerThread implements AutoCloseable {
             }
             // The log and its settings may have changed while others were cleaned.
             CleanableLog log = next.log();
-            duePlan(log, begunMs).ifPresent(plan -> clean(cleaner, log, plan, begunMs));
+            duePlan(log, begunMs).ifPresent(plan -> cleanUnlessHung(log, plan, begunMs));
         }
+    }
+
+    /** Cleans on another thread, which is left behind with its cleaner if the disk hangs. The other disks still need cleaning. */
+    private void cleanUnlessHung(CleanableLog log, CleanPlan plan, long nowMs) {
+        LogCleaner cleaner = Objects.requireNonNullElseGet(idleCleaners.poll(), newCleaner);
+        running.add(log.name());
+        CompletableFuture<Void> cleaning = CompletableFuture.runAsync(() -> clean(cleaner, log, plan, nowMs), workers)
+                .whenComplete((_, _) -> {
+                    running.remove(log.name());
+                    idleCleaners.offer(cleaner);
+                });
+        do {
+            cleaning.copy()
+                    .completeOnTimeout(null, BACKOFF_STEP_MS, TimeUnit.MILLISECONDS)
+                    .join();
+        } while (!cleaning.isDone() && !log.isDiskHung());
     }
 
     private Optional<CleanPlan> duePlan(CleanableLog log, long nowMs) {
         if (!log.isOpen()
+                || log.isDiskHung()
+                || running.contains(log.name())
                 || !log.config().compaction().enabled()
                 || log.config().holdsDeletions()
                 || restUntilMs.containsKey(log.name())) {

@@ -101,4 +101,9 @@ record CleanableReplica(LocalReplica replica, ReplicaLog log, ReplicaSpace space
     public void failed(String reason, Throwable cause) {
         replica.fail(reason, cause);
     }
+
+    @Override
+    public boolean isDiskHung() {
+        return replica.isDiskHung();
+    }
 }

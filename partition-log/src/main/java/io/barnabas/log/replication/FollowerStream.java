@@ -80,7 +80,7 @@ final class FollowerStream {
                 reading = true;
                 long from = next;
                 // Learners may have much to read, and must not hold up the voters.
-                (isVoter ? environment.blocking() : environment.copier()).execute(() -> read(from));
+                (isVoter ? replica.blocking() : replica.copier()).execute(() -> read(from));
             } else {
                 List<ByteBuffer> pieces = new ArrayList<>(2 * batches.size());
                 batches.forEach(batch -> batch.addTo(pieces));
@@ -115,7 +115,7 @@ final class FollowerStream {
                 ? FRAME_BYTES
                 : environment.throttle().allowed(replica.partitionId(), to.node(), FRAME_BYTES, System.nanoTime());
         if (allowed == 0) {
-            CompletableFuture.delayedExecutor(THROTTLED_MS, TimeUnit.MILLISECONDS, environment.copier())
+            CompletableFuture.delayedExecutor(THROTTLED_MS, TimeUnit.MILLISECONDS, replica.copier())
                     .execute(() -> replica.inLine(running -> {
                         reading = false;
                         goOn();

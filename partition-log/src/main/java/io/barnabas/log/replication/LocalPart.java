@@ -119,7 +119,7 @@ record LocalPart(LocalReplica replica, ReplicaEnvironment environment) implement
         return new OffsetLookup(
                         open.segments(),
                         replica.history(),
-                        environment.blocking(),
+                        replica.blocking(),
                         e -> replica.failures().failToRead(open, e))
                 .find(query, offsets.logStartOffset(), offsets.limit(isolation));
     }

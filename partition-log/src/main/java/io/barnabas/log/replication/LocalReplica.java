@@ -26,6 +26,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -60,6 +62,7 @@ final class LocalReplica implements DelegatingReplica, KeptReplica {
     private final LocalLog local;
     private final RemoteLog remote;
     private final ChangedReplicas.Flag changed;
+    private final AtomicBoolean isSyncQueued = new AtomicBoolean();
     private volatile LogConfig config;
     private volatile List<Integer> preference = List.of();
     private volatile boolean mayStand;
@@ -191,6 +194,16 @@ final class LocalReplica implements DelegatingReplica, KeptReplica {
         return failures.failure().map(ReplicaFailure::text);
     }
 
+    /** Runs tasks that may wait for this replica's disk. */
+    Executor blocking() {
+        return environment.blocking().of(partitionId);
+    }
+
+    /** Runs long reads of this replica's log. */
+    Executor copier() {
+        return environment.copier().of(partitionId);
+    }
+
     Lane lane() {
         return lane;
     }
@@ -303,7 +316,7 @@ final class LocalReplica implements DelegatingReplica, KeptReplica {
                             reads.changed();
                             stopped.ifPresent(running -> close(running.log()));
                         },
-                        environment.blocking());
+                        blocking());
     }
 
     private void close(ReplicaLog log) {
@@ -432,9 +445,27 @@ final class LocalReplica implements DelegatingReplica, KeptReplica {
                 || reads.hasServedAsFollower();
     }
 
+    boolean isDiskHung() {
+        return environment
+                .directories()
+                .of(partitionId)
+                .filter(environment.disks()::isHung)
+                .isPresent();
+    }
+
     @Override
-    public void sync() {
-        Optional.ofNullable(servedLog()).ifPresent(ReplicaLog::sync);
+    public CompletableFuture<Void> sync() {
+        if (isSyncQueued.getAndSet(true)) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return CompletableFuture.runAsync(
+                () -> {
+                    isSyncQueued.set(false);
+                    Optional.ofNullable(servedLog()).ifPresent(ReplicaLog::sync);
+                    // A sync is no change that would bring the replica to the other worklists.
+                    noteRecoveryPoint();
+                },
+                environment.flusher().of(partitionId));
     }
 
     @Override

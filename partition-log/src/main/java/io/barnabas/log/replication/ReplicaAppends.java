@@ -129,7 +129,7 @@ final class ReplicaAppends implements AppendableReplica {
     @Override
     public CompletableFuture<TruncationPoint> truncationPoint(long forkOffset) {
         TruncationPoint stopped = new TruncationPoint.NotReady(replica + " is not running");
-        return replica.ask(running -> TruncationLookup.find(replica, running, forkOffset, environment.copier()))
+        return replica.ask(running -> TruncationLookup.find(replica, running, forkOffset, replica.copier()))
                 .thenCompose(found -> found.orElse(CompletableFuture.completedFuture(stopped)))
                 .exceptionally(
                         error -> new TruncationPoint.NotReady(replica + " cannot be read: " + error.getMessage()));

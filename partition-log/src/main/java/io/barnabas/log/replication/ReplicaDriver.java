@@ -215,7 +215,7 @@ final class ReplicaDriver {
         if (replica.highWatermark() > Math.max(offset, log.startOffset())) {
             awaitDisk(CompletableFuture.runAsync(
                     () -> TruncatedRecords.keepCommitted(environment.directories(), replica, log, offset, isReset),
-                    environment.blocking()));
+                    replica.blocking()));
         }
     }
 
@@ -318,7 +318,7 @@ final class ReplicaDriver {
     /** Stores the leader's removed offset before the batches that follow, since this replica may lead with them. */
     private void storeRemoved(long offset) {
         if (offset > log.removed().offset()) {
-            awaitDisk(CompletableFuture.runAsync(() -> log.raiseRemoved(offset), environment.blocking()));
+            awaitDisk(CompletableFuture.runAsync(() -> log.raiseRemoved(offset), replica.blocking()));
         }
     }
 

@@ -9,7 +9,6 @@ import io.barnabas.log.metrics.LogMetrics;
 import io.barnabas.log.rules.ReplicationThrottle;
 import io.barnabas.log.segment.SegmentFiles;
 import io.barnabas.log.tier.TieredStorage;
-import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
@@ -28,6 +27,7 @@ import java.util.function.Supplier;
  * @param disks the writers of the log directories
  * @param readers runs the reads of clients that may wait for the disk
  * @param blocking runs other tasks that may wait for the disk
+ * @param flusher runs the periodic syncs of {@code log.flush=async}
  * @param clockMs wall clock in epoch milliseconds
  * @param lanes the event loops on which replicas run
  * @param copier runs the reads of the log for learners
@@ -55,10 +55,11 @@ record ReplicaEnvironment(
         IntakeThreads intake,
         DiskWriters disks,
         ReadThreads readers,
-        Executor blocking,
+        DiskPools blocking,
+        DiskPools flusher,
         LongSupplier clockMs,
         Lanes lanes,
-        Executor copier,
+        DiskPools copier,
         IoThrottle copying,
         ReplicationThrottle throttle,
         IntPredicate isAlive,

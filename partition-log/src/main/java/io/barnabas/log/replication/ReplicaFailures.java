@@ -38,7 +38,7 @@ final class ReplicaFailures {
     void failToWrite(String reason, Throwable cause) {
         ReplicaFailure failure = ReplicaFailure.of(reason, cause);
         if (stop(failure, cause) && failure.kind() != ReplicaFailure.Kind.NEEDS_REPAIR) {
-            environment.blocking().execute(() -> environment.outOfSpace().failed(replica, failure));
+            replica.blocking().execute(() -> environment.outOfSpace().failed(replica, failure));
         }
     }
 
@@ -72,9 +72,9 @@ final class ReplicaFailures {
                 failure.text(),
                 cause);
         replica.stopAfter(failure);
-        environment.blocking().execute(() -> environment.directories().suspect(replica.partitionId()));
+        replica.blocking().execute(() -> environment.directories().suspect(replica.partitionId()));
         if (failure.kind() == ReplicaFailure.Kind.NEEDS_REPAIR) {
-            environment.blocking().execute(() -> markForRepair(failure.reason()));
+            replica.blocking().execute(() -> markForRepair(failure.reason()));
         }
         return true;
     }

@@ -66,11 +66,9 @@ public final class ReplicaHost implements PartitionHost {
     /** Creates replicas that have files: hundreds that are made at the same time share a few syncs. */
     private final ExecutorService making = Executors.newVirtualThreadPerTaskExecutor();
 
-    private final ExecutorService blocking = Executors.newFixedThreadPool(
-            BLOCKING_THREADS,
-            Thread.ofPlatform().daemon().name("log-blocking-", 0).factory());
-    private final ExecutorService copier = Executors.newFixedThreadPool(
-            COPY_THREADS, Thread.ofPlatform().daemon().name("log-copy-", 0).factory());
+    private final DiskPools blocking;
+    private final DiskPools copier;
+    private final DiskPools flusher;
     private final Map<UUID, LocalReplica> replicas = new ConcurrentHashMap<>();
     private final Map<UUID, PartitionSpec> specs = new ConcurrentHashMap<>();
     /** The last step of each replica that runs or waits. */
@@ -93,6 +91,9 @@ public final class ReplicaHost implements PartitionHost {
         this.config = config;
         this.dynamic = config.dynamic();
         this.directories = directories;
+        this.blocking = new DiskPools(directories, "log-blocking", BLOCKING_THREADS);
+        this.copier = new DiskPools(directories, "log-copy", COPY_THREADS);
+        this.flusher = new DiskPools(directories, "log-flush", 1);
         LogMetrics metrics = new LogMetrics();
         Lanes lanes = new Lanes(config, metrics);
         this.disks = new DiskWriters(config, directories, metrics, lanes::wake);
@@ -116,6 +117,7 @@ public final class ReplicaHost implements PartitionHost {
                 disks,
                 new ReadThreads(),
                 blocking,
+                flusher,
                 config.time()::nowMs,
                 lanes,
                 copier,
@@ -175,7 +177,7 @@ public final class ReplicaHost implements PartitionHost {
                 id,
                 () -> moves.cancel(id)
                         .thenCompose(settled -> failed.equals(replicas.get(id))
-                                ? failed.stop().thenRunAsync(() -> opener.reopen(failed), blocking)
+                                ? failed.stop().thenRunAsync(() -> opener.reopen(failed), blocking.of(id))
                                 : CompletableFuture.<Void>completedFuture(null)));
     }
 
@@ -225,7 +227,7 @@ public final class ReplicaHost implements PartitionHost {
     private void openAll() {
         directories.lost().forEach(opener::standIn);
         CompletableFuture.allOf(directories.present().stream()
-                        .map(id -> CompletableFuture.runAsync(() -> opener.openFromDisk(id), blocking))
+                        .map(id -> CompletableFuture.runAsync(() -> opener.openFromDisk(id), blocking.of(id)))
                         .toArray(CompletableFuture[]::new))
                 .join();
     }
@@ -312,7 +314,7 @@ public final class ReplicaHost implements PartitionHost {
                             replica.configure(specs.getOrDefault(id, spec));
                             return replica;
                         },
-                        blocking);
+                        blocking.of(id));
     }
 
     /** Whether the replica with this id is, or was, on this node's disks. */
@@ -386,7 +388,7 @@ public final class ReplicaHost implements PartitionHost {
                                 throw new CompletionException(e);
                             }
                         },
-                        blocking);
+                        blocking.of(id));
     }
 
     private CompletableFuture<Void> stop(UUID id) {
@@ -444,7 +446,7 @@ public final class ReplicaHost implements PartitionHost {
                         LocalReplica replica = opener.openFromDisk(id);
                         Optional.ofNullable(specs.get(id)).ifPresent(replica::configure);
                     },
-                    blocking);
+                    blocking.of(id));
         }
     }
 
@@ -463,7 +465,7 @@ public final class ReplicaHost implements PartitionHost {
         if (directories.of(id).equals(target) && !moves.isMoving(id)) {
             // The caller may doubt the replica's files: damage that is found stops the replica, and then it can be
             // repaired.
-            blocking.execute(() -> replica.scrub().runNow());
+            blocking.of(id).execute(() -> replica.scrub().runNow());
             return CompletableFuture.completedFuture(null);
         }
         long room = target.get().space().roomBytes();
@@ -615,10 +617,9 @@ public final class ReplicaHost implements PartitionHost {
         ReplicaShutdown.run(replicas.values());
         disks.close();
         making.shutdown();
-        copier.shutdown();
-        blocking.shutdown();
+        Stream.of(copier, flusher, blocking).forEach(pools -> pools.all().forEach(ExecutorService::shutdown));
         awaitEnd(making);
-        awaitEnd(blocking);
+        blocking.all().forEach(ReplicaHost::awaitEnd);
         try {
             config.network().close();
             directories.close();

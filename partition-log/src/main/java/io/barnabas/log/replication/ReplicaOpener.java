@@ -274,8 +274,15 @@ final class ReplicaOpener {
         }
         try {
             return directories
-                    .register(id, name, self.incarnation(), first, environment.blocking())
-                    .thenApplyAsync(stored -> runNew(spec, created), environment.blocking());
+                    .register(
+                            id,
+                            name,
+                            self.incarnation(),
+                            first,
+                            environment.blocking().of(id))
+                    .thenApplyAsync(
+                            stored -> runNew(spec, created),
+                            environment.blocking().of(id));
         } catch (IOException e) {
             return CompletableFuture.failedFuture(e);
         }

@@ -33,8 +33,7 @@ final class ReplicaSurvey {
     /** Completes with what can be read of a failed replica; with empty when its disk does not show it. */
     synchronized CompletableFuture<Optional<LogRemains>> remains(LocalReplica failed) {
         // The threads for copies, since those for blocking steps also serve the replicas that work.
-        return results.computeIfAbsent(
-                        failed, _ -> CompletableFuture.supplyAsync(() -> read(failed), environment.copier()))
+        return results.computeIfAbsent(failed, _ -> CompletableFuture.supplyAsync(() -> read(failed), failed.copier()))
                 .copy();
     }
 

@@ -31,8 +31,8 @@ public interface KeptReplica {
     /** Deletes the records below an offset, on all replicas. */
     CompletableFuture<TrimOutcome> trimTo(long offset);
 
-    /** Syncs what is in the page cache. */
-    void sync();
+    /** Syncs what is in the page cache on a thread of the replica's disk. Does nothing if such a sync has yet to begin. */
+    CompletableFuture<Void> sync();
 
     /** Writes the log's recovery point, soon. */
     void noteRecoveryPoint();

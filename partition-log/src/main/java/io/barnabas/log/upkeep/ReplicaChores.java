@@ -19,6 +19,7 @@ import io.barnabas.tasks.TaskRunner;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -45,6 +46,9 @@ public final class ReplicaChores implements AutoCloseable {
 
     /** A pass covers all changed replicas, and may have to wait for another one to free a thread. */
     private static final Duration HANG_TIMEOUT = Duration.ofMinutes(15);
+
+    /** The longest time for which a slow disk delays the next syncs of the others. */
+    private static final long FLUSH_WAIT_MS = 5_000;
 
     private static final long EARLY_RETENTION_NS = TimeUnit.SECONDS.toNanos(2);
 
@@ -147,11 +151,10 @@ public final class ReplicaChores implements AutoCloseable {
     private void flushIfDue(Supplier<? extends List<? extends KeptReplica>> written) {
         if (untilFlushNs() <= 0) {
             try {
-                forEach(written.get(), replica -> {
-                    replica.sync();
-                    // A sync is no change that would bring the replica to the other worklists.
-                    replica.noteRecoveryPoint();
-                });
+                CompletableFuture.allOf(
+                                written.get().stream().map(KeptReplica::sync).toArray(CompletableFuture[]::new))
+                        .completeOnTimeout(null, FLUSH_WAIT_MS, TimeUnit.MILLISECONDS)
+                        .join();
             } finally {
                 flushedNs = System.nanoTime();
             }

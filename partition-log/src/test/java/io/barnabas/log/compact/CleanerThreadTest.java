@@ -44,6 +44,7 @@ class CleanerThreadTest {
 
     private final CompletableFuture<Void> disk = new CompletableFuture<>();
     private final AtomicInteger begun = new AtomicInteger();
+    private volatile boolean hangs;
 
     @Test
     void severalThreadsCleanDifferentLogsAtTheSameTime(@TempDir Path directory) throws IOException {
@@ -73,6 +74,26 @@ class CleanerThreadTest {
         }
     }
 
+    @Test
+    void aCleaningOnAHungDiskHoldsUpNoOther(@TempDir Path one, @TempDir Path other) throws IOException {
+        hangs = true;
+        List<OwnedLog> logs = List.of(
+                filled(one, new KeyedLog(new SplittableRandom(1), 10)),
+                filled(other, new KeyedLog(new SplittableRandom(2), 10)));
+        try (CleanerThread cleaner =
+                new CleanerThread(1, () -> CleanerConfig.DEFAULT, DecompressionBudget.alone(), () -> logs, STILL)) {
+            cleaner.start();
+            await().until(() -> begun.get() == 2);
+            disk.complete(null);
+            await().until(() -> cleaner.status().cleanings() == 2);
+        } finally {
+            disk.complete(null);
+            for (OwnedLog log : logs) {
+                log.segments().close();
+            }
+        }
+    }
+
     /** Returns a log whose cleaning waits for the {@link #disk}. */
     private OwnedLog filled(Path directory, KeyedLog model) throws IOException {
         SegmentLog log = SegmentLog.open(
@@ -85,9 +106,22 @@ class CleanerThreadTest {
             model.append(log, NOW);
         }
         return new OwnedLog(log, CONFIG, log.logEndOffset(), model.lastOffsets()) {
+            private volatile boolean isWaiting;
+
+            @Override
+            public boolean isDiskHung() {
+                return hangs && isWaiting;
+            }
+
+            @Override
+            public String name() {
+                return directory.toString();
+            }
+
             @Override
             public synchronized <T> Optional<T> exclusively(Change<T> change) throws IOException {
                 begun.incrementAndGet();
+                isWaiting = true;
                 disk.join();
                 return super.exclusively(change);
             }

@@ -1,0 +1,164 @@
+package io.barnabas.log;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.barnabas.log.PartitionReplica.Acks;
+import io.barnabas.log.replication.ReplicaHost;
+import io.barnabas.log.replication.rules.ReplicaId;
+import io.barnabas.log.rules.LogConfig;
+import io.barnabas.log.segment.DiskFaults;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Data disks whose syncs do not return. */
+@Tag("cluster")
+@Execution(ExecutionMode.CONCURRENT)
+class HungDiskTest {
+
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+    @TempDir
+    Path directory;
+
+    private final List<DiskFaults> disks = List.of(new DiskFaults(), new DiskFaults());
+    private LocalHosts hosts;
+
+    /** Starts nodes with two disks each, and returns the first. */
+    private ReplicaHost start(int nodes, FlushMode mode) throws IOException {
+        hosts = new LocalHosts(directory, nodes, mode, 2, id -> disks.get(id - 1));
+        return hosts.host(1);
+    }
+
+    @AfterEach
+    void stop() {
+        disks.forEach(DiskFaults::releaseSyncs);
+        hosts.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void aPairContinuesOnlyAfterTheMetadataHasShrunkIt(int hung) throws Exception {
+        start(2, FlushMode.SYNC);
+        UUID pair = hosts.create("pair", LogConfig.DEFAULT);
+        UUID onOtherDisk = hosts.create("other", LogConfig.DEFAULT);
+        commit(pair, "a");
+
+        hang(hung, pair);
+        hosts.leader(pair).append(Batches.of("b"), Acks.MAJORITY);
+        await().atMost(TIMEOUT).until(() -> hosts.host(hung).isSuspended(pair));
+        commit(onOtherDisk, "x");
+        assertThat(Batches.readAll(hosts.host(3 - hung).replica(pair).orElseThrow()))
+                .containsExactly("0=a");
+
+        hosts.goAlone(pair, new ReplicaId(3 - hung, 1), Set.of(new ReplicaId(hung, 1)));
+        commit(pair, "c");
+
+        disks.get(hung - 1).releaseSyncs();
+        PartitionReplica back = hosts.host(hung).replica(pair).orElseThrow();
+        await().atMost(TIMEOUT).until(() -> Batches.readAll(back).equals(List.of("0=a", "1=b", "2=c")));
+    }
+
+    @Test
+    void idleDisksThatAllHangAreNoticedAndSuspendNoReplica() throws Exception {
+        start(2, FlushMode.SYNC).startProbes();
+        hosts.host(2).startProbes();
+        UUID pair = hosts.create("pair", LogConfig.DEFAULT);
+
+        disks.forEach(DiskFaults::holdSyncs);
+        for (ReplicaHost host : List.of(hosts.host(1), hosts.host(2))) {
+            await().atMost(TIMEOUT).until(() -> host.hungDirectories().size() == 2);
+            assertThat(host.isSuspended(pair)).isFalse();
+        }
+    }
+
+    @Test
+    void anIdleDiskThatTurnsReadOnlyGoesOffline() throws Exception {
+        start(1, FlushMode.SYNC).startProbes();
+        disks.getFirst().only(hosts.disk(1, 1));
+        disks.getFirst().failWrites(new IOException("Read-only file system"));
+        await().atMost(TIMEOUT).until(() -> hosts.failures().equals(List.of("disk-1, left 1")));
+    }
+
+    @Test
+    void aHungDiskHoldsNoSharedMemoryAndGetsNoNewReplicas() throws Exception {
+        ReplicaHost host = start(1, FlushMode.SYNC);
+        UUID hung = hosts.create("hung", LogConfig.DEFAULT);
+        PartitionReplica replica = hosts.leader(hung);
+        hang(1, hung);
+        replica.append(Batches.of("a"), Acks.MAJORITY);
+        await().atMost(TIMEOUT).until(() -> disks.getFirst().heldSyncs() > 0);
+
+        CompletableFuture<Void> released = new CompletableFuture<>();
+        replica.append(Batches.of("b"), Acks.MAJORITY, ProducerContext.NONE, () -> released.complete(null));
+        assertThat(released).succeedsWithin(TIMEOUT);
+        assertThat(replica.append(Batches.of("refused"), Acks.MAJORITY))
+                .succeedsWithin(TIMEOUT)
+                .isInstanceOf(AppendOutcome.Refused.class);
+        for (int i = 0; i < 3; i++) {
+            assertThat(host.directoryOf(hosts.create("new-" + i, LogConfig.DEFAULT)))
+                    .isNotEqualTo(host.directoryOf(hung));
+        }
+
+        disks.getFirst().releaseSyncs();
+        await().atMost(TIMEOUT).untilAsserted(() -> commit(hung, "c"));
+        assertThat(Batches.readAll(replica)).containsExactly("0=a", "1=b", "2=c");
+    }
+
+    @Test
+    void removalsOnAHungDiskDoNotHoldUpThoseOnAnother() throws Exception {
+        ReplicaHost host = start(1, FlushMode.SYNC);
+        List<UUID> all = IntStream.range(0, 40)
+                .mapToObj(i -> hosts.create("t" + i, LogConfig.DEFAULT))
+                .toList();
+        hang(1, all.getFirst());
+        List<UUID> hung = all.stream()
+                .filter(id -> host.directoryOf(id).equals(host.directoryOf(all.getFirst())))
+                .toList();
+        hung.forEach(id -> hosts.leader(id).append(Batches.of("a"), Acks.MAJORITY));
+        hung.forEach(host::remove);
+        await().atMost(TIMEOUT).until(() -> disks.getFirst().heldSyncs() >= 16);
+
+        assertThat(host.remove(all.get(1))).succeedsWithin(TIMEOUT);
+    }
+
+    @Test
+    void backgroundSyncsContinueOnTheOtherDisk() throws Exception {
+        start(1, FlushMode.ASYNC);
+        UUID hung = hosts.create("hung", LogConfig.DEFAULT);
+        UUID other = hosts.create("other", LogConfig.DEFAULT);
+        commit(hung, "a");
+        commit(other, "a");
+        hang(1, hung);
+        commit(hung, "b");
+        await().atMost(TIMEOUT).until(() -> !hosts.host(1).hungDirectories().isEmpty());
+
+        long syncs = disks.getFirst().syncs();
+        commit(other, "b");
+        await().atMost(TIMEOUT).until(() -> disks.getFirst().syncs() > syncs);
+    }
+
+    private void hang(int node, UUID partition) {
+        disks.get(node - 1).holdSyncsIn(hosts.host(node).directoryOf(partition).orElseThrow());
+    }
+
+    private void commit(UUID partition, String value) {
+        assertThat(hosts.leader(partition).append(Batches.of(value), Acks.MAJORITY))
+                .succeedsWithin(TIMEOUT)
+                .isInstanceOf(AppendOutcome.Appended.class);
+    }
+}
