@@ -1,15 +1,18 @@
 package io.barnabas.log.replication;
 
+import io.barnabas.log.ComparableReplica;
 import io.barnabas.log.DynamicHostConfig;
 import io.barnabas.log.LedPartition;
 import io.barnabas.log.LogRemains;
 import io.barnabas.log.NetworkCondition;
 import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.PartitionSpec;
+import io.barnabas.log.ScrubConfig;
 import io.barnabas.log.directory.LogDirectoryStatus;
 import io.barnabas.log.directory.ReplicaMoveStatus;
 import io.barnabas.log.directory.SetAsideStore;
 import io.barnabas.log.metrics.LogMetrics;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
@@ -63,6 +66,16 @@ public interface PartitionHost extends AutoCloseable {
     /** Reads the log of a failed replica to find out what is left of it; empty when it has not failed or cannot be read. */
     default CompletableFuture<Optional<LogRemains>> remains(UUID partitionId) {
         return CompletableFuture.completedFuture(Optional.empty());
+    }
+
+    /** Returns this node's replica of a partition, for a comparison with the others. */
+    default ComparableReplica comparable(UUID partitionId) throws IOException {
+        throw new IOException("its node has not created it yet");
+    }
+
+    /** The settings of the scrubber. */
+    default ScrubConfig scrubConfig() {
+        return ScrubConfig.OFF;
     }
 
     /** The files that this node keeps of replicas that no longer run. */

@@ -1,5 +1,6 @@
 package io.barnabas.log.replication;
 
+import io.barnabas.log.ComparableReplica;
 import io.barnabas.log.DecompressionBudget;
 import io.barnabas.log.DynamicHostConfig;
 import io.barnabas.log.LedPartition;
@@ -7,6 +8,7 @@ import io.barnabas.log.LogRemains;
 import io.barnabas.log.NetworkCondition;
 import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.PartitionSpec;
+import io.barnabas.log.ScrubConfig;
 import io.barnabas.log.compact.CleanerStatus;
 import io.barnabas.log.compact.IoThrottle;
 import io.barnabas.log.directory.LogDirectories;
@@ -494,6 +496,19 @@ public final class ReplicaHost implements PartitionHost {
     @Override
     public List<ReplicaMoveStatus> moves() {
         return moves.status();
+    }
+
+    @Override
+    public ComparableReplica comparable(UUID id) throws IOException {
+        LocalReplica replica = replicas.get(id);
+        return replica == null
+                ? PartitionHost.super.comparable(id)
+                : new ReplicaDigests(replica, environment, config.scrub(), chores.scrubThrottle());
+    }
+
+    @Override
+    public ScrubConfig scrubConfig() {
+        return config.scrub();
     }
 
     @Override

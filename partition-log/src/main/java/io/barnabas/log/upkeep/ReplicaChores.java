@@ -10,6 +10,7 @@ import io.barnabas.log.TimeOfDay;
 import io.barnabas.log.compact.CleanableLog;
 import io.barnabas.log.compact.CleanerStatus;
 import io.barnabas.log.compact.CleanerThread;
+import io.barnabas.log.compact.IoThrottle;
 import io.barnabas.log.rules.LogConfig;
 import io.barnabas.log.rules.RetentionRule;
 import io.barnabas.log.segment.SegmentLog;
@@ -184,6 +185,11 @@ public final class ReplicaChores implements AutoCloseable {
         if (first != null) {
             throw first;
         }
+    }
+
+    /** The limit on the reads of the scrubber, which the comparison of replicas shares. */
+    public IoThrottle scrubThrottle() {
+        return scrubber.throttle();
     }
 
     /** The work of the log cleaner on this node. */

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,7 @@ public final class ReplicaScrub {
     private volatile long bytes;
     private volatile @Nullable String finding;
     private final AtomicBoolean asked = new AtomicBoolean();
+    private final AtomicLong readBytes = new AtomicLong();
 
     /** Creates a check that has yet to begin. */
     public ReplicaScrub(KeptReplica replica, SegmentFiles files, LongSupplier clockMs) {
@@ -52,7 +54,7 @@ public final class ReplicaScrub {
             try {
                 Optional<Path> directory = replica.directory();
                 if (directory.isPresent()) {
-                    scrubbedAtMs = ScrubbedFile.read(files, directory.get());
+                    scrubbedAtMs = ScrubbedFile.SCRUBBED.read(files, directory.get());
                 }
             } catch (IOException e) {
                 LOG.warn("{}: the time of the last scrub is unknown: {}", replica, e.toString());
@@ -74,11 +76,23 @@ public final class ReplicaScrub {
                 found(nowMs);
             }
         } catch (IOException e) {
-            finding = e.getMessage();
-            // The log may have been closed or replaced meanwhile: its damage says nothing of the current one.
-            if (isServed(open.get())) {
-                replica.fail("was found to be damaged during a scrub: " + e.getMessage(), e);
-            }
+            damaged(open.get(), e);
+        }
+    }
+
+    /** Fails the replica, because a check of its log has found damage. */
+    public void damaged(SegmentLog log, IOException damage) {
+        finding = damage.getMessage();
+        // The log may have been closed or replaced meanwhile: its damage says nothing of the current one.
+        if (isServed(log)) {
+            replica.fail("was found to be damaged during a scrub: " + damage.getMessage(), damage);
+        }
+    }
+
+    /** Counts bytes that a check has read, and keeps them from filling the page cache. */
+    public void wasRead(SegmentLog log, long read) {
+        if (readBytes.addAndGet(read) % EVICT_EVERY_BYTES < read) {
+            evictUnlessRead(log);
         }
     }
 
@@ -101,9 +115,7 @@ public final class ReplicaScrub {
         bytes = 0;
         boolean isComplete = open.verify(replica.offsets().highWatermark(), read -> {
             bytes += read;
-            if (bytes % EVICT_EVERY_BYTES < read) {
-                evictUnlessRead(open);
-            }
+            wasRead(open, read);
             return isServed(open) && goOn.test(read);
         });
         evictUnlessRead(open);
@@ -121,7 +133,7 @@ public final class ReplicaScrub {
         try {
             Optional<Path> directory = replica.directory();
             if (directory.isPresent()) {
-                ScrubbedFile.write(files, directory.get(), nowMs);
+                ScrubbedFile.SCRUBBED.write(files, directory.get(), nowMs);
             }
         } catch (IOException e) {
             LOG.warn("{}: cannot record the time of the scrub: {}", replica, e.toString());

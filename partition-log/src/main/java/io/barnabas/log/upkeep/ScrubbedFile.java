@@ -8,25 +8,32 @@ import java.nio.file.Path;
 import java.util.zip.CRC32C;
 
 /**
- * A file in a replica's directory that tells when the data was last found undamaged. It is not synced: without it the
+ * A file in a replica's directory that tells when the data was last checked. It is not synced: without it the
  * replica is only checked earlier than necessary.
  *
  * <pre>
  *   version (4)   milliseconds since 1970 (8)   CRC-32C of both (4)
  * </pre>
  */
-final class ScrubbedFile {
+public enum ScrubbedFile {
+    /** The data was found undamaged. */
+    SCRUBBED("scrubbed-at"),
+    /** This node compared the replicas of the partition. */
+    COMPARED("compared-at");
 
-    private static final String NAME = "scrubbed-at";
     private static final int VERSION = 1;
     private static final int SIZE = 16;
     private static final int UNDER_CRC = 12;
 
-    private ScrubbedFile() {}
+    private final String fileName;
+
+    ScrubbedFile(String fileName) {
+        this.fileName = fileName;
+    }
 
     /** Reads the time; 0 when there is no file, or no valid one. */
-    static long read(SegmentFiles files, Path directory) throws IOException {
-        Path file = directory.resolve(NAME);
+    public long read(SegmentFiles files, Path directory) throws IOException {
+        Path file = directory.resolve(fileName);
         if (!files.list(directory).contains(file)) {
             return 0;
         }
@@ -41,10 +48,10 @@ final class ScrubbedFile {
         return whole ? Math.max(0, bytes.getLong(4)) : 0;
     }
 
-    static void write(SegmentFiles files, Path directory, long scrubbedAtMs) throws IOException {
+    public void write(SegmentFiles files, Path directory, long scrubbedAtMs) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(SIZE).putInt(VERSION).putLong(scrubbedAtMs);
         bytes.putInt(crcOf(bytes)).flip();
-        try (FileChannel channel = files.open(directory.resolve(NAME))) {
+        try (FileChannel channel = files.open(directory.resolve(fileName))) {
             while (bytes.hasRemaining()) {
                 channel.write(bytes, bytes.position());
             }

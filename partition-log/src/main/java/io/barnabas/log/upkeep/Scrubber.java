@@ -42,6 +42,10 @@ final class Scrubber implements AutoCloseable {
         this.throttle = new IoThrottle(config.bytesPerSecond(), System::nanoTime, this::waits);
     }
 
+    IoThrottle throttle() {
+        return throttle;
+    }
+
     void start() {
         if (config.bytesPerSecond() > 0) {
             Thread.ofPlatform()

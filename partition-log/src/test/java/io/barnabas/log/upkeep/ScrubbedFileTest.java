@@ -17,22 +17,22 @@ class ScrubbedFileTest {
 
     @Test
     void theTimeIsReadBack() throws Exception {
-        assertThat(ScrubbedFile.read(files, directory)).isZero();
-        ScrubbedFile.write(files, directory, 1_234_567);
-        assertThat(ScrubbedFile.read(files, directory)).isEqualTo(1_234_567);
-        ScrubbedFile.write(files, directory, 2_345_678);
-        assertThat(ScrubbedFile.read(files, directory)).isEqualTo(2_345_678);
+        assertThat(ScrubbedFile.SCRUBBED.read(files, directory)).isZero();
+        ScrubbedFile.SCRUBBED.write(files, directory, 1_234_567);
+        assertThat(ScrubbedFile.SCRUBBED.read(files, directory)).isEqualTo(1_234_567);
+        ScrubbedFile.SCRUBBED.write(files, directory, 2_345_678);
+        assertThat(ScrubbedFile.SCRUBBED.read(files, directory)).isEqualTo(2_345_678);
     }
 
     @Test
     void aTornOrDamagedFileCountsAsMissing() throws Exception {
-        ScrubbedFile.write(files, directory, 1_234_567);
+        ScrubbedFile.SCRUBBED.write(files, directory, 1_234_567);
         Path file = directory.resolve("scrubbed-at");
         byte[] content = Files.readAllBytes(file);
         content[7] ^= 1;
         Files.write(file, content);
-        assertThat(ScrubbedFile.read(files, directory)).isZero();
+        assertThat(ScrubbedFile.SCRUBBED.read(files, directory)).isZero();
         Files.write(file, new byte[5]);
-        assertThat(ScrubbedFile.read(files, directory)).isZero();
+        assertThat(ScrubbedFile.SCRUBBED.read(files, directory)).isZero();
     }
 }
