@@ -81,6 +81,13 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has replicas whose files are damaged or missing"
           description: "'barnabas status' lists the replicas and shows how to repair each. See docs/operate/recover/disks.md#a-replica-is-damaged."
+      - alert: ReplicasDiffer
+        expr: sum(barnabas_health_findings{kind="replicas_differ"}) > 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "The replicas of a partition give consumers different records"
+          description: "'barnabas status' shows the partitions, and the command that shows the differences."
       - alert: RestoreIsNotFinished
         expr: sum(barnabas_health_findings{kind="restore_unfinished"}) > 0
         for: 1h

@@ -52,6 +52,7 @@ class ArchitectureTest {
                       | feature.telemetry     |
                       | feature.events        |
                       | feature.production    |
+                      | feature.verify        |
             handlers  | broker.extension      | broker.api broker.http broker.metrics broker.health broker.admin
                       | broker.api            | broker.health broker.admin
                       | broker.http           | broker.metrics broker.health

@@ -36,7 +36,7 @@ public record SetAsideLog(
     public enum Reason {
         UNCONFIRMED("the replica was moved or replaced, and too few other replicas are known to hold its records"),
         RECOVERED("the partition was recovered without this replica"),
-        DIVERGED("a later leader lacked these committed records, because its disk was outdated or had lost writes"),
+        DIVERGED("the replicas differed, or a later leader lacked these committed records"),
         OVERWRITTEN("the partition was recovered, and the remote storage had other records at these offsets"),
         DELETED("the topic was deleted after the files had been set aside"),
         UNLISTED("the metadata knows neither this replica nor a deletion of its topic"),

@@ -84,6 +84,8 @@ public final class FeatureLevels {
         HISTORIES(9, "precautions after a recovery, a failover or a restore"),
         /** Nodes probe each other's ports, which earlier releases do not answer. */
         NETWORK_PROBES(9, "detection of failed routes between nodes"),
+        /** A leader stores when it last compared the replicas of its partition. */
+        COMPARISON_TIMES(10, "comparisons of replicas that are not repeated after each restart"),
         /** The manifest of a tiered partition keeps its older segments in separate objects. */
         MANIFEST_PAGES(10, "manifests in pages"),
         /** Probes say whether the sender's metadata disk has stalled. */

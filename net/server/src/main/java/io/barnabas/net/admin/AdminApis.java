@@ -13,6 +13,7 @@ import static org.apache.kafka.common.protocol.ApiKeys.DESCRIBE_PRODUCERS;
 import static org.apache.kafka.common.protocol.ApiKeys.LIST_PARTITION_REASSIGNMENTS;
 import static org.apache.kafka.common.protocol.ApiKeys.METADATA;
 
+import io.barnabas.log.rules.DigestPage;
 import io.barnabas.net.admin.AdminApi.Permission;
 import io.barnabas.net.admin.AdminApi.Routing;
 import io.barnabas.net.admin.field.Tag;
@@ -45,6 +46,7 @@ import io.barnabas.net.feature.find.rules.FindQuestion;
 import io.barnabas.net.feature.find.rules.Findings;
 import io.barnabas.net.feature.production.rules.NodeSetup;
 import io.barnabas.net.feature.production.rules.ProductionReport;
+import io.barnabas.net.feature.verify.rules.VerifyMessages;
 import io.barnabas.tasks.TaskProblem;
 import java.util.ArrayList;
 import java.util.List;
@@ -145,6 +147,37 @@ public final class AdminApis {
             OTHER_NODE,
             CHOSEN_NODE,
             new JsonEnvelope<>(Session.Batch.class, Integer.class));
+
+    // The comparison of replicas
+
+    /** Also needs the permission to read the topic. */
+    public static final AdminApi<VerifyMessages.Verify, VerifyMessages.Status> VERIFY_PARTITION = row(
+            "verify partition",
+            carrier(DESCRIBE_LOG_DIRS, 4, 10_270, "the comparison of replicas"),
+            DESCRIBE_CLUSTER,
+            ANY_NODE,
+            new JsonEnvelope<>(VerifyMessages.Verify.class, VerifyMessages.Status.class));
+
+    public static final AdminApi<VerifyMessages.Read, DigestPage> REPLICA_DIGESTS = row(
+            "replica digests",
+            carrier(DESCRIBE_LOG_DIRS, 4, 10_271, "the comparison of replicas"),
+            OTHER_NODE,
+            CHOSEN_NODE,
+            new JsonEnvelope<>(VerifyMessages.Read.class, DigestPage.class));
+
+    /** For the partition's leader. Returns the incarnation of the new replica. */
+    public static final AdminApi<VerifyMessages.Replace, Long> REPLACE_REPLICA = row(
+            "replace replica",
+            carrier(DESCRIBE_LOG_DIRS, 4, 10_272, "the comparison of replicas"),
+            ALTER_CLUSTER,
+            CHOSEN_NODE,
+            new JsonEnvelope<>(VerifyMessages.Replace.class, Long.class) {
+                @Override
+                public String arguments(VerifyMessages.Replace request) {
+                    return request.topic() + ":" + request.partition() + " on node " + request.node() + " from node "
+                            + request.source();
+                }
+            });
 
     // Balancing
 

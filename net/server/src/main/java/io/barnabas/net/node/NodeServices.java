@@ -39,6 +39,7 @@ import io.barnabas.net.feature.schema.SchemaValidation;
 import io.barnabas.net.feature.share.ShareFeature;
 import io.barnabas.net.feature.telemetry.TelemetryFeature;
 import io.barnabas.net.feature.tier.TierFeature;
+import io.barnabas.net.feature.verify.VerifyFeature;
 import io.barnabas.net.tls.Certificates;
 import io.barnabas.tasks.TaskProblem;
 import java.nio.file.Path;
@@ -155,6 +156,7 @@ public final class NodeServices {
                 events,
                 new ProductionFeature(broker, access, health, monitoring.certificates(), monitoring.site()),
                 balance,
+                new VerifyFeature(broker),
                 new LinkFeature(broker),
                 new DelayFeature(broker, access, options.directory().resolve("schedules")),
                 new ShareFeature(broker, records),

@@ -264,11 +264,11 @@ public final class NodeKeys {
             Interval at which leaders check for segments to delete according to retention.ms and retention.bytes.""");
     public static final Setting<Long> LOG_SCRUB_BYTES_PER_SECOND =
             STORAGE.add("log.scrub.bytes.per.second", longInteger(0), 8 << 20, """
-            Rate at which segments are read in the background to detect corruption, for all replicas together. 0
-            disables this scrubbing.""");
+            Rate at which segments are read in the background to detect corruption and to compare replicas,
+            for all replicas together. 0 disables this scrubbing.""");
     public static final Setting<Integer> LOG_SCRUB_INTERVAL_HOURS =
             STORAGE.add("log.scrub.interval.hours", integer(1), 168, """
-            Time after which an intact segment is checked for corruption again.""");
+            Time after which an intact segment is checked for corruption again, and replicas are compared again.""");
     public static final Setting<Boolean> LOG_CLEANER_ENABLE = STORAGE.add("log.cleaner.enable", bool(), true, """
             Whether topics with cleanup.policy=compact are compacted.""");
     public static final Setting<Long> LOG_CLEANER_BACKOFF_MS =

@@ -10,6 +10,7 @@ import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.PartitionMembers;
 import io.barnabas.metadata.rules.image.RemovedRecords;
 import io.barnabas.metadata.rules.image.ReplicaName;
+import io.barnabas.net.common.rules.DifferingReplicas;
 import io.barnabas.net.common.rules.MirroredBackLogs;
 import java.util.List;
 import java.util.Optional;
@@ -82,6 +83,10 @@ public final class ErasureRule {
         }
         if (partition.truncations().stream().anyMatch(truncation -> truncation.generation() > log.generation())) {
             return Optional.of(Reason.REVERSED);
+        }
+        if (DifferingReplicas.of(image, log.partitionId()).isPresent()) {
+            // The other replicas have the same offsets, but perhaps not the same records.
+            return Optional.of(Reason.DIVERGED);
         }
         if (!hasEnoughCopies(partition, report.holders())) {
             return Optional.of(Reason.UNCONFIRMED);

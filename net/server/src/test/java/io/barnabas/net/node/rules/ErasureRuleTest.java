@@ -15,6 +15,7 @@ import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.PartitionIds;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.RemovedRecords;
+import io.barnabas.net.common.rules.DifferingReplicas;
 import io.barnabas.net.node.rules.ErasureRule.LeaderReport;
 import io.barnabas.seeds.Seeds;
 import java.nio.file.Path;
@@ -55,6 +56,15 @@ class ErasureRuleTest {
         assertThat(reason(log, Set.of(1))).contains(Reason.UNCONFIRMED);
         assertThat(reason(log, Set.of(1, 3))).contains(Reason.UNCONFIRMED);
         assertThat(reason(log, Set.of(1, 4))).isEmpty();
+    }
+
+    @Test
+    void aReplicaIsKeptWhileThePartitionsReplicasDiffer() {
+        SetAsideLog log = moveTo(List.of(1, 2, 4));
+        apply(DifferingReplicas.store(image, PARTITION, "a key differs"));
+        assertThat(reason(log, NODES)).contains(Reason.DIVERGED);
+        apply(DifferingReplicas.resolve(PARTITION));
+        assertThat(reason(log, NODES)).isEmpty();
     }
 
     /** The log has committed records up to offset 12. */

@@ -26,6 +26,7 @@ public record Finding(
         DISK_SLOW,
         DIRECTORY_OFFLINE,
         REPLICA_STOPPED,
+        REPLICAS_DIFFER,
         UNDER_REPLICATED,
         RESTORE_UNFINISHED,
         REMOTE_STORAGE,
