@@ -86,6 +86,7 @@ final class CommandTable {
             SHOWS    | link status            |                                          | []
             SHOWS    | link list              |                                          | []
             SHOWS    | partition describe     | orders                                   | "role":"leader"
+            SHOWS    | partition verify       | orders                                   | "outcome":"unreplicated"
             SHOWS    | partition elect        | orders                                   | orders:0
             STREAMS  | log dump               | DATA                                     | offset
             SHOWS    | log verify             | DATA                                     | {

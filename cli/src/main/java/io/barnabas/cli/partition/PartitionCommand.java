@@ -15,6 +15,7 @@ import picocli.CommandLine.Command;
             PartitionMoveDirCommand.class,
             PartitionElectCommand.class,
             PartitionTrimCommand.class,
+            PartitionVerifyCommand.class,
             PartitionRepairCommand.class,
             PartitionRecoverCommand.class
         })

@@ -31,7 +31,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Replaces a failed replica by a new copy from the partition's other replicas. */
+/** Replaces a replica that has failed or differs by a new copy from the partition's other replicas. */
 @Command(
         name = "repair",
         description = {
@@ -41,7 +41,9 @@ import picocli.CommandLine.Spec;
                     + " the partition has no leader to copy from. The command waits until the new replica is in"
                     + " sync. Interrupting the command does not stop the repair.",
             "If you specify a topic, all its replicas on the node are read, and the damaged replicas are"
-                    + " repaired. A dry run does not read any replica."
+                    + " repaired. A dry run does not read any replica.",
+            "With --source, the command compares the replicas of one partition, also in a dry run. It makes that node the leader,"
+                    + " replaces each replica that differs from it, and sets the replaced files aside. If it is interrupted, run it again."
         },
         mixinStandardHelpOptions = true,
         footer = {
@@ -49,7 +51,8 @@ import picocli.CommandLine.Spec;
             "Examples:",
             "  barnabas partition repair orders:0 --node 2",
             "  barnabas partition repair orders --node 2 --dry-run",
-            "  barnabas partition repair --all --node 2"
+            "  barnabas partition repair --all --node 2",
+            "  barnabas partition repair orders:0 --source 1"
         })
 final class PartitionRepairCommand implements Runnable {
 
@@ -77,14 +80,46 @@ final class PartitionRepairCommand implements Runnable {
             description = "Repair all replicas that have stopped on the node, except those on a full disk.")
     private boolean all;
 
-    @Option(names = "--node", paramLabel = "N", required = true, description = "The node's id.")
+    @Option(names = "--node", paramLabel = "N", description = "The node whose replicas are repaired.")
     private int node;
+
+    @Option(
+            names = "--source",
+            paramLabel = "N",
+            description =
+                    "Instead of --node: the node with the right records, if 'barnabas partition verify' shows that replicas differ.")
+    private @Nullable Integer source;
 
     @Option(names = "--no-wait", description = "Return as soon as the rebuild has started.")
     private boolean noWait;
 
     @Override
     public void run() {
+        boolean hasNode = spec.commandLine().getParseResult().hasMatchedOption("--node");
+        if (hasNode == (source != null)) {
+            throw new ParameterException(spec.commandLine(), "give either --node or --source");
+        } else if (source != null) {
+            repairFrom(source);
+        } else {
+            repairNode();
+        }
+    }
+
+    private void repairFrom(int sourceNode) {
+        if (all || noWait || single().isEmpty()) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--source needs one partition, as TOPIC:P, and cannot be combined with --all or --no-wait");
+        }
+        PartitionResults results = new PartitionResults(true);
+        try (Admin admin = cluster.admin();
+                Progress progress = new Progress(spec.commandLine())) {
+            new SourceRepair(cluster, admin, progress, results).run(single().orElseThrow(), sourceNode, confirmation);
+        }
+        results.print(spec.commandLine(), output);
+    }
+
+    private void repairNode() {
         if (all == (wanted != null)) {
             throw new ParameterException(
                     spec.commandLine(), "give either a topic or a partition, as TOPIC[:P], or --all");

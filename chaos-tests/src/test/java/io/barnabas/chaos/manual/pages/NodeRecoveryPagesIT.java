@@ -23,6 +23,7 @@ class NodeRecoveryPagesIT {
     private static final String JOURNAL_DAMAGED = "operate/recover/disks.md#a-journal-is-damaged-or-missing";
     private static final String METADATA_LOST = "operate/recover/nodes.md#a-node-has-lost-its-metadata";
     private static final String CLONED_NODE = "operate/recover/nodes.md#a-cloned-node-does-not-start";
+    private static final String REPLICAS_DIFFER = "operate/recover/replicas-differ.md";
     private static final String STATUS = "barnabas status";
 
     @Test
@@ -39,6 +40,29 @@ class NodeRecoveryPagesIT {
 
         assertThat(node1.run("barnabas tail orders --from beginning --no-follow --format '%v\\n' | sort -n"))
                 .isEqualTo(node1.run("seq 200"));
+    }
+
+    @Test
+    @TestsPage(REPLICAS_DIFFER)
+    void aReplicaWithAnotherRecordIsReplaced(Site site) throws IOException {
+        site.cluster("node1", "node2", "node3");
+        Machine node1 = site.machine("node1");
+        Machine node2 = site.machine("node2");
+        node1.run(
+                "barnabas topic create addresses --partitions 1; echo anna:Lisbon | barnabas produce addresses --key-separator :");
+        node1.run(
+                "barnabas topic create other --partitions 1; echo anna:Madrid | barnabas produce other --key-separator :");
+        node1.await("barnabas partition verify addresses && barnabas partition verify other");
+        node2.stop();
+        node2.run("cd /var/lib/barnabas/partitions; cp $(grep -rl Madrid .) $(grep -rl Lisbon .)");
+        node2.startNode();
+        node1.await("barnabas partition repair addresses:0 --source 1 --dry-run");
+
+        Walk page = site.open(REPLICAS_DIFFER);
+        page.next("partition verify").exits(1).on("node1");
+        Symptom.of(REPLICAS_DIFFER).awaitFrom(node1, STATUS);
+        page.next("partition repair").on("node1");
+        node1.await(STATUS);
     }
 
     private static void crashNode(Site site) throws IOException {
