@@ -156,6 +156,27 @@ class SeveralDirectoriesTest {
     }
 
     @Test
+    void aMoveRollsTheLogOnceAndItsEmptySegmentTakesTrimsAndAppends() throws Exception {
+        try (LocalHosts hosts = new LocalHosts(directory, 1, FlushMode.SYNC, 2, id -> SegmentFiles.direct())) {
+            UUID group = hosts.create("t", LogConfig.DEFAULT);
+            append(hosts.leader(group), "a");
+            for (int disk : List.of(0, 1, 0)) {
+                hosts.host(1).place(group, hosts.disk(1, disk)).get(60, TimeUnit.SECONDS);
+            }
+            Path log = hosts.disk(1, 0).resolve("partitions/" + group + "/log");
+            assertThat(log.resolve("00000000000000000001.log")).isEmptyFile();
+
+            hosts.configure(group, LogConfig.DEFAULT.with(new LogConfig.Retention(true, 1, -1)));
+            await().atMost(TIMEOUT).until(() -> Files.notExists(log.resolve("00000000000000000000.log")));
+            hosts.configure(group, LogConfig.DEFAULT);
+            hosts.stop(1);
+            hosts.start(1);
+            append(hosts.leader(group), "b");
+            assertThat(hosts.leader(group).offsets().highWatermark()).isEqualTo(2);
+        }
+    }
+
+    @Test
     void aReplicaMovesUnderLoadAndKeepsEveryRecord() throws Exception {
         try (LocalHosts hosts = new LocalHosts(directory, 3, FlushMode.SYNC, 2, id -> SegmentFiles.direct())) {
             UUID group = hosts.create("t", LogConfig.DEFAULT);

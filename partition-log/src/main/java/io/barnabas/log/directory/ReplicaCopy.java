@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.common.utils.Utils;
 
@@ -30,12 +31,15 @@ import org.apache.kafka.common.utils.Utils;
 final class ReplicaCopy {
 
     private static final int CHUNK_BYTES = 64 << 10;
-    private static final String SEGMENT = "\\d{20}\\.log";
+    private static final Pattern SEGMENT = Pattern.compile("\\d{20}\\.log");
+
+    /** Other files than segments are left for the end unless they are larger than this, since some change in place. */
+    private static final long SMALL_FILE_BYTES = 1 << 20;
 
     private final Path from;
     private final Path to;
     private final SegmentFiles files;
-    private final IoThrottle throttle;
+
     private final Supplier<VolumeSpace> space;
     private final Map<Path, Version> copied = new HashMap<>();
     private volatile long copiedBytes;
@@ -44,17 +48,17 @@ final class ReplicaCopy {
 
     /** The version of a file, which changes when the file is replaced or written to. */
     private record Version(Object key, long size, FileTime modified) {
-        Version(BasicFileAttributes attributes) {
-            this(attributes.fileKey(), attributes.size(), attributes.lastModifiedTime());
+        static Version of(Path file) throws IOException {
+            BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
+            return new Version(attributes.fileKey(), attributes.size(), attributes.lastModifiedTime());
         }
     }
 
     /** @param space returns the free space of the volume to which the files are copied */
-    ReplicaCopy(Path from, Path to, SegmentFiles files, IoThrottle throttle, Supplier<VolumeSpace> space) {
+    ReplicaCopy(Path from, Path to, SegmentFiles files, Supplier<VolumeSpace> space) {
         this.from = from;
         this.to = to;
         this.files = files;
-        this.throttle = throttle;
         this.space = space;
     }
 
@@ -80,37 +84,68 @@ final class ReplicaCopy {
     }
 
     /**
-     * Copies the closed segments and their filter files; the replica may run.
+     * Copies the closed segments, their filters and the log's other large files; the replica may run.
      *
      * @return the number of bytes copied
      */
-    long copyClosed() throws IOException {
-        if (Files.notExists(from.resolve(LogDirectory.LOG_NAME))) {
-            return 0;
-        }
+    long copyClosed(IoThrottle throttle) throws IOException {
+        failIfCancelled();
         long before = copiedBytes;
-        List<Path> segments;
-        try (Stream<Path> entries = Files.list(from.resolve(LogDirectory.LOG_NAME))) {
-            segments = entries.filter(file -> file.getFileName().toString().matches(SEGMENT))
-                    .sorted()
-                    .toList();
-        }
+        List<Path> all = logFiles();
+        List<Path> segments = all.stream().filter(ReplicaCopy::isSegment).toList();
         for (int i = 0; i + 1 < segments.size(); i++) {
-            try {
-                copy(segments.get(i));
-                copiedOffset = baseOffset(segments.get(i + 1));
-                copyFilter(FilterFile.of(segments.get(i)));
-            } catch (NoSuchFileException e) {
-                // The segment was trimmed or compacted away meanwhile.
-                continue;
+            copyIfPresent(segments.get(i), throttle);
+            copiedOffset = baseOffset(segments.get(i + 1));
+            copyIfPresent(FilterFile.of(segments.get(i)), throttle);
+        }
+        for (Path file : all) {
+            if (!isSegment(file) && file.toFile().length() > SMALL_FILE_BYTES) {
+                copyIfPresent(file, throttle);
             }
         }
+        deleteRemoved();
         return copiedBytes - before;
     }
 
-    private void copyFilter(Path file) throws IOException {
-        if (Files.exists(file)) {
-            copy(file);
+    /** Returns the size of the segments that are new, or have changed since they were copied. */
+    long segmentBytesLeft() throws IOException {
+        long left = 0;
+        for (Path file : logFiles()) {
+            try {
+                Version version = Version.of(file);
+                left += isSegment(file) && !version.equals(copied.get(file)) ? version.size() : 0;
+            } catch (NoSuchFileException _) {
+                // It was trimmed or compacted away meanwhile.
+            }
+        }
+        return left;
+    }
+
+    private List<Path> logFiles() throws IOException {
+        try (Stream<Path> entries = Files.list(from.resolve(LogDirectory.LOG_NAME))) {
+            return entries.filter(Files::isRegularFile)
+                    .filter(ReplicaCopy::isNeeded)
+                    .sorted()
+                    .toList();
+        } catch (NoSuchFileException _) {
+            return List.of();
+        }
+    }
+
+    private static boolean isSegment(Path file) {
+        return SEGMENT.matcher(file.getFileName().toString()).matches();
+    }
+
+    /** The output of an unfinished compaction is not needed: a log deletes it when it opens. */
+    private static boolean isNeeded(Path file) {
+        return !file.toString().endsWith(".log.cleaned");
+    }
+
+    private void copyIfPresent(Path file, IoThrottle throttle) throws IOException {
+        try {
+            copy(file, throttle);
+        } catch (NoSuchFileException _) {
+            // It was trimmed or compacted away meanwhile, or is the filter of a segment that has none.
         }
     }
 
@@ -139,25 +174,43 @@ final class ReplicaCopy {
 
             @Override
             public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
-                copy(file);
+                if (isNeeded(file)) {
+                    copy(file, IoThrottle.NONE);
+                }
                 return FileVisitResult.CONTINUE;
             }
         });
-        try (Stream<Path> present = Files.walk(to)) {
-            for (Path file : present.filter(Files::isRegularFile).toList()) {
-                if (!Files.exists(from.resolve(to.relativize(file)))) {
-                    Files.delete(file);
-                }
-            }
-        }
+        deleteRemoved();
         for (Path directory : directories) {
             LogDirectory.sync(directory);
         }
         LogDirectory.sync(LogDirectory.parentOf(to));
     }
 
-    private void copy(Path file) throws IOException {
-        Version version = new Version(Files.readAttributes(file, BasicFileAttributes.class));
+    /** Deletes the copies of files that are gone from the original. They stay if its whole directory is gone. */
+    private void deleteRemoved() throws IOException {
+        if (Files.notExists(to) || !Files.exists(from)) {
+            return;
+        }
+        try (Stream<Path> present = Files.walk(to)) {
+            for (Path file : present.filter(Files::isRegularFile).toList()) {
+                Path original = from.resolve(to.relativize(file));
+                if (Files.notExists(original)) {
+                    copied.remove(original);
+                    Files.delete(file);
+                }
+            }
+        }
+    }
+
+    private void failIfCancelled() throws IOException {
+        if (cancelled) {
+            throw new IOException("the move was abandoned");
+        }
+    }
+
+    private void copy(Path file, IoThrottle throttle) throws IOException {
+        Version version = Version.of(file);
         if (version.equals(copied.get(file))) {
             return;
         }
@@ -169,9 +222,7 @@ final class ReplicaCopy {
             long size = source.size();
             long position = 0;
             while (position < size) {
-                if (cancelled) {
-                    throw new IOException("the move was abandoned");
-                }
+                failIfCancelled();
                 long chunk = Math.min(CHUNK_BYTES, size - position);
                 space.get().takeBefore(SpaceStage.FULL, chunk);
                 long moved = source.transferTo(position, chunk, copy);
@@ -182,6 +233,8 @@ final class ReplicaCopy {
                 copiedBytes += moved;
                 throttle.used(moved);
             }
+            // Records without a timestamp age by this time.
+            Files.setLastModifiedTime(target, version.modified());
             copy.force(true);
         }
         copied.put(file, version);

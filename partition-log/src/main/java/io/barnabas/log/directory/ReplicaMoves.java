@@ -24,7 +24,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Moves replicas to other log directories of the node, one at a time.
  *
- * <p>Closed segments are copied while the replica runs. Then it is stopped, the rest is copied and synced, the record of
+ * <p>While the replica runs, each pass rolls its log and copies the closed segments, until little is left. Then it is
+ * stopped, the rest is copied without the throttle and synced, the record of
  * places is changed, which is the moment of the move, the copy gets its name, and the replica is started from it. Files that
  * a crash leaves behind are put in order at the next start by {@link io.barnabas.log.rules.PlaceRecovery}.
  */
@@ -35,7 +36,10 @@ public final class ReplicaMoves implements AutoCloseable {
     /** The most bytes that should be left to copy when the replica is stopped. */
     private static final long LITTLE_BYTES = 8L << 20;
 
-    private static final int PASSES = 8;
+    /** A stopped replica is started again if more is left, as when compaction has just replaced a segment. */
+    static final long MAX_PAUSE_BYTES = 4 * LITTLE_BYTES;
+
+    private static final int MAX_PASSES = 32;
     private static final long STOP_SECONDS = 30;
 
     private final LogDirectories directories;
@@ -51,6 +55,9 @@ public final class ReplicaMoves implements AutoCloseable {
 
         /** Writes a running replica's buffered batches. After a failure it goes on running. */
         void writeBuffered(UUID partitionId) throws IOException;
+
+        /** Closes the newest segment. Returns false if the replica does not run, or its disk takes no new file. */
+        boolean roll(UUID partitionId);
 
         /** Stops a replica, after a transfer of its leadership; completes when none of its files is open. */
         CompletableFuture<Void> stop(UUID partitionId);
@@ -93,7 +100,7 @@ public final class ReplicaMoves implements AutoCloseable {
         Path to = PlaceScan.beside(target.replica(partitionId), PlaceScan.COPY);
         Move move = new Move(
                 target,
-                new ReplicaCopy(source.replica(partitionId), to, files, throttle, target::space),
+                new ReplicaCopy(source.replica(partitionId), to, files, target::space),
                 new CompletableFuture<>());
         if (moves.putIfAbsent(partitionId, move) != null) {
             return CompletableFuture.failedFuture(new IOException("replica " + partitionId
@@ -131,17 +138,7 @@ public final class ReplicaMoves implements AutoCloseable {
         ReplicaCopy copy = move.copy();
         try {
             copy.clear();
-            for (int pass = 0; pass < PASSES && copy.copyClosed() > LITTLE_BYTES; pass++) {
-                LOG.debug("replica {}: {} bytes copied", partitionId, copy.copiedBytes());
-            }
-            try {
-                await(replicas.stop(partitionId));
-                copy.copyRest();
-                directories.moved(partitionId, move.target());
-                PlaceScan.condemn(source.replica(partitionId));
-            } finally {
-                await(replicas.start(partitionId));
-            }
+            copyAndSwitch(partitionId, source, move);
         } catch (IOException | RuntimeException e) {
             boolean stayed = directories
                     .of(partitionId)
@@ -162,6 +159,41 @@ public final class ReplicaMoves implements AutoCloseable {
         }
         PlaceScan.deleteCondemned(source.replica(partitionId));
         source.index().ifPresent(index -> index.partition(partitionId).clear());
+    }
+
+    private void copyAndSwitch(UUID partitionId, LogDirectory source, Move move) throws IOException {
+        IoThrottle pace = throttle;
+        for (int pass = 0; pass < MAX_PASSES; pass++) {
+            boolean isRolled = replicas.roll(partitionId);
+            long copied = move.copy().copyClosed(pace);
+            long left = move.copy().segmentBytesLeft();
+            boolean isGaining = left <= copied / 2;
+            // A replica has to be able to leave a full or failing disk, however long that stops it.
+            long maxBytes = isRolled ? MAX_PAUSE_BYTES : Long.MAX_VALUE;
+            // Fast producers write more than a little even during the shortest pass.
+            long smallEnough = pass < MAX_PASSES / 4 && isRolled ? LITTLE_BYTES : maxBytes;
+            if (left <= smallEnough && trySwitch(partitionId, source, move, maxBytes)) {
+                return;
+            }
+            pace = isGaining ? pace : IoThrottle.NONE;
+        }
+        throw new IOException("the replica is written faster than it can be copied; move it when it has less traffic");
+    }
+
+    /** Stops the replica and starts it again: in the target directory, unless too many bytes were left to copy. */
+    private boolean trySwitch(UUID partitionId, LogDirectory source, Move move, long maxBytes) throws IOException {
+        try {
+            await(replicas.stop(partitionId));
+            if (move.copy().segmentBytesLeft() > maxBytes) {
+                return false;
+            }
+            move.copy().copyRest();
+            directories.moved(partitionId, move.target());
+            PlaceScan.condemn(source.replica(partitionId));
+            return true;
+        } finally {
+            await(replicas.start(partitionId));
+        }
     }
 
     private static void await(CompletableFuture<Void> step) throws IOException {

@@ -425,6 +425,27 @@ public final class ReplicaHost implements PartitionHost {
         }
 
         @Override
+        public boolean roll(UUID id) {
+            LocalReplica replica = replicas.get(id);
+            ReplicaLog log = replica == null ? null : replica.servedLog();
+            if (log == null) {
+                return false;
+            }
+            // Appends go on during this sync, which leaves little for those of the roll and the stop.
+            log.sync();
+            try {
+                return log.exclusively(() -> {
+                            log.segments().roll();
+                            return true;
+                        })
+                        .isPresent();
+            } catch (IOException e) {
+                LOG.warn("{}: cannot begin a new segment for its move: {}", replica, e.getMessage());
+                return false;
+            }
+        }
+
+        @Override
         public CompletableFuture<Void> stop(UUID id) {
             return resign(replicas.get(id))
                     .thenCompose(resigned -> ReplicaHost.this.stop(id))

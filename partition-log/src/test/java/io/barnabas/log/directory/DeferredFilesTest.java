@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.log.DecompressionBudget;
-import io.barnabas.log.compact.IoThrottle;
 import io.barnabas.log.index.IndexConfig;
 import io.barnabas.log.index.IndexSink;
 import io.barnabas.log.proto.DurableLog;
@@ -149,8 +148,7 @@ class DeferredFilesTest {
         try (LogDirectories directories = open()) {
             register(directories, partition, "a");
             write(directories, partition).close();
-            IoThrottle unlimited = new IoThrottle(Long.MAX_VALUE, System::nanoTime, nanos -> {});
-            new ReplicaCopy(root("a", partition), copy, files, unlimited, () -> VolumeSpace.UNKNOWN).copyRest();
+            new ReplicaCopy(root("a", partition), copy, files, () -> VolumeSpace.UNKNOWN).copyRest();
             directories.moved(partition, directories.at(home.resolve("b")).orElseThrow());
         }
         Files.move(root("b", partition), copy);

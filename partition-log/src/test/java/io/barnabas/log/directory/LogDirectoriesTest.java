@@ -24,8 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** The files of replicas through moves, crashes and lost disks; no replica runs. */
 class LogDirectoriesTest {
 
-    private static final PartitionProperties NAME = new PartitionProperties("orders", 3);
-    private static final LogDirectories.FirstState FIRST = new LogDirectories.FirstState(new byte[1], new byte[0]);
+    static final PartitionProperties NAME = new PartitionProperties("orders", 3);
+    static final LogDirectories.FirstState FIRST = new LogDirectories.FirstState(new byte[1], new byte[0]);
 
     @TempDir
     Path home;
@@ -75,11 +75,7 @@ class LogDirectoriesTest {
 
     private ReplicaCopy copy(Path from, LogDirectory target) {
         return new ReplicaCopy(
-                from,
-                PlaceScan.beside(target.replica(group), PlaceScan.COPY),
-                SegmentFiles.direct(),
-                new IoThrottle(Long.MAX_VALUE, System::nanoTime, nanos -> {}),
-                target::space);
+                from, PlaceScan.beside(target.replica(group), PlaceScan.COPY), SegmentFiles.direct(), target::space);
     }
 
     @Test
@@ -179,7 +175,7 @@ class LogDirectoriesTest {
                 to = target.id();
                 ReplicaCopy copy = copy(files, target);
                 if (stop >= 1) {
-                    assertThat(copy.copyClosed()).isEqualTo(5);
+                    assertThat(copy.copyClosed(IoThrottle.NONE)).isEqualTo(5);
                     assertThat(copy.copiedOffset()).isEqualTo(7);
                 }
                 if (stop >= 2) {
@@ -220,12 +216,12 @@ class LogDirectoriesTest {
             Path files = run(directories);
             LogDirectory target = directories.at(home.resolve("c")).orElseThrow();
             ReplicaCopy copy = copy(files, target);
-            copy.copyClosed();
+            copy.copyClosed(IoThrottle.NONE);
             Path log = files.resolve("log");
             Files.delete(log.resolve("00000000000000000000.log"));
             Files.writeString(log.resolve("00000000000000000007.log"), "second and more");
             Files.writeString(log.resolve("00000000000000000020.log"), "third");
-            assertThat(copy.copyClosed()).isEqualTo(15);
+            assertThat(copy.copyClosed(IoThrottle.NONE)).isEqualTo(15);
             Files.writeString(files.resolve("scrubbed-at"), "yesterday");
             copy.copyRest();
             Path made = PlaceScan.beside(target.replica(group), PlaceScan.COPY);

@@ -74,7 +74,7 @@ public final class GroupConfigs {
     public static final Setting<Integer> OFFSETS_RETENTION_MINUTES =
             COORDINATOR.add("offsets.retention.minutes", integer(1), 10_080, """
             Time for which an offset is kept after its commit if no member subscribes to its topic. In a group without
-                    members, the time counts from when the last one left, if that is later.""");
+            members, the time counts from when the last one left, if that is later.""");
     public static final Setting<Integer> OFFSETS_RETENTION_CHECK_INTERVAL_MS =
             COORDINATOR.add("offsets.retention.check.interval.ms", integer(1), 600_000, """
             Interval at which coordinators check for expired offsets.""");

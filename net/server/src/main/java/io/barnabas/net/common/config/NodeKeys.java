@@ -54,7 +54,8 @@ public final class NodeKeys {
             directory. If not set, the first of log.dirs is used. The node stops when this directory fails.""");
     public static final Setting<Long> MOVE_BYTES_PER_SECOND =
             NODE.add("replica.alter.log.dirs.io.max.bytes.per.second", longInteger(1), Long.MAX_VALUE, """
-            Maximum rate at which a replica is copied when it moves between the log directories of a node.""");
+            Maximum rate at which a replica is copied when it moves between the log directories of a node. A move
+            exceeds it to catch up with producers that write at more than half this rate.""");
 
     private static final SettingTable QUORUM = new SettingTable("Metadata quorum", "");
 
