@@ -65,8 +65,8 @@ final class ShareProgress {
             row.put("lag", info.lag().<Object>map(lag -> lag).orElse(null));
             row.put(
                     "oldest",
-                    oldest.containsKey(partition)
-                            ? Instant.ofEpochMilli(oldest.get(partition)).toString()
+                    oldest.get(partition) instanceof Long timestamp && timestamp >= 0
+                            ? Instant.ofEpochMilli(timestamp).toString()
                             : null);
             row.put(
                     "begun",

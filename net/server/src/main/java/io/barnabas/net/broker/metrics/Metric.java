@@ -289,7 +289,7 @@ public enum Metric {
             Subject.GROUPS,
             Type.GAUGE,
             "kafka_consumergroup_lag",
-            "Lag of the group in the partition, in records.",
+            "Lag of the group in the partition, in offsets. As in Kafka, these include transaction markers.",
             "consumergroup",
             "topic",
             "partition"),
@@ -297,7 +297,7 @@ public enum Metric {
             Subject.GROUPS,
             Type.GAUGE,
             "kafka_consumergroup_lag_sum",
-            "Lag of the group in all partitions of the topic, in records.",
+            "Lag of the group in all partitions of the topic, in offsets.",
             "consumergroup",
             "topic"),
     GROUP_OFFSET(

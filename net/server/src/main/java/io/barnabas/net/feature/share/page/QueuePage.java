@@ -109,7 +109,7 @@ public final class QueuePage implements Page {
                         first.add(record.timestamp());
                         return false;
                     });
-            return first.stream().findFirst();
+            return first.stream().findFirst().filter(timestamp -> timestamp >= 0);
         } catch (IOException e) {
             return Optional.empty();
         }
