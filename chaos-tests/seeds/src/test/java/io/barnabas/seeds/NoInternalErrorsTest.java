@@ -1,65 +1,59 @@
 package io.barnabas.seeds;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Disabled;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 import org.slf4j.LoggerFactory;
 
+@PlantsInternalError("planted")
 class NoInternalErrorsTest {
 
-    @Test
-    void onlyUndeclaredErrorsFailATest() {
-        SummaryGeneratingListener results = new SummaryGeneratingListener();
-        LauncherFactory.create()
-                .execute(
-                        LauncherDiscoveryRequestBuilder.request()
-                                .selectors(selectClass(Examples.class))
-                                .configurationParameter("junit.jupiter.conditions.deactivate", "*")
-                                .build(),
-                        results);
+    private static String error = "planted";
 
-        assertThat(results.getSummary().getTestsSucceededCount()).isOne();
+    @TempDir
+    Path directory;
+
+    /** Runs the other two tests again, with an error that the class does not declare. */
+    @ParameterizedTest
+    @ValueSource(strings = {"aDeclaredErrorInThisProcessPasses", "aDeclaredErrorOfANodeProcessPasses"})
+    void anUndeclaredErrorFailsATest(String test) {
+        SummaryGeneratingListener results = new SummaryGeneratingListener();
+        error = "a bug";
+        try {
+            LauncherFactory.create()
+                    .execute(
+                            LauncherDiscoveryRequestBuilder.request()
+                                    .selectors(selectMethod(getClass(), test))
+                                    .build(),
+                            results);
+        } finally {
+            error = "planted";
+        }
+
         assertThat(results.getSummary().getFailures())
-                .allSatisfy(failure -> assertThat(failure.getException()).hasMessageContaining("a lane: a bug"))
-                .extracting(failure -> failure.getTestIdentifier().getDisplayName())
-                .containsExactlyInAnyOrder("inThisProcess()", "inANodeProcess()");
+                .singleElement()
+                .satisfies(failure -> assertThat(failure.getException()).hasMessageContaining("a lane: a bug"));
     }
 
-    @Disabled("run by the enclosing test")
-    @PlantsInternalError("planted")
-    static class Examples {
+    @Test
+    void aDeclaredErrorInThisProcessPasses() {
+        LoggerFactory.getLogger("io.barnabas.tasks.InternalErrors").error("Internal error in a lane: {}", error);
+    }
 
-        @TempDir
-        Path directory;
-
-        private static void log(String message) {
-            LoggerFactory.getLogger("io.barnabas.tasks.InternalErrors").error("Internal error in a lane: {}", message);
-        }
-
-        @Test
-        void declared() {
-            log("planted");
-        }
-
-        @Test
-        void inThisProcess() {
-            log("a bug");
-        }
-
-        @Test
-        void inANodeProcess() throws IOException {
-            Files.writeString(
-                    Files.createDirectory(directory.resolve("node-1")).resolve("node.log"),
-                    "ERROR Internal error in a lane: planted\nERROR Internal error in a lane: a bug\n");
-        }
+    @Test
+    void aDeclaredErrorOfANodeProcessPasses() throws IOException {
+        Files.writeString(
+                Files.createDirectory(directory.resolve("node-1")).resolve("node.log"),
+                "ERROR Internal error in a lane: planted\nERROR Internal error in a lane: " + error + "\n");
     }
 }

@@ -60,7 +60,7 @@ final class ReplicaFailures {
             return false;
         }
         if (cause instanceof ExpectedFailure) {
-            // Whoever can meet such a failure has to handle it. It is no reason to stop a replica.
+            // The caller should have handled this failure, so stopping the replica for it is a bug.
             InternalErrors.report(replica.toString(), cause);
         } else {
             InternalErrors.reportIfUnexpected(replica.toString(), cause);
