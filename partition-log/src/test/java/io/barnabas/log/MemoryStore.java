@@ -133,11 +133,11 @@ public final class MemoryStore implements ObjectStore {
 
     @Override
     public List<Listed> list(String directory) throws IOException {
-        return listAfter(directory, "");
+        return listAfter(directory, "", () -> {});
     }
 
     @Override
-    public List<Listed> listAfter(String directory, String name) throws IOException {
+    public List<Listed> listAfter(String directory, String name, Runnable onProgress) throws IOException {
         begin("list", directory);
         return served.entrySet().stream()
                 .filter(object ->

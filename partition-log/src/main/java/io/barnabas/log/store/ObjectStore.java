@@ -65,8 +65,12 @@ public interface ObjectStore {
      */
     List<Listed> list(String directory) throws IOException;
 
-    /** As {@link #list}, but the store may save the work for names that do not sort after a given one, which may be empty. */
-    default List<Listed> listAfter(String directory, String name) throws IOException {
+    /**
+     * As {@link #list}, but the store may save the work for names that do not sort after a given one, which may be empty.
+     *
+     * @param onProgress is called as entries arrive: a large directory takes longer than the deadline of one request
+     */
+    default List<Listed> listAfter(String directory, String name, Runnable onProgress) throws IOException {
         return list(directory);
     }
 

@@ -107,8 +107,8 @@ public record StoredPartition(ObjectStore store, String directory) {
      */
     Listing objectsBesideManifest(long fromOffset) throws IOException {
         ObjectStore.requireMarker(store);
-        List<ObjectStore.Listed> listing =
-                store.listAfter(directory, fromOffset == 0 ? "" : String.format(Locale.ROOT, "%020d", fromOffset));
+        List<ObjectStore.Listed> listing = store.listAfter(
+                directory, fromOffset == 0 ? "" : String.format(Locale.ROOT, "%020d", fromOffset), () -> {});
         ObjectStore.requireMarker(store);
         if (listing.stream().noneMatch(listed -> listed.name().equals(MANIFEST))) {
             throw new IOException(directory + MANIFEST + " is missing");

@@ -172,16 +172,17 @@ public final class DirectoryStore implements ObjectStore {
 
     @Override
     public List<Listed> list(String directory) throws IOException {
-        return listAfter(directory, "");
+        return listAfter(directory, "", () -> {});
     }
 
     @Override
-    public List<Listed> listAfter(String directory, String name) throws IOException {
+    public List<Listed> listAfter(String directory, String name, Runnable onProgress) throws IOException {
         Path path = directory.isEmpty() ? root : fileOf(directory.replaceFirst("/$", ""));
         return explaining(() -> {
             List<Listed> listed = new ArrayList<>();
             try (DirectoryStream<Path> entries = Files.newDirectoryStream(path)) {
                 for (Path entry : entries) {
+                    onProgress.run();
                     if (isTemporary(entry)) {
                         deleteIfStale(entry);
                     } else if (nameOf(entry).compareTo(name) > 0

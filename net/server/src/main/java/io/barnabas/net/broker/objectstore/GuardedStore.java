@@ -105,12 +105,20 @@ public final class GuardedStore implements ObjectStore {
 
     @Override
     public List<Listed> list(String directory) throws IOException {
-        return listAfter(directory, "");
+        return listAfter(directory, "", () -> {});
     }
 
     @Override
-    public List<Listed> listAfter(String directory, String name) throws IOException {
-        return call(Call.LIST, 1, deadline, _ -> 0, _ -> store.listAfter(directory, name));
+    public List<Listed> listAfter(String directory, String name, Runnable onProgress) throws IOException {
+        return call(
+                Call.LIST,
+                1,
+                deadline,
+                _ -> 0,
+                gate -> store.listAfter(directory, name, () -> {
+                    gate.noteProgress();
+                    onProgress.run();
+                }));
     }
 
     @Override
@@ -149,7 +157,7 @@ public final class GuardedStore implements ObjectStore {
         }
     }
 
-    /** Runs work on a thread of its own, and waits for it no longer than the given time. */
+    /** Runs work on a thread of its own, and waits for it until it has made no progress within the given time. */
     <T> T run(Duration time, Work<T> work) throws IOException {
         overdue.removeIf(thread -> !thread.isAlive());
         if (overdue.size() >= MAX_STUCK) {
@@ -160,7 +168,15 @@ public final class GuardedStore implements ObjectStore {
         Thread thread = THREADS.newThread(task);
         thread.start();
         try {
-            return task.get(time.toMillis(), TimeUnit.MILLISECONDS);
+            while (true) {
+                try {
+                    return task.get(time.toMillis(), TimeUnit.MILLISECONDS);
+                } catch (TimeoutException e) {
+                    if (!gate.takeProgress()) {
+                        throw e;
+                    }
+                }
+            }
         } catch (TimeoutException e) {
             abandon(thread, gate);
             throw new IOException("the store did not respond within " + time.toSeconds() + " s", e);

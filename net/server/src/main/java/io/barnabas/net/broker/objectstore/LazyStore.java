@@ -50,12 +50,12 @@ final class LazyStore implements ObjectStore {
 
     @Override
     public List<Listed> list(String directory) throws IOException {
-        return listAfter(directory, "");
+        return listAfter(directory, "", () -> {});
     }
 
     @Override
-    public List<Listed> listAfter(String directory, String name) throws IOException {
-        return store().listAfter(directory, name);
+    public List<Listed> listAfter(String directory, String name, Runnable onProgress) throws IOException {
+        return store().listAfter(directory, name, onProgress);
     }
 
     @Override

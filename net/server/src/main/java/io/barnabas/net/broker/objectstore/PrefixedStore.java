@@ -44,12 +44,12 @@ public final class PrefixedStore implements ObjectStore {
 
     @Override
     public List<Listed> list(String directory) throws IOException {
-        return listAfter(directory, "");
+        return listAfter(directory, "", () -> {});
     }
 
     @Override
-    public List<Listed> listAfter(String directory, String name) throws IOException {
-        return store.listAfter(prefix + directory, name);
+    public List<Listed> listAfter(String directory, String name, Runnable onProgress) throws IOException {
+        return store.listAfter(prefix + directory, name, onProgress);
     }
 
     @Override

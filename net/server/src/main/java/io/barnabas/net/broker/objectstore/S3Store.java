@@ -197,11 +197,11 @@ final class S3Store implements ObjectStore {
 
     @Override
     public List<Listed> list(String directory) throws IOException {
-        return listAfter(directory, "");
+        return listAfter(directory, "", () -> {});
     }
 
     @Override
-    public List<Listed> listAfter(String directory, String name) throws IOException {
+    public List<Listed> listAfter(String directory, String name, Runnable onProgress) throws IOException {
         return explaining(() -> {
             List<Listed> listed = new ArrayList<>();
             ListObjectsV2Request.Builder request = ListObjectsV2Request.builder()
@@ -215,6 +215,7 @@ final class S3Store implements ObjectStore {
                     throw new IOException("the server's list of objects is incomplete");
                 }
                 for (S3Object object : page.contents()) {
+                    onProgress.run();
                     String storageClass = object.storageClassAsString();
                     listed.add(new Listed(
                             object.key().substring(directory.length()),

@@ -6,6 +6,7 @@ import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
@@ -13,6 +14,8 @@ import java.util.concurrent.locks.ReentrantLock;
  * read or written after that, and never by an interrupted thread, which would close a file channel behind them.
  */
 final class StreamGate {
+    private final AtomicBoolean hasProgress = new AtomicBoolean();
+
     private interface Step<T> {
         T run() throws IOException;
     }
@@ -96,5 +99,15 @@ final class StreamGate {
         } finally {
             lock.unlock();
         }
+    }
+
+    /** Extends the deadline of a call whose size is not known in advance. */
+    void noteProgress() {
+        hasProgress.set(true);
+    }
+
+    /** Returns whether progress was noted since the last call. */
+    boolean takeProgress() {
+        return hasProgress.getAndSet(false);
     }
 }

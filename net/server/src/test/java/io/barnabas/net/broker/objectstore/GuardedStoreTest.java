@@ -21,8 +21,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -52,6 +54,21 @@ class GuardedStoreTest {
                     return method.invoke(store, arguments);
                 });
         return new GuardedStore(waiting, deadline);
+    }
+
+    @Test
+    @Tag("cluster")
+    void aListingOutlastsItsDeadlineOnlyWhileEntriesArrive() throws IOException {
+        for (int i = 0; i < 25; i++) {
+            Files.createFile(root.resolve("object-" + i));
+        }
+        GuardedStore store = new GuardedStore(new DirectoryStore(root), Duration.ofSeconds(2));
+        Runnable slowly = () -> new CompletableFuture<>()
+                .completeOnTimeout(true, 100, TimeUnit.MILLISECONDS)
+                .join();
+
+        assertThat(store.listAfter("", "", slowly)).hasSize(25);
+        assertThatThrownBy(() -> store.listAfter("", "", mounted::join)).hasMessageContaining("did not respond");
     }
 
     @Test

@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -139,10 +140,12 @@ abstract class ObjectStoreContract {
     @Test
     void aListCanBeginAfterAName() throws IOException {
         put("a/b/01-x", "a/b/02-x", "a/b/manifest", "a/c");
+        AtomicInteger entries = new AtomicInteger();
 
-        assertThat(PrefixedStore.under(store, "a").listAfter("b/", "02"))
+        assertThat(PrefixedStore.under(store, "a").listAfter("b/", "02", entries::incrementAndGet))
                 .map(Listed::name)
                 .containsExactlyInAnyOrder("02-x", "manifest");
+        assertThat(entries).hasPositiveValue();
     }
 
     @Test

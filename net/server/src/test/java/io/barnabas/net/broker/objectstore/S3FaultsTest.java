@@ -176,6 +176,15 @@ class S3FaultsTest {
     }
 
     @Test
+    void theServerSkipsTheNamesThatAListDoesNotNeed() throws IOException {
+        answer(xml(200, "<ListBucketResult><IsTruncated>false</IsTruncated></ListBucketResult>"));
+
+        store.listAfter("d/", "07", () -> {});
+
+        assertThat(requests.getLast()).contains("start-after=prefix%2Fd%2F07");
+    }
+
+    @Test
     void aListHasAllPages() throws IOException {
         String page = "<ListBucketResult>%s<Contents><Key>prefix/%s</Key><Size>1</Size></Contents></ListBucketResult>";
         answer(
