@@ -37,12 +37,6 @@
     </else>
   </if>
 
-  <!-- Keeps the node running while the disk of its log hangs. Up to 10,000 lines wait; later ones are dropped. -->
-  <appender name="HANG_PROOF" class="io.barnabas.cli.local.HangProofAppender">
-    <maxFlushTime>10000</maxFlushTime>
-    <appender-ref ref="LOG"/>
-  </appender>
-
   <logger name="io.barnabas" level="INFO"/>
   <!-- The audit log has its own level, so that changing the level of io.barnabas does not affect it. -->
   <logger name="io.barnabas.audit" level="INFO"/>
@@ -59,6 +53,6 @@
   <logger name="org.apache.kafka.clients.admin" level="OFF"/>
 
   <root level="WARN">
-    <appender-ref ref="HANG_PROOF"/>
+    <appender-ref ref="LOG"/>
   </root>
 </configuration>

@@ -1,11 +1,15 @@
 package io.barnabas.cli.local;
 
-import ch.qos.logback.classic.AsyncAppender;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.LoggingEvent;
+import ch.qos.logback.core.Appender;
+import ch.qos.logback.core.OutputStreamAppender;
+import ch.qos.logback.core.UnsynchronizedAppenderBase;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -13,14 +17,13 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.ILoggerFactory;
 
 /**
- * Writes the log on a thread of its own, so that a log on a hung disk does not stop the node. Unlike with its superclass, a caller
+ * Writes the log on a thread of its own, so that a log on a hung disk does not stop the node. Unlike with an AsyncAppender, a caller
  * waits a moment for its line, so that the last lines before an exit or a crash are not lost.
- *
- * <p>{@code conf/logback.xml} names this class.
  */
-public final class HangProofAppender extends AsyncAppender {
+public final class HangProofAppender extends UnsynchronizedAppenderBase<ILoggingEvent> {
 
     static final int MOST_QUEUED = 10_000;
     private static final long WAIT_MS = 250;
@@ -32,14 +35,38 @@ public final class HangProofAppender extends AsyncAppender {
             TimeUnit.SECONDS,
             new LinkedBlockingQueue<>(MOST_QUEUED),
             Thread.ofPlatform().daemon().name("logging").factory());
+    private final Appender<ILoggingEvent> target;
     private final AtomicLong dropped = new AtomicLong();
 
     /** The last line that its caller has left unwritten. Until it is written, no other caller waits. */
     private volatile CountDownLatch late = new CountDownLatch(0);
 
+    private HangProofAppender(Appender<ILoggingEvent> target) {
+        this.target = target;
+        setName(target.getName());
+        setContext(target.getContext());
+        start();
+    }
+
+    /** Wraps all appenders that write to files or the console, whichever {@code logback.xml} has configured them. */
+    public static void install(ILoggerFactory loggers) {
+        if (!(loggers instanceof LoggerContext context)) {
+            return;
+        }
+        Map<Appender<ILoggingEvent>, HangProofAppender> wrappers = new HashMap<>();
+        for (Logger logger : context.getLoggerList()) {
+            logger.iteratorForAppenders().forEachRemaining(appender -> {
+                if (appender instanceof OutputStreamAppender) {
+                    logger.addAppender(wrappers.computeIfAbsent(appender, HangProofAppender::new));
+                    logger.detachAppender(appender);
+                }
+            });
+        }
+    }
+
     @Override
     protected void append(ILoggingEvent event) {
-        preprocess(event);
+        event.prepareForDeferredProcessing();
         CountDownLatch written = new CountDownLatch(1);
         try {
             writer.execute(() -> {
@@ -60,7 +87,7 @@ public final class HangProofAppender extends AsyncAppender {
     }
 
     private void write(ILoggingEvent event) {
-        iteratorForAppenders().forEachRemaining(target -> target.doAppend(event));
+        target.doAppend(event);
         long lines = dropped.getAndSet(0);
         if (lines > 0) {
             Logger logger = ((LoggerContext) context).getLogger(HangProofAppender.class);
@@ -72,18 +99,5 @@ public final class HangProofAppender extends AsyncAppender {
                     null,
                     null));
         }
-    }
-
-    @Override
-    public void stop() {
-        writer.shutdown();
-        try {
-            if (!writer.awaitTermination(getMaxFlushTime(), TimeUnit.MILLISECONDS)) {
-                addWarn("the last lines of the log were not written");
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-        super.stop();
     }
 }

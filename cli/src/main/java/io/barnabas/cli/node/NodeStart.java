@@ -1,5 +1,6 @@
 package io.barnabas.cli.node;
 
+import io.barnabas.cli.local.HangProofAppender;
 import io.barnabas.cli.local.LocalNode;
 import io.barnabas.cli.quorum.Formatting;
 import io.barnabas.cli.shared.CommandFailedException;
@@ -19,6 +20,7 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * Runs a node in this process until it is told to stop.
@@ -51,6 +53,7 @@ public record NodeStart(
             if (format) {
                 formatIfNew(node, out);
             }
+            HangProofAppender.install(LoggerFactory.getILoggerFactory());
             Node.runForeground(node, onServing);
         } catch (NodeStartException | InvalidNodeConfigException | DataDirectoryException | IOException e) {
             throw new CommandFailedException(Causes.message(e), e);

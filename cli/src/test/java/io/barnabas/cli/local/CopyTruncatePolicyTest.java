@@ -38,7 +38,6 @@ class CopyTruncatePolicyTest {
             for (int i = 0; i < 25; i++) {
                 logger.info("{} {}", i, MEGABYTE);
             }
-            context.stop();
             standardOutput.write("last words".getBytes(StandardCharsets.UTF_8));
         } finally {
             context.stop();

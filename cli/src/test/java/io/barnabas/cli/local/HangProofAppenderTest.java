@@ -1,12 +1,16 @@
 package io.barnabas.cli.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.util.LogbackMDCAdapter;
-import ch.qos.logback.core.read.ListAppender;
+import ch.qos.logback.core.OutputStreamAppender;
+import ch.qos.logback.core.encoder.EchoEncoder;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -17,15 +21,15 @@ class HangProofAppenderTest {
     void aLogThatHangsHoldsUpNoCallerAndReportsWhatItDropped() {
         LoggerContext context = new LoggerContext();
         context.setMDCAdapter(new LogbackMDCAdapter());
-        ListAppender<ILoggingEvent> file = new ListAppender<>();
-        file.start();
-        HangProofAppender appender = new HangProofAppender();
+        ByteArrayOutputStream file = new ByteArrayOutputStream();
+        OutputStreamAppender<ILoggingEvent> appender = new OutputStreamAppender<>();
         appender.setContext(context);
-        appender.setMaxFlushTime(60_000);
-        appender.addAppender(file);
+        appender.setEncoder(new EchoEncoder<>());
+        appender.setOutputStream(file);
         appender.start();
         Logger logger = context.getLogger("test");
         logger.addAppender(appender);
+        HangProofAppender.install(context);
 
         // Appending needs this monitor.
         synchronized (file) {
@@ -33,11 +37,10 @@ class HangProofAppenderTest {
                 logger.info("line {}", i);
             }
         }
-        appender.stop();
 
-        assertThat(file.list)
-                .extracting(ILoggingEvent::getFormattedMessage)
-                .startsWith("line 0", "5 lines were dropped while the log could not be written", "line 1")
-                .endsWith("line " + HangProofAppender.MOST_QUEUED);
+        await().untilAsserted(() -> assertThat(
+                        file.toString(StandardCharsets.UTF_8).lines())
+                .startsWith("[INFO] line 0", "[WARN] 5 lines were dropped while the log could not be written")
+                .endsWith("[INFO] line " + HangProofAppender.MOST_QUEUED));
     }
 }
