@@ -11,8 +11,10 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -43,6 +45,7 @@ final class MetadataDiskWatch implements AutoCloseable {
     private final RatisMetadataQuorum quorum;
     private final int nodeId;
     private final Path file;
+    private final Set<StandardOpenOption> options = EnumSet.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     private final WithdrawalRule rule = new WithdrawalRule();
     private final ScheduledExecutorService threads = TaskRunner.newThreads("metadata-disk-watch", 2);
 
@@ -106,7 +109,9 @@ final class MetadataDiskWatch implements AutoCloseable {
     }
 
     private void syncFile() {
-        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+        try (FileChannel channel = FileChannel.open(file, options)) {
+            // A file that is missing later may mean that the directory is being emptied.
+            options.remove(StandardOpenOption.CREATE);
             channel.write(ByteBuffer.allocate(PROBE_BYTES));
             channel.force(false);
             isProbeFailing = false;

@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -61,6 +62,7 @@ class SlowCreationTest {
             CompletableFuture<PartitionReplica> first = hosts.host(1).add(spec);
             await().until(() -> !makers.isEmpty());
             CompletableFuture<PartitionReplica> again = hosts.host(1).add(spec);
+            hosts.host(1).add(spec).completeExceptionally(new TimeoutException("the caller gives up"));
             CompletableFuture<Void> removed = hosts.host(1).remove(spec.partitionId());
             disk.countDown();
             assertThat(again.get(60, TimeUnit.SECONDS)).isSameAs(first.get(60, TimeUnit.SECONDS));

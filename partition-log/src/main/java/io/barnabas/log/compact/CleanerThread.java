@@ -2,6 +2,8 @@ package io.barnabas.log.compact;
 
 import io.barnabas.log.CleanerConfig;
 import io.barnabas.log.DecompressionBudget;
+import io.barnabas.log.HangGuard;
+import io.barnabas.log.ThreadPools;
 import io.barnabas.log.TimeOfDay;
 import io.barnabas.log.rules.CleanPlan;
 import io.barnabas.log.segment.CorruptLogException;
@@ -17,14 +19,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -47,8 +47,7 @@ public final class CleanerThread implements AutoCloseable {
     private final Supplier<LogCleaner> newCleaner;
     private final Queue<LogCleaner> idleCleaners;
 
-    /** The names of the logs that are being cleaned. One on a hung disk stays here for later passes. */
-    private final Set<String> running = ConcurrentHashMap.newKeySet();
+    private final HangGuard guard = new HangGuard("log-cleaning");
 
     private final Executor workers;
     private final Map<String, Long> restUntilMs = new ConcurrentHashMap<>();
@@ -75,8 +74,7 @@ public final class CleanerThread implements AutoCloseable {
         this.idleCleaners = new ArrayBlockingQueue<>(threads);
         this.newCleaner =
                 () -> new LogCleaner(() -> config.get().dedupeBufferBytes(), decompression, throttle, this::isStopped);
-        this.workers = Executors.newCachedThreadPool(
-                Thread.ofPlatform().daemon().name("log-cleaner-", 0).factory());
+        this.workers = ThreadPools.onDemand("log-cleaner", threads);
         this.thread = Thread.ofPlatform().name("log-cleaner").daemon().unstarted(this::run);
     }
 
@@ -151,26 +149,19 @@ public final class CleanerThread implements AutoCloseable {
         }
     }
 
-    /** Cleans on another thread, which is left behind with its cleaner if the disk hangs. The other disks still need cleaning. */
+    /** A cleaning on a hung disk keeps its cleaner, so the next one gets a new one. */
     private void cleanUnlessHung(CleanableLog log, CleanPlan plan, long nowMs) {
-        LogCleaner cleaner = Objects.requireNonNullElseGet(idleCleaners.poll(), newCleaner);
-        running.add(log.name());
-        CompletableFuture<Void> cleaning = CompletableFuture.runAsync(() -> clean(cleaner, log, plan, nowMs), workers)
-                .whenComplete((_, _) -> {
-                    running.remove(log.name());
-                    idleCleaners.offer(cleaner);
-                });
-        do {
-            cleaning.copy()
-                    .completeOnTimeout(null, BACKOFF_STEP_MS, TimeUnit.MILLISECONDS)
-                    .join();
-        } while (!cleaning.isDone() && !log.isDiskHung());
+        guard.run(log.name(), log::isDiskHung, () -> {
+            LogCleaner cleaner = Objects.requireNonNullElseGet(idleCleaners.poll(), newCleaner);
+            clean(cleaner, log, plan, nowMs);
+            idleCleaners.offer(cleaner);
+        });
     }
 
     private Optional<CleanPlan> duePlan(CleanableLog log, long nowMs) {
         if (!log.isOpen()
                 || log.isDiskHung()
-                || running.contains(log.name())
+                || guard.isRunning(log.name())
                 || !log.config().compaction().enabled()
                 || log.config().holdsDeletions()
                 || restUntilMs.containsKey(log.name())) {

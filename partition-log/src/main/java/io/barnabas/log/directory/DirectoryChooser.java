@@ -4,6 +4,7 @@ import io.barnabas.log.rules.DirectoryChoice;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -13,6 +14,8 @@ final class DirectoryChooser {
     private final ReplicaPlaces places;
     private final Map<UUID, LogDirectory> preferred = new ConcurrentHashMap<>();
     private final Map<LogDirectory, Integer> reserved = new ConcurrentHashMap<>();
+
+    private final Map<UUID, LogDirectory> creating = new ConcurrentHashMap<>();
 
     DirectoryChooser(ReplicaPlaces places) {
         this.places = places;
@@ -28,12 +31,18 @@ final class DirectoryChooser {
         LogDirectory wanted = preferred.remove(partitionId);
         LogDirectory chosen = wanted != null && wanted.isOnline() ? wanted : choose(online);
         reserved.merge(chosen, 1, Integer::sum);
+        creating.put(partitionId, chosen);
         return chosen;
     }
 
     /** Ends a reservation: the replica's place is recorded, or its creation has failed. */
-    void release(LogDirectory chosen) {
+    void release(UUID partitionId, LogDirectory chosen) {
+        creating.remove(partitionId);
         reserved.merge(chosen, -1, Integer::sum);
+    }
+
+    Optional<LogDirectory> reservedFor(UUID partitionId) {
+        return Optional.ofNullable(creating.get(partitionId));
     }
 
     private LogDirectory choose(List<LogDirectory> online) throws IOException {

@@ -233,6 +233,14 @@ public final class LogDirectories implements Closeable {
         return places.get(partitionId).map(place -> directories.get(place.directory()));
     }
 
+    /** Whether the disk hangs on which a replica is, or is being created. */
+    public boolean isHung(UUID partitionId) {
+        return of(partitionId)
+                .or(() -> chooser.reservedFor(partitionId))
+                .filter(LogDirectory::isHung)
+                .isPresent();
+    }
+
     /** The topic and partition of a replica, when they are known. */
     public Optional<PartitionProperties> nameOf(UUID partitionId) {
         return places.get(partitionId).map(place -> new PartitionProperties(place.topic(), place.partition()));
@@ -273,7 +281,7 @@ public final class LogDirectories implements Closeable {
             check(chosen);
             throw e;
         } finally {
-            chooser.release(chosen);
+            chooser.release(partitionId, chosen);
         }
     }
 
@@ -304,7 +312,7 @@ public final class LogDirectories implements Closeable {
                 .thenCompose(stored -> places.put(partitionId, place)
                         .exceptionallyComposeAsync(
                                 failure -> CompletableFuture.failedFuture(cannotRecord(failure)), blocking))
-                .whenComplete((done, failure) -> chooser.release(chosen));
+                .whenComplete((done, failure) -> chooser.release(partitionId, chosen));
     }
 
     /**

@@ -2,6 +2,7 @@ package io.barnabas.log.directory;
 
 import io.barnabas.log.index.IndexResources;
 import io.barnabas.log.index.LogIndex;
+import io.barnabas.log.journal.DiskDelays;
 import io.barnabas.log.journal.JournaledWrite;
 import io.barnabas.log.segment.SegmentFiles;
 import io.barnabas.log.segment.VolumeSize;
@@ -54,6 +55,7 @@ public final class LogDirectory {
     private volatile @Nullable ReplicaStates states;
     private volatile boolean hasNewStates;
     private volatile boolean isResponsive = true;
+    private volatile boolean isHung;
     private @Nullable FileChannel probe;
     private final AtomicLong probesWanted = new AtomicLong();
     private long probesPassed;
@@ -149,9 +151,15 @@ public final class LogDirectory {
         return Optional.ofNullable(offline);
     }
 
-    /** Sets whether the disk has had no long delays of late. New replicas prefer such a disk. */
-    public void setResponsive(boolean responsive) {
-        isResponsive = responsive;
+    /** Takes the newest sample of the disk. */
+    public void sampled(DiskDelays delays) {
+        isResponsive = delays.isResponsive();
+        isHung = delays.isHung();
+    }
+
+    /** As {@link DiskDelays#isHung}. */
+    public boolean isHung() {
+        return isHung;
     }
 
     boolean isResponsive() {

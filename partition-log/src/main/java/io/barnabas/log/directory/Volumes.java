@@ -1,5 +1,6 @@
 package io.barnabas.log.directory;
 
+import io.barnabas.log.HangGuard;
 import io.barnabas.log.TopicSize;
 import io.barnabas.log.rules.SpaceLimits;
 import io.barnabas.log.rules.SpaceStage;
@@ -25,6 +26,7 @@ public final class Volumes {
     private static final int COUNTED_SHARE = 3;
 
     private final LogDirectories directories;
+    private final HangGuard guard = new HangGuard("log-space");
     private final Function<List<LogDirectory>, Map<String, Long>> topicSizes;
     private final Map<Object, Usage> usages = new HashMap<>();
     private final Map<LogDirectory, SpaceStage> logged = new HashMap<>();
@@ -96,7 +98,10 @@ public final class Volumes {
             }
         }
         if (size.totalBytes() > 0) {
-            files.forEach(file -> file.adjust(limits.reserveBytes() / files.size(), size.usableBytes(), stage));
+            files.forEach(file -> guard.run(
+                    file,
+                    () -> sharing.stream().anyMatch(LogDirectory::isHung),
+                    () -> file.adjust(limits.reserveBytes() / files.size(), size.usableBytes(), stage)));
         }
     }
 

@@ -12,6 +12,7 @@ import io.barnabas.tasks.RunningTask;
 import io.barnabas.tasks.Task;
 import io.barnabas.tasks.TaskRunner;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,7 +29,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -157,7 +157,7 @@ final class DiskWriters implements AutoCloseable {
         writers.forEach((directory, writer) -> {
             writer.sampleDelays();
             DiskDelays delays = writer.delays();
-            directory.setResponsive(delays.isResponsive());
+            directory.sampled(delays);
             if ((delays.isStalled() || delays.isBlocked()) && stalled.add(directory)) {
                 LOG.warn("the disk of {} hangs or is very slow; other replicas take over where they can", directory);
             }
@@ -179,7 +179,10 @@ final class DiskWriters implements AutoCloseable {
             Task.Step probe = () -> {
                 delays.syncBegins();
                 try {
-                    directories.check(directory);
+                    // A deleted directory is no fault of the disk. Its replicas notice it when they need their files.
+                    if (!Files.notExists(directory.partitions())) {
+                        directories.check(directory);
+                    }
                 } finally {
                     delays.syncEnded();
                 }
@@ -191,16 +194,8 @@ final class DiskWriters implements AutoCloseable {
 
     /** Whether a disk is {@linkplain DiskDelays#isBlocked blocked}. On a node with one disk, producers wait instead. */
     boolean refusesBatches(LogDirectory directory) {
-        return config.directories().size() > 1 && is(directory, DiskDelays::isBlocked);
-    }
-
-    boolean isHung(LogDirectory directory) {
-        return is(directory, DiskDelays::isHung);
-    }
-
-    private boolean is(LogDirectory directory, Predicate<DiskDelays> condition) {
-        DiskWriter writer = writers.get(directory);
-        return writer != null && condition.test(writer.delays());
+        DiskWriter writer = config.directories().size() > 1 ? writers.get(directory) : null;
+        return writer != null && writer.delays().isBlocked();
     }
 
     /** Whether all disks are {@linkplain DiskDelays#isResponsive responsive}. */

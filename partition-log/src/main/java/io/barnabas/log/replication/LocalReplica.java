@@ -445,12 +445,9 @@ final class LocalReplica implements DelegatingReplica, KeptReplica {
                 || reads.hasServedAsFollower();
     }
 
-    boolean isDiskHung() {
-        return environment
-                .directories()
-                .of(partitionId)
-                .filter(environment.disks()::isHung)
-                .isPresent();
+    @Override
+    public boolean isDiskHung() {
+        return environment.directories().isHung(partitionId);
     }
 
     @Override

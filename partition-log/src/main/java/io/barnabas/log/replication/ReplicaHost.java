@@ -224,6 +224,9 @@ public final class ReplicaHost implements PartitionHost {
                 .flatMap(id -> Stream.ofNullable(replicas.get(id)))
                 .forEach(replica -> replica.post(running -> running.stall().update(delays)));
         environment.lanes().wake();
+        turns.keySet().stream()
+                .filter(directories::isHung)
+                .forEach(id -> environment.changed().flag(id).set());
     }
 
     private void openAll() {
@@ -276,7 +279,9 @@ public final class ReplicaHost implements PartitionHost {
                 .whenComplete((done, error) -> {
                     turns.remove(id, turn);
                     turn.complete(null);
-                });
+                })
+                // A caller's timeout would otherwise complete the stage above, and the turn would never end.
+                .copy();
     }
 
     private CompletableFuture<PartitionReplica> tell(PartitionSpec spec, ReplicaId self) {
@@ -565,7 +570,7 @@ public final class ReplicaHost implements PartitionHost {
     @Override
     public List<Path> hungDirectories() {
         return directories.online().stream()
-                .filter(disks::isHung)
+                .filter(LogDirectory::isHung)
                 .map(LogDirectory::path)
                 .toList();
     }
@@ -574,8 +579,9 @@ public final class ReplicaHost implements PartitionHost {
     public boolean isSuspended(UUID id) {
         return Optional.ofNullable(replicas.get(id))
                 .map(LocalReplica::running)
-                .filter(running -> running.stall().isSuspended())
-                .isPresent();
+                .map(running -> running.stall().isSuspended())
+                // The replica is being created or opened again.
+                .orElseGet(() -> directories.isHung(id));
     }
 
     @Override

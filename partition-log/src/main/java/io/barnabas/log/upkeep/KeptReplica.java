@@ -25,6 +25,9 @@ public interface KeptReplica {
     /** Whether anything but the scrubber reads the records, so that they should stay in the page cache. */
     boolean hasReaders();
 
+    /** Whether a write or a sync of the replica's disk has not returned for ten seconds. */
+    boolean isDiskHung();
+
     /** The log's bounds. */
     Offsets offsets();
 

@@ -1,5 +1,6 @@
 package io.barnabas.log.upkeep;
 
+import io.barnabas.log.HangGuard;
 import io.barnabas.log.ScrubConfig;
 import io.barnabas.log.compact.IoThrottle;
 import io.barnabas.log.rules.ScrubSchedule;
@@ -32,6 +33,7 @@ final class Scrubber implements AutoCloseable {
     private final LongSupplier clockMs;
     private final ScrubSchedule schedule;
     private final IoThrottle throttle;
+    private final HangGuard guard = new HangGuard("log-scrubber");
     private final CountDownLatch closing = new CountDownLatch(1);
 
     Scrubber(Supplier<? extends Collection<? extends KeptReplica>> replicas, ScrubConfig config, LongSupplier clockMs) {
@@ -60,12 +62,12 @@ final class Scrubber implements AutoCloseable {
         long wait = SHORTEST_WAIT_MS;
         while (!waits(TimeUnit.MILLISECONDS.toNanos(Math.clamp(wait, SHORTEST_WAIT_MS, LONGEST_WAIT_MS)))) {
             List<Candidate<KeptReplica>> candidates = replicas.get().stream()
-                    .filter(replica -> replica.scrub().hasRecords())
+                    .filter(replica -> replica.scrub().hasRecords() && !replica.isDiskHung())
                     .map(replica -> new Candidate<>(replica, replica.scrub().scrubbedAtMs()))
                     .toList();
             long now = clockMs.getAsLong();
             for (KeptReplica replica : schedule.due(candidates, now)) {
-                scrub(replica);
+                guard.run(replica, replica::isDiskHung, () -> scrub(replica));
                 if (waits(TimeUnit.MILLISECONDS.toNanos(SHORTEST_WAIT_MS))) {
                     return;
                 }
