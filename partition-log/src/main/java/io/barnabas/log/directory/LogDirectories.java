@@ -218,6 +218,15 @@ public final class LogDirectories implements Closeable {
         return directories.values().stream().map(LogDirectory::status).toList();
     }
 
+    /** The condition of the online directories whose disks are responsive, or of all if there is none. */
+    public List<LogDirectoryStatus> responsiveStatus() {
+        List<LogDirectoryStatus> responsive = online().stream()
+                .filter(LogDirectory::isResponsive)
+                .map(LogDirectory::status)
+                .toList();
+        return responsive.isEmpty() ? status() : responsive;
+    }
+
     /** The log directory at a path; empty when there is none. */
     public Optional<LogDirectory> at(Path path) {
         return directories.values().stream()

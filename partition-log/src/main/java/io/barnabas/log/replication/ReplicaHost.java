@@ -137,7 +137,7 @@ public final class ReplicaHost implements PartitionHost {
                 new TieredStorage(
                         () -> dynamic.remote(),
                         this::remoteWorklist,
-                        directories::status,
+                        directories::responsiveStatus,
                         () -> dynamic.cleaner(),
                         decompression,
                         config.retentionCheckMs(),
