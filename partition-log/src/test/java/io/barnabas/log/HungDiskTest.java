@@ -9,13 +9,16 @@ import io.barnabas.log.replication.rules.ReplicaId;
 import io.barnabas.log.rules.LogConfig;
 import io.barnabas.log.segment.DiskFaults;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.apache.kafka.common.IsolationLevel;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -150,6 +153,55 @@ class HungDiskTest {
         long syncs = disks.getFirst().syncs();
         commit(other, "b");
         await().atMost(TIMEOUT).until(() -> disks.getFirst().syncs() > syncs);
+    }
+
+    @Test
+    void aMoveToAHungDiskWaitsOrIsRefusedWhileItsReplicaRuns() throws Exception {
+        ReplicaHost host = start(1, FlushMode.SYNC);
+        UUID early = hosts.create("early", LogConfig.DEFAULT);
+        UUID hung = hosts.create("hung", LogConfig.DEFAULT);
+        UUID late = hosts.create("late", LogConfig.DEFAULT);
+        Path working = host.directoryOf(early).orElseThrow();
+        Path target = host.directoryOf(hung).orElseThrow();
+        assertThat(host.place(late, working)).succeedsWithin(TIMEOUT);
+        hang(1, hung);
+        host.startProbes();
+        CompletableFuture<Void> move = host.place(early, target);
+        await().atMost(TIMEOUT).until(() -> !host.hungDirectories().isEmpty());
+
+        commit(early, "a");
+        assertThat(move).isNotDone();
+        assertThat(host.place(late, target).exceptionNow()).hasMessageEndingWith(" hangs");
+        assertThat(host.place(hung, working).exceptionNow()).hasMessageEndingWith(" hangs");
+
+        disks.getFirst().releaseSyncs();
+        assertThat(move).succeedsWithin(TIMEOUT);
+    }
+
+    @Test
+    void downloadsGoToAWorkingDisk() throws Exception {
+        ReplicaHost host = start(1, FlushMode.SYNC);
+        RemoteStorageConfig remote = new RemoteStorageConfig(
+                new MemoryStore(), 200, 0, 64 << 20, -1, Long.MAX_VALUE, new MemoryLogStarts(), 100);
+        hosts.remote(_ -> remote);
+        UUID tiered = hosts.create("t", TieredPartition.CONFIG);
+        assertThat(host.place(tiered, hosts.disk(1, 1))).succeedsWithin(TIMEOUT);
+        commit(tiered, "a".repeat(1_500));
+        commit(tiered, "b".repeat(1_500));
+        PartitionReplica replica = hosts.leader(tiered);
+        await().atMost(TIMEOUT).until(() -> replica.offsets().localStartOffset() > 0);
+
+        // Of two disks with the same room, downloads prefer the first.
+        Path hung = hosts.disk(1, 0);
+        disks.getFirst().holdSyncsIn(hung);
+        host.startProbes();
+        await().atMost(TIMEOUT).until(() -> !host.hungDirectories().isEmpty());
+        FileTime changed = Files.getLastModifiedTime(hung);
+
+        assertThat(TieredPartition.read(replica, 0, 1, IsolationLevel.READ_UNCOMMITTED))
+                .isInstanceOfSatisfying(
+                        ReadOutcome.Records.class, read -> read.records().release());
+        assertThat(Files.getLastModifiedTime(hung)).isEqualTo(changed);
     }
 
     private void hang(int node, UUID partition) {

@@ -97,6 +97,11 @@ public final class ReplicaMoves implements AutoCloseable {
         if (present == null && source == target) {
             return CompletableFuture.completedFuture(null);
         }
+        if (source.isHung() || target.isHung()) {
+            // Such a move would hold up all later ones.
+            return CompletableFuture.failedFuture(
+                    new IOException("the disk of " + (source.isHung() ? source : target) + " hangs"));
+        }
         Path to = PlaceScan.beside(target.replica(partitionId), PlaceScan.COPY);
         Move move = new Move(
                 target,
@@ -182,6 +187,8 @@ public final class ReplicaMoves implements AutoCloseable {
 
     /** Stops the replica and starts it again: in the target directory, unless too many bytes were left to copy. */
     private boolean trySwitch(UUID partitionId, LogDirectory source, Move move, long maxBytes) throws IOException {
+        // If the target's disk has begun to hang, the move waits here, while the replica still runs.
+        move.target().probe();
         try {
             await(replicas.stop(partitionId));
             if (move.copy().segmentBytesLeft() > maxBytes) {
