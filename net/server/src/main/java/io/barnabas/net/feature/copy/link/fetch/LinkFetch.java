@@ -98,6 +98,7 @@ final class LinkFetch {
             MirrorPartition.Progress progress = copy.partition().progress();
             CopyGaps.of(shared.broker().quorum(), link.ref(), copy).ifPresent(gaps -> {
                 gaps.recordProblem(progress);
+                copy.recheckTombstones(gaps);
                 all.add(gaps);
             });
             FetchProblems.of(link, progress)

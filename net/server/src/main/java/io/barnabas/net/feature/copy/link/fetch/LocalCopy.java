@@ -21,6 +21,7 @@ import io.barnabas.net.feature.copy.mirror.Destination;
 import io.barnabas.net.feature.copy.mirror.MirrorPartition;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -29,6 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,6 +46,9 @@ final class LocalCopy implements Destination {
 
     /** Each append needs some hundred bytes beside its batch until it is committed. */
     private static final int MAX_BATCHES = 5_000;
+
+    /** The time within which a change of the source's settings is expected to follow its records. */
+    private static final Duration SETTINGS_DELAY = Duration.ofMinutes(10);
 
     private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
 
@@ -72,6 +77,11 @@ final class LocalCopy implements Destination {
     private CompletableFuture<?> trim = DONE;
     private CompletableFuture<?> proposal = DONE;
     private boolean isClosed;
+
+    /** Of the recent compacted ranges that counted as harmless, the one that was passed with the most lag. */
+    private @Nullable PassedRange passed;
+
+    private record PassedRange(Removed range, long lagMs, long timeNs) {}
 
     LocalCopy(Shared shared, Link link, TopicInfo topic, PartitionReplica replica, int leaderEpoch) {
         this.shared = shared;
@@ -208,7 +218,7 @@ final class LocalCopy implements Destination {
         long storedTo = isRetention ? gap.to() : gap.from() + 1;
         boolean isStored = now.mirror(topicId).orElseThrow().gaps().stream()
                 .anyMatch(stored -> stored.isLike(gap) && stored.from() <= gap.from() && stored.to() >= storedTo);
-        if (isStored || !(isRetention ? wasMirrored(now, removed) : mayLackTombstones(now))) {
+        if (isStored || !(isRetention ? wasMirrored(now, removed) : mayLackTombstones(now, removed))) {
             return DONE;
         }
         return broker.quorum()
@@ -240,14 +250,45 @@ final class LocalCopy implements Destination {
     }
 
     /** The source keeps a tombstone for {@code delete.retention.ms}, so only a copy that lags by more can miss one. */
-    private boolean mayLackTombstones(Link now) {
-        LogConfig.Compaction compaction = config().compaction();
+    private boolean mayLackTombstones(Link now, Removed range) {
         long lagMs = partition.progress().lagMs();
         if (lagMs == MirrorPartition.UNKNOWN) {
             OptionalLong caughtUpMs = now.caughtUpMs(topicId);
             lagMs = broker.nowMs() - caughtUpMs.orElse(completeUntilMs);
         }
+        boolean mayLack = outlastsTombstones(lagMs);
+        if (!mayLack) {
+            remember(new PassedRange(range, lagMs, System.nanoTime()));
+        }
+        return mayLack;
+    }
+
+    private boolean outlastsTombstones(long lagMs) {
+        LogConfig.Compaction compaction = config().compaction();
         return compaction.enabled() && lagMs >= compaction.deleteRetentionMs();
+    }
+
+    private synchronized void remember(PassedRange range) {
+        if (passed == null || range.lagMs() > passed.lagMs()) {
+            passed = range;
+        }
+    }
+
+    /** Judges a passed range again. The source may have compacted it by settings that reach the mirror after the records. */
+    synchronized void recheckTombstones(CopyGaps gaps) {
+        PassedRange last = passed;
+        if (last == null) {
+            return;
+        }
+        boolean isSettled = outlastsTombstones(last.lagMs())
+                ? gaps.record(
+                        MirrorGap.Cause.COMPACTION,
+                        last.range().from(),
+                        last.range().to())
+                : System.nanoTime() - last.timeNs() > SETTINGS_DELAY.toNanos();
+        if (isSettled) {
+            passed = null;
+        }
     }
 
     @Override
