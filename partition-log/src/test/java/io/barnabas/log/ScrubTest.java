@@ -1,12 +1,14 @@
 package io.barnabas.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.barnabas.log.PartitionReplica.Acks;
 import io.barnabas.log.inspect.Finding;
 import io.barnabas.log.inspect.LogVerifier;
 import io.barnabas.log.inspect.ReplicaPaths;
+import io.barnabas.log.rules.DigestPage;
 import io.barnabas.log.rules.LogConfig;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -91,6 +93,36 @@ class ScrubTest {
             PartitionReplica again = hosts.host(1).replica(group).orElseThrow();
             await().atMost(LONG).until(() -> again.status().scrub().scrubbedAtMs() == first);
             assertThat(again.status().scrub().scrubbedBytes()).isZero();
+        }
+    }
+
+    @Test
+    void digestsAreReadWithinTheRateAndDamageFailsTheReplica() throws Exception {
+        int rate = 2_000;
+        try (LocalHosts hosts = new LocalHosts(directory, 1, FlushMode.SYNC)) {
+            UUID group = hosts.create("t", SMALL_SEGMENTS);
+            append(hosts, group, 40);
+            hosts.stop(1);
+            hosts.scrub(new ScrubConfig(rate, Duration.ofHours(1).toMillis()));
+            hosts.start(1);
+            hosts.configure(group, SMALL_SEGMENTS);
+            PartitionReplica replica = hosts.leader(group);
+            await().atMost(LONG).until(() -> replica.status().scrub().scrubbedAtMs() > 0);
+            ComparableReplica digests = hosts.host(1).comparable(group);
+            long end = replica.offsets().highWatermark();
+
+            long begunNs = System.nanoTime();
+            for (long next = 0; next < end; ) {
+                next = digests.read(new DigestPage.Query(next, end, DigestPage.Detail.DIGEST), true)
+                        .nextOffset();
+            }
+            assertThat(Duration.ofNanos(System.nanoTime() - begunNs))
+                    .isGreaterThan(Duration.ofMillis(900 * replica.status().sizeInBytes() / rate));
+
+            flip(segments(1, group).get(1), 70);
+            assertThatThrownBy(() -> digests.read(new DigestPage.Query(0, end, DigestPage.Detail.DIGEST), false))
+                    .hasMessageContaining("CRC");
+            assertThat(replica.status().failure()).isPresent();
         }
     }
 
