@@ -45,6 +45,8 @@ public record Work(long done, long total, long bytes, boolean isInBytes) {
             size = Words.size(done) + " of " + Words.size(total);
         } else if (done == 0) {
             size = Words.size(bytes);
+        } else if (bytes == 0) {
+            return percent() + " %";
         } else {
             size = Words.size(bytes) + " of about " + Words.size(Math.round((double) bytes / done * total));
         }
