@@ -86,11 +86,12 @@ class MissedRemovalsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aLeaderThatWasCopiedAfterTheRemovalKnowsOfIt(boolean isTold) throws Exception {
+    void aLeaderThatWasCopiedAfterTheRemovalKnowsOfItWhateverThePolicyIsNow(boolean isTold) throws Exception {
         deleteWhileAway(true);
         hosts.members(partition, Set.of(ONE), Set.of(THREE));
         writeUntil(() -> valuesOn(1).isEmpty());
         hosts.removedOffsets(isTold);
+        hosts.configure(partition, COMPACTED.with(LogConfig.Compaction.DEFAULT));
         ReplicaId copy = new ReplicaId(2, 2);
         hosts.members(partition, Set.of(ONE), Set.of(copy, THREE));
         awaitCaughtUp(2);
@@ -129,6 +130,21 @@ class MissedRemovalsTest {
         awaitCaughtUp(3);
 
         assertThat(valuesOn(3)).endsWith("newer");
+    }
+
+    @Test
+    void anAssumedRemovalDoesNotCostThePartitionItsMajority() throws Exception {
+        deleteWhileAway(false);
+        writeUntil(() -> delayRemovals().contains(3) && !valuesOn(1).contains("value"));
+        hosts.stop(2);
+        hosts.stop(1);
+
+        hosts.start(1);
+        hosts.start(3);
+        put("other", "committed by nodes 1 and 3");
+
+        awaitCaughtUp(3);
+        assertThat(valuesOn(3)).endsWith("tombstone");
     }
 
     private void startOutdated() throws Exception {

@@ -21,6 +21,7 @@ final class FollowerStream {
 
     private static final int FRAME_BYTES = 1 << 20;
     private static final long THROTTLED_MS = 100;
+    private static final long OUTDATED_MS = 1_000;
 
     private final LocalReplica replica;
     private final ReplicaDriver leader;
@@ -115,11 +116,7 @@ final class FollowerStream {
                 ? FRAME_BYTES
                 : environment.throttle().allowed(replica.partitionId(), to.node(), FRAME_BYTES, System.nanoTime());
         if (allowed == 0) {
-            CompletableFuture.delayedExecutor(THROTTLED_MS, TimeUnit.MILLISECONDS, replica.copier())
-                    .execute(() -> replica.inLine(running -> {
-                        reading = false;
-                        goOn();
-                    }));
+            readAgainAfter(THROTTLED_MS);
             return;
         }
         try {
@@ -148,12 +145,26 @@ final class FollowerStream {
         }
     }
 
+    private void readAgainAfter(long delayMs) {
+        CompletableFuture.delayedExecutor(delayMs, TimeUnit.MILLISECONDS, replica.copier())
+                .execute(() -> replica.inLine(running -> {
+                    reading = false;
+                    goOn();
+                }));
+    }
+
     /** Sends batches from the files, unless compaction may have removed something that the follower needs. */
     private void sendRead(Span span, ByteBuffer batches) {
         if (span.firstMissing() != BatchHeader.NONE_MISSING) {
             if (!leader.removals().maySkip(to, span.firstMissing())) {
-                end();
-                environment.changed().flag(replica.partitionId()).set();
+                replica.noteChange();
+                if (isVoter) {
+                    // The partition may yet need this follower for a majority.
+                    reading = true;
+                    readAgainAfter(OUTDATED_MS);
+                } else {
+                    end();
+                }
                 return;
             }
             leader.removals().noticeBefore(span.firstMissing(), epoch).ifPresent(notice -> stream(notice, List.of()));

@@ -20,6 +20,7 @@ final class RemovedOffset {
     private final OffsetFile file;
     private final BooleanSupplier mayStore;
     private final AtomicLong offset;
+    private volatile boolean hasReceivedGap;
 
     private RemovedOffset(OffsetFile file, BooleanSupplier mayStore, long offset) {
         this.file = file;
@@ -39,8 +40,9 @@ final class RemovedOffset {
         return offset.get();
     }
 
-    boolean isStored() {
-        return file.exists();
+    /** Whether this log, or one from which it was copied, is known to have been compacted. */
+    boolean showsCompaction() {
+        return file.exists() || hasReceivedGap;
     }
 
     /** Whether the feature level has the file, and the message that passes the offset on to a follower. */
@@ -56,9 +58,12 @@ final class RemovedOffset {
         }
     }
 
-    /** Notes a leader's batch that continues the log at an offset. Batches from another cluster have gaps of their own. */
+    /** Notes a leader's batch that continues the log at an offset. Only compaction leaves gaps between batches. */
     void received(BatchHeader batch, long endOffset) {
-        if (batch.firstMissing(endOffset) != BatchHeader.NONE_MISSING && !batch.isCopied() && !isSupported()) {
+        if (batch.firstMissing(endOffset) != BatchHeader.NONE_MISSING && !isSupported()) {
+            if (batch.baseOffset() > endOffset) {
+                hasReceivedGap = true;
+            }
             offset.accumulateAndGet(batch.nextOffset(), Math::max);
         }
     }

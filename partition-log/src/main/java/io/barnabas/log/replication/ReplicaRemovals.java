@@ -48,7 +48,7 @@ final class ReplicaRemovals {
 
     private FollowerCopies copies() {
         if (copies == null) {
-            copies = new FollowerCopies();
+            copies = new FollowerCopies(isAlive);
         }
         return copies;
     }
@@ -61,7 +61,7 @@ final class ReplicaRemovals {
     private boolean isCompacted() {
         return replica.config().compaction().enabled()
                 || driver.log().segments().cleanedTo() > 0
-                || removed().isStored();
+                || removed().showsCompaction();
     }
 
     private boolean leads() {
@@ -76,8 +76,7 @@ final class ReplicaRemovals {
     }
 
     private Map<ReplicaId, Long> awaited() {
-        return copies().awaited(
-                        driver.state(), removed().offset(), !removed().isSupported(), isAlive, System.nanoTime());
+        return copies().awaited(driver.state(), removed().offset(), !removed().isSupported(), System.nanoTime());
     }
 
     /** As {@link io.barnabas.log.compact.CleanableLog#replace}. */
@@ -154,8 +153,9 @@ final class ReplicaRemovals {
         long removedTo = members.isVoter(follower)
                 ? Math.min(removed().offset(), driver.log().segments().cleanedTo())
                 : removed().offset();
+        boolean wasOutdated = copies().isOutdated(follower);
         boolean maySkip = copies().maySkip(follower, missingOffset, removedTo, members, System.nanoTime());
-        if (!maySkip) {
+        if (!wasOutdated && copies().isOutdated(follower)) {
             LOG.info(
                     "{}: the replica on node {} will be copied anew, because compaction may have removed tombstones or"
                             + " transaction markers that it lacks, between offsets {} and {}",

@@ -23,6 +23,13 @@ public final class FollowerCopies {
 
     private final Map<ReplicaId, Copy> copies = new HashMap<>();
 
+    private final IntPredicate isAlive;
+
+    /** @param isAlive whether a node is heard */
+    public FollowerCopies(IntPredicate isAlive) {
+        this.isAlive = isAlive;
+    }
+
     private static final class Copy {
         /** The last durable end that the follower has reported. */
         long offset;
@@ -74,28 +81,36 @@ public final class FollowerCopies {
     }
 
     /**
-     * Whether a follower may be sent batches that lack the record at an offset. If not, the follower is outdated from now on.
+     * Whether a follower may be sent batches that lack the record at an offset. If it may have needed that record, it is
+     * outdated from now on.
      *
      * @param removedTo the offset below which the leader's log may lack tombstones and markers
      */
     public boolean maySkip(ReplicaId follower, long missingOffset, long removedTo, Members members, long nowNs) {
         Copy copy = copy(follower, nowNs);
-        // A majority has every committed record, and with it every removed one, unless disks have lost writes. In that
-        // case no change of members could ever replace the follower.
-        copy.isOutdated = missingOffset < Math.min(removedTo, copy.removedSince)
-                && members.isMajority(member -> !member.equals(follower) && !isOutdated(member));
-        return !copy.isOutdated;
+        copy.isOutdated |= missingOffset < Math.min(removedTo, copy.removedSince);
+        return !copy.isOutdated || isNeeded(follower, members);
     }
 
-    private boolean isOutdated(ReplicaId follower) {
+    /**
+     * Whether the partition has no majority without an outdated follower, which then continues until it can be replaced. Removals
+     * wait for voters, so a voter is outdated only by an assumed removal, or after its disk has lost writes.
+     */
+    private boolean isNeeded(ReplicaId follower, Members members) {
+        return members.isVoter(follower)
+                && !members.isMajority(member -> isAlive.test(member.node()) && !isOutdated(member));
+    }
+
+    public boolean isOutdated(ReplicaId follower) {
         Copy copy = copies.get(follower);
         return copy != null && copy.isOutdated;
     }
 
-    /** Returns the members that have to begin anew. */
+    /** Returns the members that have to begin anew now. */
     public Set<ReplicaId> outdated(Members members) {
         return copies.keySet().stream()
-                .filter(follower -> isOutdated(follower) && members.all().contains(follower))
+                .filter(follower ->
+                        isOutdated(follower) && members.all().contains(follower) && !isNeeded(follower, members))
                 .collect(Collectors.toSet());
     }
 
@@ -106,8 +121,7 @@ public final class FollowerCopies {
      * @param state that of the leader
      * @param waitsForAll whether removals wait for every learner, however long it is away
      */
-    public Map<ReplicaId, Long> awaited(
-            ReplicaState state, long removedTo, boolean waitsForAll, IntPredicate isAlive, long nowNs) {
+    public Map<ReplicaId, Long> awaited(ReplicaState state, long removedTo, boolean waitsForAll, long nowNs) {
         Members members = state.stored().members();
         Set<ReplicaId> followers = members.all();
         followers.remove(state.self());

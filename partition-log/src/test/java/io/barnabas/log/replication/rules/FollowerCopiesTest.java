@@ -19,7 +19,8 @@ class FollowerCopiesTest {
     private static final Members WITH_LEARNER = new Members(1, Set.of(LEADER, VOTER), Set.of(), Set.of(THIRD));
     private static final long END = 100;
 
-    private FollowerCopies copies = new FollowerCopies();
+    private int down;
+    private FollowerCopies copies = new FollowerCopies(node -> node != down);
 
     private Map<ReplicaId, Long> awaited(long learnerEnd, boolean waitsForAll, boolean isAlive, long nowNs) {
         ReplicaState state = new ReplicaState(
@@ -30,7 +31,8 @@ class FollowerCopiesTest {
                 1,
                 0,
                 new ReplicaState.Leading(true, Map.of(THIRD, learnerEnd), Map.of(), 0, false));
-        return copies.awaited(state, 50, waitsForAll, _ -> isAlive, nowNs);
+        down = isAlive ? 0 : THIRD.node();
+        return copies.awaited(state, 50, waitsForAll, nowNs);
     }
 
     @Test
@@ -72,11 +74,17 @@ class FollowerCopiesTest {
     }
 
     @Test
-    void aMajorityOfTheVotersIsNeverOutdated() {
+    void anOutdatedVoterContinuesOnlyWhileTheMajorityNeedsIt() {
         Members voters = Members.of(1, LEADER, VOTER, THIRD);
         assertThat(copies.maySkip(VOTER, 10, 50, voters, 0)).isFalse();
-        assertThat(copies.maySkip(THIRD, 10, 50, voters, 0)).isTrue();
+
+        down = THIRD.node();
+        assertThat(copies.maySkip(VOTER, 10, 50, voters, 0)).isTrue();
+        assertThat(copies.outdated(voters)).isEmpty();
+
+        down = 0;
         assertThat(copies.outdated(voters)).containsExactly(VOTER);
+        assertThat(copies.maySkip(THIRD, 10, 50, voters, 0)).isTrue();
     }
 
     @Test
@@ -95,7 +103,7 @@ class FollowerCopiesTest {
         }
         TreeSet<Long> removed = new TreeSet<>(Set.of(random.nextLong(END) | 1));
         Set<Long> copied = new TreeSet<>();
-        copies = new FollowerCopies();
+        copies = new FollowerCopies(node -> node != down);
         copies.follows(THIRD, 0, 0, 0);
         int beginnings = 0;
         long nowNs = 0;
@@ -108,7 +116,7 @@ class FollowerCopiesTest {
             }
             if (hasFaults && random.nextInt(100) == 0) {
                 removed.add(tombstone);
-                copies = new FollowerCopies();
+                copies = new FollowerCopies(node -> node != down);
                 copies.follows(THIRD, end, 0, nowNs);
             }
             if (!removed.contains(tombstoneOf.getOrDefault(end, end))) {
