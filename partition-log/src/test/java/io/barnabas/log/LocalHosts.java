@@ -70,10 +70,11 @@ final class LocalHosts implements AutoCloseable {
     private volatile long producerLimit = 2;
 
     private volatile boolean isTimeKnown = true;
+    private volatile long skippedMs;
     private final TimeOfDay time = new TimeOfDay() {
         @Override
         public long nowMs() {
-            return System.currentTimeMillis();
+            return System.currentTimeMillis() + skippedMs;
         }
 
         @Override
@@ -219,6 +220,11 @@ final class LocalHosts implements AutoCloseable {
                 new CleanerConfig(true, 1 << 20, Double.MAX_VALUE, 100),
                 ThrottledReplicas.NONE,
                 remote.apply(id));
+    }
+
+    /** Sets the time of day ahead of the system clock. */
+    void skipTime(Duration skipped) {
+        skippedMs = skipped.toMillis();
     }
 
     /** Gives each host, also those that start later, an object store. */

@@ -19,6 +19,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -60,6 +61,33 @@ class ManyProducersTest {
             assertDuplicates(hosts.leader(partition), 3);
             assertThat(Batches.readAll(hosts.leader(partition))).hasSize(3 * PRODUCERS);
         }
+    }
+
+    @Test
+    void idleProducersExpireWithoutFurtherWrites() throws Exception {
+        try (LocalHosts hosts = start(1)) {
+            PartitionReplica leader = hosts.leader(hosts.create("t", LogConfig.DEFAULT));
+            write(leader, 0);
+            await().ignoreExceptions().until(() -> evictedBytes() > 5_000);
+            hosts.skipTime(Duration.ofHours(23));
+            send(leader, PRODUCERS, 0).join();
+
+            hosts.skipTime(Duration.ofHours(25));
+
+            await().ignoreExceptions().untilAsserted(() -> {
+                assertThat(hosts.producersInHeap(1)).isOne();
+                // One file stays, with only the block of its summary.
+                assertThat(evictedBytes()).isEqualTo(4_096);
+            });
+            assertThat(send(leader, PRODUCERS, 0).join()).isInstanceOf(AppendOutcome.Duplicate.class);
+        }
+    }
+
+    private long evictedBytes() throws IOException {
+        return files("").stream()
+                .filter(file -> file.toString().contains(".producers"))
+                .mapToLong(file -> file.toFile().length())
+                .sum();
     }
 
     @Test

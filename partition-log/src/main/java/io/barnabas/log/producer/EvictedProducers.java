@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * <p>An entry describes batches of the log, and the entries of a producer can be {@linkplain ProducerEntry#join joined} in any
  * order. So a surplus entry does no harm, as long as its batches are not truncated.
  *
- * <p>For any thread; only {@link #add}, {@link #find} and {@link #mayHave} do not block.
+ * <p>For any thread; only {@link #add}, {@link #expire}, {@link #find} and {@link #mayHave} do not block.
  */
 public final class EvictedProducers implements AutoCloseable {
 
@@ -215,6 +215,13 @@ public final class EvictedProducers implements AutoCloseable {
             files.closeGaps();
             return true;
         });
+    }
+
+    /** Empties the files whose producers have all expired, in the background. */
+    public void expire() {
+        if (highestId.get() >= 0) {
+            mergeSoon();
+        }
     }
 
     private void mergeSoon() {

@@ -76,6 +76,11 @@ public final class ProducerMemory {
             this.shrink = shrink;
         }
 
+        /** Whether the log has no entries. For any thread. */
+        public boolean isEmpty() {
+            return held == 0;
+        }
+
         /** Notes the number of entries that the log has now; 0 when it is closed. */
         public void holds(int entries) {
             int before = held;

@@ -471,6 +471,11 @@ final class LocalReplica implements DelegatingReplica, KeptReplica {
     }
 
     @Override
+    public void expireProducers() {
+        Optional.ofNullable(servedLog()).ifPresent(ReplicaLog::expireProducers);
+    }
+
+    @Override
     public Optional<CleanableLog> cleanable() {
         // Until the metadata has told of the partition, its settings are the node's defaults and not the topic's.
         return Optional.ofNullable(preference.isEmpty() ? null : running())

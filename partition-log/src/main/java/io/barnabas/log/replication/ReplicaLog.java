@@ -287,6 +287,22 @@ final class ReplicaLog implements Closeable {
         heap.holds(producers.size());
     }
 
+    /** Forgets the idle producers, soon. For any thread. */
+    void expireProducers() {
+        evicted().expire();
+        if (!heap.isEmpty()) {
+            owner.inTurn(() -> {
+                // The producer of an uncommitted batch may be retrying it, however long the partition was down.
+                if (owner.highWatermark() >= endOffset) {
+                    producers.expire(
+                            setting.clockMs().getAsLong(),
+                            setting.producers().idleMs().getAsLong());
+                    countProducers();
+                }
+            });
+        }
+    }
+
     private void evict(int kept) {
         List<ProducerEntry> entries = producers.evict(kept);
         evicted().add(entries);

@@ -40,6 +40,9 @@ public interface KeptReplica {
     /** Writes the log's recovery point, soon. */
     void noteRecoveryPoint();
 
+    /** Forgets the producers that have been idle for {@code producer.id.expiration.ms}, soon. */
+    void expireProducers();
+
     /** The log as the cleaner sees it; empty when the replica does not run or has failed. */
     Optional<CleanableLog> cleanable();
 

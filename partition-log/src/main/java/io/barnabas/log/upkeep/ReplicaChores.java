@@ -129,6 +129,14 @@ public final class ReplicaChores implements AutoCloseable {
                         KeptReplica::sendRemovalLimit),
                 timer);
         tasks.start(every("applying the retention", pace.retentionCheckMs(), toRetain, this::retain), timer);
+        tasks.start(
+                every(
+                                "expiring idle producers",
+                                pace.retentionCheckMs(),
+                                worklists.newList(),
+                                KeptReplica::expireProducers)
+                        .onlyWhile(time::isKnown),
+                timer);
     }
 
     /** Applies the retention now, unless this method did so a moment ago. For one thread, while a disk is full. */
