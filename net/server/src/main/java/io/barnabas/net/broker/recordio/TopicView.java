@@ -10,6 +10,7 @@ import io.barnabas.log.rules.codec.UnreadableRecordsException;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.PartitionInfo;
+import io.barnabas.metadata.rules.image.ReplicaName;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.metadata.rules.image.Truncation;
 import io.barnabas.net.Causes;
@@ -72,6 +73,9 @@ public final class TopicView<S> {
     private Optional<PartitionInfo.Recovery> recovery = Optional.empty();
     /** The truncations that the whole log had undergone before the snapshot was read. */
     private List<Truncation> truncations = List.of();
+
+    /** The incarnation of the newest replica when the snapshot was read. */
+    private long newestReplica;
 
     /** Applies records to a state. */
     public interface Reducer<S> {
@@ -162,9 +166,12 @@ public final class TopicView<S> {
                 .owner(info.id())
                 .filter(link -> link.state() == Link.State.REVERSING)
                 .isPresent();
+        // A repair may have replaced the replica that was read by one with other records.
+        long newest = newestReplica(info.partitions().getFirst());
         boolean isStale = !info.id().equals(snapshot.topicId())
                 || !truncated.equals(truncations)
                 || !recovered.equals(recovery)
+                || newest != newestReplica
                 || TimeUnit.NANOSECONDS.toMillis(begunNs - readNs) > tombstonesMs / 2;
         Snapshot<S> beginning = new Snapshot<>(empty, info.id(), 0);
         try {
@@ -175,12 +182,21 @@ public final class TopicView<S> {
             snapshot = leads && leader.bounds().end() < read.offset() ? read(leader, beginning) : read;
             readNs = begunNs;
             recovery = recovered;
+            newestReplica = newest;
             truncations = isReversing ? truncations : truncated;
             return null;
         } catch (IOException e) {
             local.filter(replica -> !leads).ifPresent(replica -> readFollower(replica, isStale ? beginning : snapshot));
             return e;
         }
+    }
+
+    private static long newestReplica(PartitionInfo partition) {
+        return partition.replicas().stream()
+                .flatMap(node -> partition.members().nameOn(node).stream())
+                .mapToLong(ReplicaName::incarnation)
+                .max()
+                .orElse(0);
     }
 
     /** Waits until this node has all metadata that was committed before the call; returns false when the quorum is silent. */
