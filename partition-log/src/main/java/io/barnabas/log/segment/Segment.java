@@ -40,6 +40,9 @@ final class Segment {
 
     /** When this process last appended records without a timestamp, which may lie beside records with old ones. */
     private volatile long untimedAppendMs = -1;
+
+    /** Whether the segment has batches of an earlier process, which were not searched for records without a timestamp. */
+    private volatile boolean hasUnsearchedBatches;
     /** The file's size: what follows the extent is {@link SpaceAhead}, or what a failed append has left. */
     private long fileSize;
 
@@ -105,10 +108,24 @@ final class Segment {
     /** Sets the time of the last append to a segment that was found on the disk. */
     void lastAppendedAt(long timeMs) {
         lastAppendMs = timeMs;
+        hasUnsearchedBatches = true;
+    }
+
+    /** Whether the segment counts as older than a time, but may have records without a timestamp that are not. */
+    boolean mayBeNewerThan(long timeMs) {
+        return hasUnsearchedBatches && lastAppendMs >= timeMs && facts().newestMs() < timeMs;
+    }
+
+    void searched(boolean hasUntimed) {
+        if (hasUntimed) {
+            untimedAppendMs = lastAppendMs;
+        }
+        hasUnsearchedBatches = false;
     }
 
     /** Takes over the append times of a segment that this one replaces. */
     void inheritTimes(Segment old) {
+        hasUnsearchedBatches |= old.hasUnsearchedBatches;
         lastAppendMs = Math.max(lastAppendMs, old.lastAppendMs);
         untimedAppendMs = Math.max(untimedAppendMs, old.untimedAppendMs);
     }

@@ -306,6 +306,24 @@ public final class SegmentLog implements Compactable, Closeable {
         return segments.all().stream().map(Segment::facts).toList();
     }
 
+    /**
+     * Returns the {@link #facts} for deleting what is older than a time. Nothing stores whether a segment with old timestamps also has
+     * recent records without one, so after a restart the headers of such a segment are read once.
+     */
+    public List<SegmentFacts> factsForExpiry(long timeMs) throws IOException {
+        for (Segment segment : segments.all()) {
+            if (segment.mayBeNewerThan(timeMs)) {
+                boolean[] hasUntimed = new boolean[1];
+                scan(
+                        segment.baseOffset(),
+                        segment.extent().nextOffset(),
+                        (header, _) -> hasUntimed[0] |= header.lacksTimestamp());
+                segment.searched(hasUntimed[0]);
+            }
+        }
+        return facts();
+    }
+
     /** Closes the newest segment, so that it may be deleted or compacted, unless it is empty. */
     public void roll() throws IOException {
         Segment active = segments.open().getLast();

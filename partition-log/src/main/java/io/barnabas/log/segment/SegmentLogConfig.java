@@ -43,7 +43,7 @@ public record SegmentLogConfig(
     }
 
     /**
-     * Whether records without a timestamp need a new segment. After a restart or an upload they would expire by the timestamps
+     * Whether records without a timestamp need a new segment. After an upload they would expire by the timestamps
      * beside them. A hundredth of the retention time is tolerated, which limits the number of segments.
      *
      * @param maxTimestamp the largest timestamp in the segment, -1 when it has none

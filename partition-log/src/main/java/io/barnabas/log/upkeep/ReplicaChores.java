@@ -13,10 +13,12 @@ import io.barnabas.log.compact.CleanerThread;
 import io.barnabas.log.compact.IoThrottle;
 import io.barnabas.log.rules.LogConfig;
 import io.barnabas.log.rules.RetentionRule;
+import io.barnabas.log.rules.SegmentFacts;
 import io.barnabas.log.segment.SegmentLog;
 import io.barnabas.tasks.InternalErrors;
 import io.barnabas.tasks.Task;
 import io.barnabas.tasks.TaskRunner;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -224,14 +226,17 @@ public final class ReplicaChores implements AutoCloseable {
                 || !retention.enabled()
                 || config.holdsDeletions()
                 || !leads
+                || replica.isDiskHung()
                 || config.tiering().isEnabled()) {
             return;
         }
         try {
             Offsets offsets = replica.offsets();
+            long nowMs = time.expiryMs();
+            List<SegmentFacts> facts =
+                    retention.ms() < 0 ? segments.get().facts() : segments.get().factsForExpiry(nowMs - retention.ms());
             long start = new RetentionRule(retention.ms(), retention.bytes())
-                    .startAfter(
-                            segments.get().facts(), offsets.logStartOffset(), offsets.highWatermark(), time.expiryMs());
+                    .startAfter(facts, offsets.logStartOffset(), offsets.highWatermark(), nowMs);
             if (start > offsets.logStartOffset()) {
                 LOG.info(
                         "{}: retention moves the log start from offset {} to {}",
@@ -240,7 +245,7 @@ public final class ReplicaChores implements AutoCloseable {
                         start);
                 replica.trimTo(start);
             }
-        } catch (RuntimeException e) {
+        } catch (IOException | RuntimeException e) {
             if (!InternalErrors.reportIfUnexpected("the retention of " + replica, e)) {
                 LOG.warn("{}: retention failed and will be retried", replica, e);
             }

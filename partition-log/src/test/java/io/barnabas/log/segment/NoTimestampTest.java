@@ -54,8 +54,10 @@ class NoTimestampTest {
                 List.of(Pending.of(Fixture.stored(batch, log.logEndOffset(), 0).header(), batch)), start + hour * HOUR);
     }
 
-    private long deletedAt(int hour) {
-        return new RetentionRule(RETENTION, -1).startAfter(log.facts(), 0, log.logEndOffset(), start + hour * HOUR);
+    private long deletedAt(int hour) throws IOException {
+        long nowMs = start + hour * HOUR;
+        return new RetentionRule(RETENTION, -1)
+                .startAfter(log.factsForExpiry(nowMs - RETENTION), 0, log.logEndOffset(), nowMs);
     }
 
     private void restart(boolean cleanly, int hour) throws IOException {
@@ -99,6 +101,18 @@ class NoTimestampTest {
 
         assertThat(log.segments()).isOne();
         assertThat(List.of(deletedAt(10), deletedAt(11))).containsExactly(0L, 20L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void afterARestartABackfillExpiresAtOnceOnlyIfAllItsRecordsHaveTimestamps(boolean cleanly) throws IOException {
+        append(1, 0);
+        log.roll();
+        append(NONE, 0);
+        append(1, 0);
+        restart(cleanly, 0);
+
+        assertThat(List.of(deletedAt(1), deletedAt(11))).containsExactly(1L, 3L);
     }
 
     @Test
