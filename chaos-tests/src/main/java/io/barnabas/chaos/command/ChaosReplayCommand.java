@@ -1,8 +1,8 @@
 package io.barnabas.chaos.command;
 
 import io.barnabas.chaos.report.ReportPage;
+import io.barnabas.chaos.rules.Promises;
 import io.barnabas.chaos.rules.check.Report;
-import io.barnabas.chaos.run.ChaosRun;
 import io.barnabas.chaos.run.load.Journal;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Output;
@@ -45,7 +45,7 @@ public final class ChaosReplayCommand implements Callable<Integer> {
         }
         Report report;
         try {
-            report = ChaosRun.examine(Journal.of(journal));
+            report = Promises.examine(Journal.of(journal));
         } catch (IllegalArgumentException e) {
             throw new CommandFailedException(journal + " is not a valid journal of a chaos run: " + e.getMessage(), e);
         }

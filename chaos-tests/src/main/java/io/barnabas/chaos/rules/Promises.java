@@ -6,7 +6,9 @@ import io.barnabas.chaos.rules.check.ConsumedOnce;
 import io.barnabas.chaos.rules.check.DeliveredOnce;
 import io.barnabas.chaos.rules.check.DeliveredPromptly;
 import io.barnabas.chaos.rules.check.DeliveriesCounted;
+import io.barnabas.chaos.rules.check.Examination;
 import io.barnabas.chaos.rules.check.HighWatermarkForward;
+import io.barnabas.chaos.rules.check.Judgement;
 import io.barnabas.chaos.rules.check.LeaderAcksKept;
 import io.barnabas.chaos.rules.check.LeadersStay;
 import io.barnabas.chaos.rules.check.ListedOffsets;
@@ -20,20 +22,42 @@ import io.barnabas.chaos.rules.check.OnlyCommittedRead;
 import io.barnabas.chaos.rules.check.OutagesReported;
 import io.barnabas.chaos.rules.check.ProducerOrder;
 import io.barnabas.chaos.rules.check.ReadersHeldBack;
+import io.barnabas.chaos.rules.check.Report;
 import io.barnabas.chaos.rules.check.SameEverywhere;
 import io.barnabas.chaos.rules.check.ServiceResumes;
 import io.barnabas.chaos.rules.check.TakenByOne;
 import io.barnabas.chaos.rules.check.TakenUntilDone;
 import io.barnabas.chaos.rules.check.TransactionsWhole;
+import io.barnabas.chaos.rules.check.Unavailability;
+import io.barnabas.chaos.rules.history.History;
 import io.barnabas.chaos.rules.linear.LinearRegisters;
 import io.barnabas.chaos.rules.linear.LinearTopics;
 import io.barnabas.chaos.rules.plan.Scenarios;
+import java.time.Duration;
 import java.util.List;
 
 /** The list of all checkers. */
 public final class Promises {
 
+    /** A partition that accepts no records for longer counts as unavailable. */
+    public static final long UNAVAILABLE_NS = Duration.ofMillis(250).toNanos();
+
+    private static final long GRACE_NS = Duration.ofSeconds(1).toNanos();
+    private static final long MAX_STEPS = 2_000_000;
+
     private Promises() {}
+
+    /** Checks all promises against a history. */
+    public static Report examine(History history) {
+        return Examination.of(history, all(GRACE_NS, MAX_STEPS), new Unavailability(UNAVAILABLE_NS));
+    }
+
+    /** As {@link #examine}, without the promises that the history has not tried. */
+    public static List<Judgement> tried(History history) {
+        return examine(history).judgements().stream()
+                .filter(judgement -> judgement.checked() > 0 || !judgement.passed())
+                .toList();
+    }
 
     /**
      * Returns a new checker for each promise.

@@ -6,6 +6,7 @@ import io.barnabas.chaos.attack.Target;
 import io.barnabas.chaos.cluster.ChaosCluster;
 import io.barnabas.chaos.cluster.ChaosNode;
 import io.barnabas.chaos.cluster.NodeLogs;
+import io.barnabas.chaos.rules.Promises;
 import io.barnabas.chaos.rules.check.Judgement;
 import io.barnabas.chaos.rules.check.Report;
 import io.barnabas.chaos.rules.history.Replay;
@@ -154,7 +155,7 @@ public final class AttackRun {
         List<Harm> harms = done.stream()
                 .map(one -> new Harm(one.attack(), one.ended(), waits.of(one.attack()), one.newcomerNs(), one.effect()))
                 .toList();
-        return new Outcome(harms, ChaosRun.examine(Journal.of(file)).with(List.of(internalErrors)), recovered);
+        return new Outcome(harms, Promises.examine(Journal.of(file)).with(List.of(internalErrors)), recovered);
     }
 
     /**

@@ -5,11 +5,8 @@ import io.barnabas.chaos.cluster.ChaosCluster;
 import io.barnabas.chaos.cluster.NodeClock;
 import io.barnabas.chaos.cluster.NodeLogs;
 import io.barnabas.chaos.rules.Promises;
-import io.barnabas.chaos.rules.check.Examination;
 import io.barnabas.chaos.rules.check.Judgement;
 import io.barnabas.chaos.rules.check.Report;
-import io.barnabas.chaos.rules.check.Unavailability;
-import io.barnabas.chaos.rules.history.History;
 import io.barnabas.chaos.rules.plan.Fault;
 import io.barnabas.chaos.rules.plan.Plan;
 import io.barnabas.chaos.rules.plan.Powers;
@@ -43,7 +40,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -59,14 +55,9 @@ public final class ChaosRun {
     private static final int FEW_NODES = 3;
     private static final int CROWDED_EASE = 4;
 
-    /** A partition that accepts no records for longer counts as unavailable. */
-    private static final long UNAVAILABLE_NS = TimeUnit.MILLISECONDS.toNanos(250);
-
     /** On a small machine, the optimizing compilers of the nodes would delay the clients in the first minutes. */
     private static final Map<String, String> QUICK_COMPILER = Map.of("BARNABAS_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
 
-    private static final long GRACE_NS = TimeUnit.SECONDS.toNanos(1);
-    private static final long MAX_STEPS = 2_000_000;
     private static final Duration READING = Duration.ofSeconds(120);
     private static final int DISK_MB = 512;
     /** Twice the amount that the workloads write in a minute. */
@@ -146,11 +137,6 @@ public final class ChaosRun {
         return directory.resolve("journal.jsonl");
     }
 
-    /** Checks all promises against a history. */
-    public static Report examine(History history) {
-        return Examination.of(history, Promises.all(GRACE_NS, MAX_STEPS), new Unavailability(UNAVAILABLE_NS));
-    }
-
     /**
      * Executes the run.
      *
@@ -169,7 +155,7 @@ public final class ChaosRun {
                     options.scenarios(), options.preferred(), powers(cluster), options.duration(), options.seed());
             tell.accept(options.nodes() + " nodes serve: " + cluster.description());
             plan.leftOut().forEach(scenario -> tell.accept("skipped: " + scenario));
-            LiveFigures figures = new LiveFigures(UNAVAILABLE_NS);
+            LiveFigures figures = new LiveFigures(Promises.UNAVAILABLE_NS);
             Recorder recorder = new Recorder(System::nanoTime, journal, figures);
             recorder.started(options.name(), options.seed(), options.nodes(), System.currentTimeMillis());
             runOn(cluster, Optional.ofNullable(bucket), plan, recorder, figures);
@@ -180,7 +166,7 @@ public final class ChaosRun {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("the run was interrupted", e);
         }
-        return new Outcome(plan, examine(Journal.of(file)).with(judgements), file, troubles, recovered);
+        return new Outcome(plan, Promises.examine(Journal.of(file)).with(judgements), file, troubles, recovered);
     }
 
     private ChaosCluster.Options clusterOptions() {
@@ -354,7 +340,7 @@ public final class ChaosRun {
             commentary.say("reading all records back");
             afterwards(workloads, workload -> () -> workload.readBack(READING), commentary);
             if (recovered) {
-                judgements.add(ReplicaComparison.of(admin));
+                judgements.add(ReplicaComparison.of(List.of(cluster)));
             }
             if (trial.isPresent()) {
                 ClusterLoss loss = new ClusterLoss(cluster, bucket.orElseThrow(), commentary);

@@ -57,6 +57,14 @@ public final class Findings {
         figures.add(figure);
     }
 
+    /** Adds the result for a part of the run, with a prefix that names the part. */
+    public void add(String prefix, Judgement part) {
+        checked += part.checked();
+        broken += part.broken() - part.violations().size();
+        part.violations().forEach(violation -> broken(prefix + violation.what(), violation.place(), violation.proof()));
+        part.undecided().forEach(why -> undecided(prefix + why));
+    }
+
     /** Returns all findings. */
     public Judgement judgement() {
         return new Judgement(promise, checked, broken, violations, undecided, figures);

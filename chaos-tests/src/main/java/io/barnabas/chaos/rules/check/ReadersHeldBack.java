@@ -14,7 +14,8 @@ public final class ReadersHeldBack implements Checker {
     public Judgement judge(LogRecords log) {
         Findings findings = new Findings(promise());
         for (LastReading reading : log.transactions().lastReadings()) {
-            findings.checked();
+            // A reading without a known end could not fail.
+            findings.checked(reading.end() < 0 ? 0 : 1);
             if (!reading.isWhole()) {
                 findings.broken(
                         "client " + reading.client() + " came to offset " + reading.next() + " of "

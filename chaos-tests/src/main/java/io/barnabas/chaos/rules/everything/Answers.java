@@ -19,6 +19,7 @@ public record Answers(
         List<Registration> registrations,
         List<Lookup> lookups,
         List<Success> successes,
+        List<Attempt> attempts,
         List<RowChange> rowChanges,
         Map<String, Set<String>> taken,
         Map<Long, Set<String>> producers,

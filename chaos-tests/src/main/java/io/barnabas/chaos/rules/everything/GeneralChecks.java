@@ -1,5 +1,6 @@
 package io.barnabas.chaos.rules.everything;
 
+import io.barnabas.chaos.rules.Promises;
 import io.barnabas.chaos.rules.check.Findings;
 import io.barnabas.chaos.rules.check.Judgement;
 import io.barnabas.chaos.rules.check.Place;
@@ -12,16 +13,16 @@ public final class GeneralChecks {
     private GeneralChecks() {}
 
     public static List<Judgement> of(Observations seen) {
-        return Stream.of(
-                        RecordsKept.readOnce(seen),
-                        RecordsKept.neverErased(seen),
-                        NothingGoesBack.of(seen),
-                        ReportsAreTrue.of(seen),
-                        heals(seen),
-                        nodesRun(seen),
-                        LastValuesKept.of(seen))
-                .map(Findings::judgement)
-                .toList();
+        Stream<Judgement> common =
+                seen.wholeState().stream().flatMap(state -> Promises.tried(PlanHistory.of(seen, state)).stream());
+        Stream<Findings> own = Stream.of(
+                RecordsKept.neverErased(seen),
+                NothingGoesBack.of(seen),
+                ReportsAreTrue.of(seen),
+                heals(seen),
+                nodesRun(seen),
+                LastValuesKept.of(seen));
+        return Stream.concat(common, own.map(Findings::judgement)).toList();
     }
 
     private static Findings heals(Observations seen) {

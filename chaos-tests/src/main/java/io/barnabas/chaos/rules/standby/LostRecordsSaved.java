@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /**
  * Checks that the reverse saves the records that it removes, and no others. A reported end may be too low, so a record
- * beyond it may be on the new primary instead. {@link NothingAborted} finds a record that was saved twice.
+ * beyond it may be on the new primary instead. {@link RoundHistories} shows a record that was saved twice.
  */
 final class LostRecordsSaved implements RoundChecker {
 

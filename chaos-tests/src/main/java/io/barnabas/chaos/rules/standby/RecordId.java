@@ -23,6 +23,11 @@ public record RecordId(int round, int sequence) {
                 : FOREIGN;
     }
 
+    /** Returns the identity as one number, whose last nine digits are the sequence. */
+    public long number() {
+        return round * 1_000_000_000L + sequence;
+    }
+
     @Override
     public String toString() {
         return round + "/" + sequence;

@@ -22,16 +22,12 @@ final class RecordLookup {
     }
 
     /** Returns whether the record is at its offset, or the offset is empty and compaction had a later record of its key. */
-    boolean keeps(TopicPartition partition, long offset, RecordId id, String key) {
-        RecordId found = ids.get(new Position(partition, offset));
-        if (found != null) {
-            return found.equals(id);
-        }
-        Logs.Entry later = newest.getOrDefault(partition, Map.of()).get(key);
-        return later != null && later.offset() > offset;
-    }
-
     boolean keeps(Write write) {
-        return keeps(write.partition(), write.offset(), write.id(), write.key());
+        RecordId found = ids.get(new Position(write.partition(), write.offset()));
+        if (found != null) {
+            return found.equals(write.id());
+        }
+        Logs.Entry later = newest.getOrDefault(write.partition(), Map.of()).get(write.key());
+        return later != null && later.offset() > write.offset();
     }
 }

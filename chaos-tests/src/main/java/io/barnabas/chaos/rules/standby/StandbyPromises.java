@@ -1,7 +1,9 @@
 package io.barnabas.chaos.rules.standby;
 
+import io.barnabas.chaos.rules.Promises;
 import io.barnabas.chaos.rules.check.Findings;
 import io.barnabas.chaos.rules.check.Judgement;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,36 +12,46 @@ import java.util.Map;
 public final class StandbyPromises {
 
     private final LagNotUnderstated lag;
+    private final RoundHistories histories = new RoundHistories();
+    private final Map<String, Findings> common = new LinkedHashMap<>();
     private final Map<RoundChecker, Findings> findings = new LinkedHashMap<>();
 
     /** @param lagToleranceMs the amount by which the reported lag may be below the real one */
     public StandbyPromises(long lagToleranceMs) {
         lag = new LagNotUnderstated(lagToleranceMs);
-        List.of(
-                        new KeptBelowFork(),
-                        new NothingAborted(),
-                        new GroupsContinue(),
-                        new LogsEqual(),
-                        new LostRecordsSaved(),
-                        new DrainLosesNothing(),
-                        lag)
+        List.of(new GroupsContinue(), new LogsEqual(), new LostRecordsSaved(), new DrainLosesNothing(), lag)
                 .forEach(checker -> findings.put(checker, new Findings(checker.promise())));
     }
 
     public void check(Round round) {
+        histories.of(round).forEach((log, history) -> {
+            for (Judgement judgement : Promises.tried(history)) {
+                common.computeIfAbsent(judgement.promise(), Findings::new)
+                        .add(round.says("in " + log + ", "), judgement);
+            }
+        });
         findings.forEach((checker, found) -> checker.check(round, found));
     }
 
     /** Returns the results of the rounds so far. */
     public List<Judgement> judgements() {
-        return findings.entrySet().stream()
+        List<Judgement> all = new ArrayList<>();
+        common.values().forEach(found -> all.add(found.judgement()));
+        Findings aborts = new Findings("the run aborts a transaction");
+        aborts.checked();
+        if (!histories.hasAbortedRecord()) {
+            aborts.undecided("no transaction was aborted");
+        }
+        all.add(aborts.judgement());
+        findings.entrySet().stream()
                 .map(entry -> {
                     Judgement found = entry.getValue().judgement();
                     List<String> undecided = entry.getKey().undecided().stream().toList();
                     return new Judgement(
                             found.promise(), found.checked(), found.broken(), found.violations(), undecided);
                 })
-                .toList();
+                .forEach(all::add);
+        return all;
     }
 
     public List<LagFigures> lag() {

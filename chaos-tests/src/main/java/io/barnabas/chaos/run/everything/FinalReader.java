@@ -97,9 +97,7 @@ final class FinalReader {
     /** The manual warns that a replica on an old copy of its disk may use offsets again, without being detected. */
     private void compareReplicas() throws InterruptedException {
         if (ledger.excuses.stream().noneMatch(excuse -> excuse.kind() == Excuse.Kind.OUTDATED_DISK)) {
-            try (Admin admin = clusters.first().admin()) {
-                ledger.judgements.add(ReplicaComparison.of(admin));
-            }
+            ledger.judgements.add(ReplicaComparison.of(List.of(clusters.first().cluster())));
         }
     }
 

@@ -2,6 +2,7 @@ package io.barnabas.chaos.run.everything;
 
 import io.barnabas.chaos.rules.check.Judgement;
 import io.barnabas.chaos.rules.everything.Answers;
+import io.barnabas.chaos.rules.everything.Attempt;
 import io.barnabas.chaos.rules.everything.EndOffset;
 import io.barnabas.chaos.rules.everything.Excuse;
 import io.barnabas.chaos.rules.everything.RowChange;
@@ -11,6 +12,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -56,8 +58,7 @@ final class Ledger {
 
     private final AtomicLong firstLossMs = new AtomicLong(Long.MAX_VALUE);
 
-    /** The client that has sent each key. */
-    private final Map<String, String> senders = new ConcurrentHashMap<>();
+    private final Map<String, Attempt> attempts = new ConcurrentHashMap<>();
 
     private final Map<String, Long> acknowledgedMs = new ConcurrentHashMap<>();
 
@@ -90,17 +91,22 @@ final class Ledger {
         return true;
     }
 
-    /** @param sender the producer's transactional id, or a name that no other instance of a producer has */
-    String newKey(String sender) {
+    /** Returns the key for a record that is about to be sent. */
+    String newKey(Attempt.Origin origin, String topic) {
         long number = keys.incrementAndGet();
         String key = KEY_PREFIXES.get((int) (number % KEY_PREFIXES.size())) + "r" + number;
-        senders.put(key, sender);
+        attempts.put(key, new Attempt(key, number, topic, nowMs(), origin));
         return key;
     }
 
-    /** Returns a name for a new instance of a producer without transactions. */
-    String newSender() {
-        return "producer " + producers.incrementAndGet();
+    String newRowKey() {
+        return "row-r" + keys.incrementAndGet();
+    }
+
+    /** @param transactionalId empty for a producer without transactions */
+    Attempt.Origin newSession(String transactionalId) {
+        long session = producers.incrementAndGet();
+        return new Attempt.Origin(transactionalId.isEmpty() ? "producer " + session : transactionalId, session, 0);
     }
 
     /** Notes a record that has just been acknowledged, or committed. */
@@ -152,12 +158,15 @@ final class Ledger {
                 .forEach(key -> producerIds
                         .getOrDefault(key, Set.of())
                         .forEach(id -> clients.computeIfAbsent(id, _ -> new HashSet<>())
-                                .add(senders.getOrDefault(key, key))));
+                                .add(Objects.requireNonNull(attempts.get(key))
+                                        .origin()
+                                        .client())));
         return new Answers(
                 List.copyOf(endOffsets),
                 List.copyOf(registrations),
                 List.copyOf(lookups),
                 List.copyOf(successes),
+                List.copyOf(attempts.values()),
                 rowChanges.stream().map(AtomicReference::get).toList(),
                 taken,
                 clients,

@@ -1,5 +1,6 @@
 package io.barnabas.chaos.run.everything;
 
+import io.barnabas.chaos.rules.everything.Attempt;
 import io.barnabas.chaos.rules.everything.PlanTopic;
 import io.barnabas.chaos.rules.everything.RandomPlan;
 import io.barnabas.chaos.rules.everything.Write;
@@ -86,7 +87,7 @@ record PassingClients(RandomPlan plan, Clusters clusters) {
         Ledger ledger = clusters.ledger();
         try (KafkaProducer<String, byte[]> producer =
                 TopicWriter.producer(site.cluster().bootstrap(), "", plan.codec())) {
-            String key = ledger.newKey(ledger.newSender());
+            String key = ledger.newKey(ledger.newSession(""), topic);
             long sentMs = ledger.nowMs();
             RecordMetadata stored =
                     producer.send(new ProducerRecord<>(topic, key, new byte[1])).get();
@@ -98,12 +99,12 @@ record PassingClients(RandomPlan plan, Clusters clusters) {
     List<String> writeToAll(Predicate<String> topics) throws InterruptedException {
         Ledger ledger = clusters.ledger();
         Collection<String> errors = new ConcurrentLinkedQueue<>();
-        String sender = ledger.newSender();
+        Attempt.Origin sender = ledger.newSession("");
         try (LogReader reader = new LogReader(clusters.primary(), ledger, false);
                 KafkaProducer<String, byte[]> producer =
                         TopicWriter.producer(clusters.primary().cluster().bootstrap(), "", plan.codec())) {
             for (TopicPartition partition : reader.inSync(topics).keySet()) {
-                String key = ledger.newKey(sender);
+                String key = ledger.newKey(sender, partition.topic());
                 long sentMs = ledger.nowMs();
                 var _ = producer.send(
                         new ProducerRecord<>(partition.topic(), partition.partition(), key, new byte[1]),
@@ -133,7 +134,7 @@ record PassingClients(RandomPlan plan, Clusters clusters) {
             producer.beginTransaction();
             for (PlanTopic topic : plan.topics()) {
                 String name = topic.has(PlanTopic.Feature.APPLICATION) ? topic.copies() : topic.name();
-                String key = ledger.newKey(id);
+                String key = ledger.newKey(ledger.newSession(id), name);
                 ledger.writes.add(new Write(key, name, -1, -1, ledger.nowMs(), true));
                 producer.send(new ProducerRecord<>(name, key, new byte[1])).get();
             }

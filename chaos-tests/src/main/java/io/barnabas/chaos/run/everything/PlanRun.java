@@ -159,6 +159,10 @@ public final class PlanRun {
             clients.stop(Clients.Role.values());
             topics.noteExpiry();
         }
+        ledger.excuses.stream()
+                .filter(excuse -> excuse.kind() != Excuse.Kind.EXPIRED)
+                .forEach(excuse ->
+                        clusters.commentary().say("the checks allow for " + excuse.kind() + " in " + excuse.topic()));
         Observations.Copies copies = clusters.countCopies();
         List<Judgement> judgements = new ArrayList<>(GeneralChecks.of(new Observations(
                 List.copyOf(ledger.writes),

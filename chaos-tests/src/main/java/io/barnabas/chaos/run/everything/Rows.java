@@ -38,7 +38,7 @@ final class Rows {
     void change(int count) {
         for (int i = 0; i < count; i++) {
             int slot = random.nextInt(LIVE_KEYS);
-            String key = keys.computeIfAbsent(slot, _ -> ledger.newKey(topic.name()));
+            String key = keys.computeIfAbsent(slot, _ -> ledger.newRowKey());
             boolean isTombstone = random.nextInt(4) == 0;
             // Some rows keep their value for good.
             if (isTombstone || random.nextInt(50) == 0) {

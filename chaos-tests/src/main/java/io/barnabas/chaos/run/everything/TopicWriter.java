@@ -1,5 +1,6 @@
 package io.barnabas.chaos.run.everything;
 
+import io.barnabas.chaos.rules.everything.Attempt;
 import io.barnabas.chaos.rules.everything.PlanTopic;
 import io.barnabas.chaos.rules.everything.RandomPlan;
 import io.barnabas.chaos.rules.everything.RowChange;
@@ -34,8 +35,9 @@ final class TopicWriter implements Clients.Client {
     private final Ledger ledger;
     private final SplittableRandom random;
     private final KafkaProducer<String, byte[]> producer;
-    private final String sender;
+
     private final Rows rows;
+    private Attempt.Origin origin;
     private boolean isInitialized;
 
     /** The end of the pause that limits the bytes per second. It is taken between transactions, which would otherwise time out. */
@@ -46,9 +48,9 @@ final class TopicWriter implements Clients.Client {
         this.topic = topic;
         this.ledger = ledger;
         this.random = random;
-        this.sender = topic.has(PlanTopic.Feature.TRANSACTIONS) ? topic.name() : ledger.newSender();
-        this.producer =
-                producer(bootstrap, topic.has(PlanTopic.Feature.TRANSACTIONS) ? topic.name() : "", plan.codec());
+        String transactionalId = topic.has(PlanTopic.Feature.TRANSACTIONS) ? topic.name() : "";
+        this.origin = ledger.newSession(transactionalId);
+        this.producer = producer(bootstrap, transactionalId, plan.codec());
         this.rows = new Rows(topic, producer, ledger, random);
     }
 
@@ -91,6 +93,7 @@ final class TopicWriter implements Clients.Client {
         // Compaction removes a commit marker only after all records of its transaction.
         boolean hasOnlyRows = topic.has(PlanTopic.Feature.COMPACTION) && random.nextBoolean();
         producer.beginTransaction();
+        origin = origin.nextTransaction();
         for (int i = 0; i < RECORDS_PER_TRANSACTION; i++) {
             if (!hasOnlyRows) {
                 send(writes::add);
@@ -115,11 +118,12 @@ final class TopicWriter implements Clients.Client {
     }
 
     private void send(Consumer<Write> acknowledged) {
-        String key = ledger.newKey(sender);
+        boolean isScheduled = topic.has(PlanTopic.Feature.DELAY) && random.nextBoolean();
+        // A scheduled record arrives later than its neighbors, and apart from its transaction.
+        String key = ledger.newKey(isScheduled ? ledger.newSession("") : origin, topic.name());
         byte[] value = new byte[random.nextInt(8) == 0 ? 0 : random.nextInt(plan.maxValueBytes() + 1)];
         random.nextBytes(value);
         ledger.valueHashes.put(key, Arrays.hashCode(value));
-        boolean isScheduled = topic.has(PlanTopic.Feature.DELAY) && random.nextBoolean();
         ProducerRecord<String, byte[]> record =
                 new ProducerRecord<>((isScheduled ? "later." : "") + topic.name(), key, value);
         if (isScheduled) {

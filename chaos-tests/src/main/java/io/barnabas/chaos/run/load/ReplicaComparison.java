@@ -1,5 +1,6 @@
 package io.barnabas.chaos.run.load;
 
+import io.barnabas.chaos.cluster.ChaosCluster;
 import io.barnabas.chaos.rules.check.Findings;
 import io.barnabas.chaos.rules.check.Judgement;
 import io.barnabas.chaos.rules.check.Place;
@@ -37,28 +38,37 @@ public final class ReplicaComparison {
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
     private final Admin admin;
-    private final Findings findings =
-            new Findings("all in-sync replicas of a partition give a consumer the same result");
+    private final Findings findings;
     private final Map<Node, ReplicaReader> readers = new HashMap<>();
     private final Set<TopicPartition> agreed = new HashSet<>();
 
-    private ReplicaComparison(Admin admin) {
+    private ReplicaComparison(Admin admin, Findings findings) {
         this.admin = admin;
+        this.findings = findings;
     }
 
-    public static Judgement of(Admin admin) throws InterruptedException {
-        ReplicaComparison comparison = new ReplicaComparison(admin);
+    public static Judgement of(List<ChaosCluster> clusters) throws InterruptedException {
+        Findings findings = new Findings("all in-sync replicas of a partition give a consumer the same result");
+        for (ChaosCluster cluster : clusters) {
+            try (Admin admin = cluster.admin()) {
+                new ReplicaComparison(admin, findings).run();
+            }
+        }
+        return findings.judgement();
+    }
+
+    private void run() throws InterruptedException {
         try {
-            List<String> problems = comparison.compareAll();
+            List<String> problems = compareAll();
             long deadlineNs = System.nanoTime() + SETTLING.toNanos();
             while (!problems.isEmpty() && System.nanoTime() - deadlineNs < 0) {
                 Thread.sleep(PAUSE);
-                problems = comparison.compareAll();
+                problems = compareAll();
             }
-            problems.forEach(problem -> comparison.findings.broken(problem, Place.of("cluster")));
-            return comparison.findings.judgement();
+            problems.forEach(problem -> findings.broken(problem, Place.of("cluster")));
+
         } finally {
-            comparison.readers.values().forEach(ReplicaReader::close);
+            readers.values().forEach(ReplicaReader::close);
         }
     }
 

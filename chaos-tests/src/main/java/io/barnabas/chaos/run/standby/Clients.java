@@ -99,15 +99,16 @@ final class Clients {
 
     private void produce(SplittableRandom random) {
         KafkaProducer<String, String> producer = producer(Map.of());
+        long session = newId().number();
         try {
-            sendPlain(producer, StandbyTopics.IDLE, "key");
+            sendPlain(producer, session, StandbyTopics.IDLE, "key");
             while (!workers.stopped()) {
                 for (int i = 0; i < 14; i++) {
-                    sendPlain(producer, StandbyTopics.ORDERS, "key-" + random.nextInt(KEYS));
+                    sendPlain(producer, session, StandbyTopics.ORDERS, "key-" + random.nextInt(KEYS));
                 }
-                sendPlain(producer, StandbyTopics.PRICES, "key-" + random.nextInt(KEYS));
+                sendPlain(producer, session, StandbyTopics.PRICES, "key-" + random.nextInt(KEYS));
                 // Compaction cannot excuse the loss of a record whose key is never written again.
-                sendPlain(producer, StandbyTopics.PRICES, "once-" + sequence.get());
+                sendPlain(producer, session, StandbyTopics.PRICES, "once-" + sequence.get());
                 workers.pause(RECORD_PAUSE);
             }
         } finally {
@@ -115,8 +116,8 @@ final class Clients {
         }
     }
 
-    private void sendPlain(KafkaProducer<String, String> producer, StandbyTopics topic, String key) {
-        Write write = begin(topic, key, Write.Outcome.UNKNOWN);
+    private void sendPlain(KafkaProducer<String, String> producer, long session, StandbyTopics topic, String key) {
+        Write write = begin(session, topic, key, Write.Outcome.UNKNOWN);
         Callback acknowledgement = (metadata, failure) -> {
             if (failure == null) {
                 note(write, Write.Outcome.COMMITTED, metadata.offset());
@@ -128,13 +129,15 @@ final class Clients {
 
     private void transact(String id, SplittableRandom random) throws ExecutionException, InterruptedException {
         KafkaProducer<String, String> producer = producer(Map.of(ProducerConfig.TRANSACTIONAL_ID_CONFIG, id));
+        long session = newId().number();
         try {
             producer.initTransactions();
             for (boolean commit = true; !workers.stopped(); commit = random.nextInt(3) > 0) {
                 producer.beginTransaction();
                 List<Write> open = new ArrayList<>();
                 for (int left = random.nextInt(2, 5); left > 0; left--) {
-                    Write write = begin(StandbyTopics.PAYMENTS, "key-" + random.nextInt(KEYS), Write.Outcome.ABORTED);
+                    Write write = begin(
+                            session, StandbyTopics.PAYMENTS, "key-" + random.nextInt(KEYS), Write.Outcome.ABORTED);
                     open.add(note(
                             write,
                             Write.Outcome.ABORTED,
@@ -155,16 +158,21 @@ final class Clients {
         }
     }
 
-    private Write begin(StandbyTopics topic, String name, Write.Outcome outcome) {
+    private RecordId newId() {
+        return new RecordId(round, sequence.incrementAndGet());
+    }
+
+    private Write begin(long session, StandbyTopics topic, String name, Write.Outcome outcome) {
         String key = round + "/" + name;
-        RecordId id = new RecordId(round, sequence.incrementAndGet());
-        Write write = new Write(id, topic.partitionOf(key), key, outcome, -1, 0);
+        RecordId id = newId();
+        Write write = new Write(id, session, topic.partitionOf(key), key, outcome, -1, 0);
         writes.put(id, write);
         return write;
     }
 
     private Write note(Write write, Write.Outcome outcome, long offset) {
-        Write noted = new Write(write.id(), write.partition(), write.key(), outcome, offset, System.nanoTime());
+        Write noted = new Write(
+                write.id(), write.session(), write.partition(), write.key(), outcome, offset, System.nanoTime());
         writes.put(write.id(), noted);
         return noted;
     }

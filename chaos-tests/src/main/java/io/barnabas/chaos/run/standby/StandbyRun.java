@@ -9,6 +9,7 @@ import io.barnabas.chaos.rules.standby.Round;
 import io.barnabas.chaos.rules.standby.RoundPlan;
 import io.barnabas.chaos.rules.standby.StandbyPromises;
 import io.barnabas.chaos.run.Commentary;
+import io.barnabas.chaos.run.load.ReplicaComparison;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.net.Causes;
 import java.nio.file.Path;
@@ -137,6 +138,9 @@ public final class StandbyRun {
                 rounds.stop();
             }
             List<Judgement> judgements = new ArrayList<>(promises.judgements());
+            if (troubles.isEmpty()) {
+                judgements.add(ReplicaComparison.of(List.of(pair.first(), pair.second())));
+            }
             judgements.add(NodeLogs.internalErrors(List.of(pair.first(), pair.second())));
             return new Outcome(pair.description(), figures, judgements, promises.lag(), troubles);
         }

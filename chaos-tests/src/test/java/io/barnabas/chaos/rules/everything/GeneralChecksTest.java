@@ -18,7 +18,9 @@ import org.junit.jupiter.api.Test;
 /** Each test changes the observations of a correct run, in which one record was written, and names the checks that notice it. */
 class GeneralChecksTest {
 
+    /** Any of the checkers that all kinds of runs share. */
     private static final int READ_ONCE = 1;
+
     private static final int NEVER_ERASED = 2;
     private static final int NOTHING_GOES_BACK = 3;
     private static final int REPORTS_ARE_TRUE = 4;
@@ -48,6 +50,7 @@ class GeneralChecksTest {
             new ArrayList<>(),
             new ArrayList<>(),
             new ArrayList<>(),
+            new ArrayList<>(),
             new HashMap<>(),
             new HashMap<>(),
             4_000);
@@ -59,10 +62,22 @@ class GeneralChecksTest {
                 .toList();
     }
 
-    private List<Integer> broken() {
+    GeneralChecksTest() {
+        for (int number = 1; number <= 3; number++) {
+            answers.attempts()
+                    .add(new Attempt(
+                            "r" + number,
+                            number,
+                            "orders",
+                            number * 1_000L,
+                            new Attempt.Origin("orders", 1, number / 2)));
+        }
+    }
+
+    private List<Judgement> judgements() {
         FinalState state =
                 new FinalState(records, true, saved, positions, Map.of(ORDERS, 2), schemas, copies, failedRequests);
-        List<Judgement> judgements = GeneralChecks.of(new Observations(
+        return GeneralChecks.of(new Observations(
                 writes,
                 answers,
                 excuses,
@@ -70,8 +85,21 @@ class GeneralChecksTest {
                 Optional.of(state).filter(_ -> isHealthy),
                 isHealthy ? List.of() : List.of("offline"),
                 new Observations.Processes(3, crashesMs, failedNodes)));
+    }
+
+    private List<String> violations() {
+        return judgements().stream()
+                .flatMap(judgement -> judgement.violations().stream())
+                .map(Judgement.Violation::what)
+                .toList();
+    }
+
+    private List<Integer> broken() {
+        List<Judgement> judgements = judgements();
         return IntStream.rangeClosed(1, judgements.size())
                 .filter(i -> !judgements.get(i - 1).passed())
+                .map(i -> Math.max(READ_ONCE, i - judgements.size() + LAST_VALUES))
+                .distinct()
                 .boxed()
                 .toList();
     }
@@ -87,6 +115,29 @@ class GeneralChecksTest {
             records.put("r1", wrong);
             assertThat(broken()).containsExactly(READ_ONCE);
         }
+    }
+
+    @Test
+    void recordsKeepTheirOrderAlsoAfterARecovery() {
+        excuse(Excuse.Kind.CHOSEN_RECOVERY, "orders", 5_000);
+        records.put("r2", at(6));
+        assertThat(violations()).isEmpty();
+        records.put("r2", at(4));
+        assertThat(violations()).singleElement().asString().contains("which was sent later");
+    }
+
+    @Test
+    void aTransactionWithAnUnknownOutcomeIsReadWholeOrNotAtAll() {
+        records.put("r2", at(6));
+        assertThat(violations()).singleElement().asString().contains("1 of 2 records of a transaction");
+        records.put("r3", at(7));
+        assertThat(violations()).isEmpty();
+    }
+
+    @Test
+    void aKeyThatNobodyHasSentMustNotBeRead() {
+        records.put("noise", at(6));
+        assertThat(violations()).singleElement().asString().contains("which nobody sent");
     }
 
     @Test
