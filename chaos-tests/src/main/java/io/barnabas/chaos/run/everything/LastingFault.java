@@ -39,6 +39,7 @@ record LastingFault(Clusters clusters, PlanStep step) {
         } else {
             clusters.commentary().say("  the cluster has further problems, so new clients are not probed");
             failDisks();
+Thread.sleep(FAILOVER);
         }
         clusters.ledger().judgements.add(findings.judgement());
     }
@@ -78,8 +79,8 @@ record LastingFault(Clusters clusters, PlanStep step) {
                 || !site.terminal().unfinished("node decommission").isEmpty()) {
             return false;
         }
-        long deadlineMs = clusters.ledger().nowMs() + RECOVERY.toMillis();
         machines.awaitServing(machines.members());
+long deadlineMs = clusters.ledger().nowMs() + RECOVERY.toMillis();
         while (machines.areWell()
                 && machines.areUnhindered()
                 && clusters.ledger().nowMs() < deadlineMs) {
