@@ -321,6 +321,7 @@ public final class ChaosRun {
             Campaign campaign = new Campaign(plan, nemesis, victims, recorder, figures, commentary, probes);
             recovered = campaign.run();
             judgements.add(campaign.judgement());
+            judgements.add(moves.successes());
             moves.lostJournals().ifPresent(judgements::add);
             if (cluster.hasEarlierRelease()) {
                 UpgradeFinish finish = new UpgradeFinish(cluster, victims, nemesis, commentary);

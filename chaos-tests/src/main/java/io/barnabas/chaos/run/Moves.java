@@ -5,6 +5,7 @@ import io.barnabas.chaos.cluster.HostCommandException;
 import io.barnabas.chaos.rules.check.Findings;
 import io.barnabas.chaos.rules.check.Judgement;
 import io.barnabas.chaos.rules.check.Place;
+import io.barnabas.chaos.rules.check.Success;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -16,6 +17,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 
 /** The faults that move leaderships and replicas or replace disks, using the commands of an operator. */
@@ -35,6 +39,7 @@ final class Moves {
 
     private final ChaosCluster cluster;
     private final Victims victims;
+    private final List<Success> successes = new ArrayList<>();
     private final Findings lostJournals = new Findings("a node notices that its journal is lost");
 
     Moves(ChaosCluster cluster, Victims victims) {
@@ -101,11 +106,14 @@ final class Moves {
             Set<Integer> voters = victims.voters();
             if (!voters.contains(fresh)) {
                 cluster.command(COMMAND, "quorum", "add-voter", Integer.toString(fresh));
+                confirm("quorum add-voter " + fresh, victims::voters, now -> now.contains(fresh));
             }
             if (voters.contains(lost)) {
                 cluster.command(COMMAND, "quorum", "remove-voter", Integer.toString(lost));
+                confirm("quorum remove-voter " + lost, victims::voters, now -> !now.contains(lost));
             }
             cluster.command(EVACUATION, "node", "decommission", Integer.toString(lost));
+            confirm("node decommission " + lost, () -> nodesOf(_ -> true), now -> !now.contains(lost));
             cluster.forgotten(lost);
         };
     }
@@ -210,5 +218,36 @@ final class Moves {
                 "--to",
                 String.join(",", replicas.stream().map(String::valueOf).toList()),
                 "--no-wait");
+        // A move adds its replicas at once. A topic that is not on all nodes may have been created again on others.
+        if (partition.replicas().size() == cluster.members().size()) {
+            confirm(
+                    "partition move " + partition.partition() + " --to " + replicas,
+                    () -> nodesOf(partition.partition()::equals),
+                    now -> now.containsAll(replicas));
+        }
+    }
+
+    private Set<Integer> nodesOf(Predicate<TopicPartition> selected) {
+        return victims.partitions().stream()
+                .filter(one -> selected.test(one.partition()))
+                .flatMap(one -> one.replicas().stream())
+                .collect(Collectors.toSet());
+    }
+
+    /** Notes whether the result of a command is seen within a few seconds. No nodes are no answer, and no wrong one. */
+    private void confirm(String command, Supplier<Set<Integer>> nodes, Predicate<Set<Integer>> isResult) {
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
+        for (Set<Integer> now = nodes.get(); !now.isEmpty(); now = nodes.get()) {
+            if (isResult.test(now) || System.nanoTime() - deadline > 0) {
+                successes.add(new Success(command, isResult.test(now)));
+                return;
+            }
+            LockSupport.parkNanos(POLL_NS);
+        }
+    }
+
+    /** Returns the result of the confirmations of commands. */
+    Judgement successes() {
+        return Success.check(successes).judgement();
     }
 }

@@ -1,5 +1,6 @@
 package io.barnabas.chaos.rules.everything;
 
+import io.barnabas.chaos.rules.check.Success;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,7 +31,4 @@ public record Answers(
 
     /** A complete search for the key of an acknowledged record. */
     public record Lookup(Write write, Optional<FinalState.Position> found) {}
-
-    /** A command that exited with 0, and whether its result was seen afterwards. */
-    public record Success(String command, boolean isConfirmed) {}
 }

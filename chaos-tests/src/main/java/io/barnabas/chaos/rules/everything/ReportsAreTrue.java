@@ -2,6 +2,7 @@ package io.barnabas.chaos.rules.everything;
 
 import io.barnabas.chaos.rules.check.Findings;
 import io.barnabas.chaos.rules.check.Place;
+import io.barnabas.chaos.rules.check.Success;
 import java.util.List;
 import java.util.Optional;
 
@@ -11,14 +12,7 @@ final class ReportsAreTrue {
     private ReportsAreTrue() {}
 
     static Findings of(Observations seen) {
-        Findings findings = new Findings("whatever is reported as healthy, current or done is confirmed");
-        for (Answers.Success success : seen.answers().successes()) {
-            findings.checked();
-            if (!success.isConfirmed()) {
-                findings.broken(
-                        "'" + success.command() + "' exited with 0, but its result is not there", Place.of("cluster"));
-            }
-        }
+        Findings findings = Success.check(seen.answers().successes());
         for (Answers.Lookup lookup : seen.answers().lookups()) {
             if (seen.excuses(lookup.write()).isEmpty()) {
                 findings.checked();

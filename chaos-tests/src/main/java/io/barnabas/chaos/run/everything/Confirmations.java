@@ -1,6 +1,6 @@
 package io.barnabas.chaos.run.everything;
 
-import io.barnabas.chaos.rules.everything.Answers;
+import io.barnabas.chaos.rules.check.Success;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -64,7 +64,7 @@ final class Confirmations {
                     }
                     return isSeen;
                 })
-                .ifPresent(isSeen -> ledger.successes.add(new Answers.Success(command, isSeen)));
+                .ifPresent(isSeen -> ledger.successes.add(new Success(command, isSeen)));
     }
 
     /** Returns the nodes of each partition of some topics. */

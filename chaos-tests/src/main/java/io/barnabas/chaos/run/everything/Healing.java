@@ -1,7 +1,7 @@
 package io.barnabas.chaos.run.everything;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.barnabas.chaos.rules.everything.Answers;
+import io.barnabas.chaos.rules.check.Success;
 import io.barnabas.chaos.rules.everything.Excuse;
 import io.barnabas.chaos.rules.everything.PlanStep;
 import io.barnabas.chaos.rules.everything.RandomPlan;
@@ -108,7 +108,7 @@ final class Healing {
                                     .exit()
                             == 0) {
                 ledger.successes.add(
-                        new Answers.Success("status at node " + node + ", with the separate clusters " + views, false));
+                        new Success("status at node " + node + ", with the separate clusters " + views, false));
                 return;
             }
         }
@@ -154,7 +154,7 @@ final class Healing {
                 unreported.keySet().retainAll(aborts);
                 aborts.forEach(abort -> unreported.putIfAbsent(abort, nowMs()));
                 if (nowMs() - Collections.min(unreported.values()) > HANGING_REPORTED_MS) {
-                    ledger.successes.add(new Answers.Success("status, although a transaction hangs", false));
+                    ledger.successes.add(new Success("status, although a transaction hangs", false));
                     site.recoveries().abortTransactions();
                     return true;
                 }

@@ -3,8 +3,8 @@ package io.barnabas.chaos.run.everything;
 import io.barnabas.chaos.rules.check.Findings;
 import io.barnabas.chaos.rules.check.NewClientsServed;
 import io.barnabas.chaos.rules.check.Place;
+import io.barnabas.chaos.rules.check.Success;
 import io.barnabas.chaos.rules.everything.Action;
-import io.barnabas.chaos.rules.everything.Answers;
 import io.barnabas.chaos.rules.everything.PlanStep;
 import io.barnabas.chaos.rules.everything.PlanText;
 import io.barnabas.chaos.run.load.ProbeRounds;
@@ -34,12 +34,12 @@ record LastingFault(Clusters clusters, PlanStep step) {
                 probe(probes, findings);
             }
             if (step.action() != Action.SLOW_DISK && isReportedHealthy()) {
-                clusters.ledger().successes.add(new Answers.Success("status, after " + PlanText.line(step), false));
+                clusters.ledger().successes.add(new Success("status, after " + PlanText.line(step), false));
             }
         } else {
             clusters.commentary().say("  the cluster has further problems, so new clients are not probed");
             failDisks();
-Thread.sleep(FAILOVER);
+            Thread.sleep(FAILOVER);
         }
         clusters.ledger().judgements.add(findings.judgement());
     }
@@ -80,7 +80,7 @@ Thread.sleep(FAILOVER);
             return false;
         }
         machines.awaitServing(machines.members());
-long deadlineMs = clusters.ledger().nowMs() + RECOVERY.toMillis();
+        long deadlineMs = clusters.ledger().nowMs() + RECOVERY.toMillis();
         while (machines.areWell()
                 && machines.areUnhindered()
                 && clusters.ledger().nowMs() < deadlineMs) {

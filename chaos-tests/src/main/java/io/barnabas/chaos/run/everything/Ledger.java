@@ -1,6 +1,7 @@
 package io.barnabas.chaos.run.everything;
 
 import io.barnabas.chaos.rules.check.Judgement;
+import io.barnabas.chaos.rules.check.Success;
 import io.barnabas.chaos.rules.everything.Answers;
 import io.barnabas.chaos.rules.everything.Attempt;
 import io.barnabas.chaos.rules.everything.EndOffset;
@@ -38,7 +39,7 @@ final class Ledger {
     final Collection<EndOffset> endOffsets = new ConcurrentLinkedQueue<>();
     final Collection<Answers.Registration> registrations = new ConcurrentLinkedQueue<>();
     final Collection<Answers.Lookup> lookups = new ConcurrentLinkedQueue<>();
-    final Collection<Answers.Success> successes = new ConcurrentLinkedQueue<>();
+    final Collection<Success> successes = new ConcurrentLinkedQueue<>();
     final Collection<Excuse> excuses = new ConcurrentLinkedQueue<>();
     final Collection<String> unresolved = new ConcurrentLinkedQueue<>();
 

@@ -3,6 +3,7 @@ package io.barnabas.chaos.rules.everything;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.chaos.rules.check.Judgement;
+import io.barnabas.chaos.rules.check.Success;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -417,9 +418,9 @@ class GeneralChecksTest {
     @Test
     void theAnswersOfCommandsMustBeTrue() {
         answers.lookups().add(new Answers.Lookup(writes.getFirst(), Optional.of(at(5).getFirst())));
-        answers.successes().add(new Answers.Success("move", true));
+        answers.successes().add(new Success("move", true));
         assertThat(broken()).isEmpty();
-        answers.successes().add(new Answers.Success("move", false));
+        answers.successes().add(new Success("move", false));
         assertThat(broken()).containsExactly(REPORTS_ARE_TRUE);
         answers.successes().clear();
         answers.lookups().add(new Answers.Lookup(writes.getFirst(), Optional.empty()));
