@@ -27,8 +27,10 @@ final class RoundHistories {
         return histories;
     }
 
-    boolean hasAbortedRecord() {
-        return writes.values().stream().anyMatch(write -> write.outcome() == Write.Outcome.ABORTED);
+    long abortedRecords() {
+        return writes.values().stream()
+                .filter(write -> write.outcome() == Write.Outcome.ABORTED)
+                .count();
     }
 
     /** Returns the offsets of the records below the reported ends, and of all that the standby had before the faults. */

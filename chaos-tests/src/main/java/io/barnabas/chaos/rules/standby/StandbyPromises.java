@@ -3,6 +3,7 @@ package io.barnabas.chaos.rules.standby;
 import io.barnabas.chaos.rules.Promises;
 import io.barnabas.chaos.rules.check.Findings;
 import io.barnabas.chaos.rules.check.Judgement;
+import io.barnabas.chaos.rules.check.OnlyCommittedRead;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,11 +36,19 @@ public final class StandbyPromises {
 
     /** Returns the results of the rounds so far. */
     public List<Judgement> judgements() {
+        // The histories have only the aborted transactions, of which a correct run reads no record.
+        String ofAborts = new OnlyCommittedRead().promise();
+        Findings aborts = new Findings(ofAborts);
+        aborts.checked(histories.abortedRecords());
         List<Judgement> all = new ArrayList<>();
-        common.values().forEach(found -> all.add(found.judgement()));
-        Findings aborts = new Findings("the run aborts a transaction");
-        aborts.checked();
-        if (!histories.hasAbortedRecord()) {
+        common.forEach((promise, found) -> {
+            if (promise.equals(ofAborts)) {
+                aborts.add("", found.judgement());
+            } else {
+                all.add(found.judgement());
+            }
+        });
+        if (histories.abortedRecords() == 0) {
             aborts.undecided("no transaction was aborted");
         }
         all.add(aborts.judgement());
