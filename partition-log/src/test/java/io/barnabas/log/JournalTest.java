@@ -204,6 +204,20 @@ class JournalTest extends JournaledNode {
     }
 
     @Test
+    void withoutTheJournalTheBatchesAfterAHoleAreKeptForTheRecovery() throws Exception {
+        byte[] torn = Files.readAllBytes(logOf(partition).resolve(segmentName(0)));
+        int size = Batches.of("a").remaining();
+        Arrays.fill(torn, size, 2 * size, (byte) 0);
+        Files.write(Files.createDirectories(losePower(hosts, partition)).resolve(segmentName(0)), torn);
+        TestFolders.delete(journal());
+        hosts.start(NODE);
+        assertThat(failure(partition).orElseThrow()).contains("journal");
+
+        hosts.recover(NODE, partition);
+        assertThat(Batches.readAll(hosts.leader(partition))).containsExactly("0=a", "2=c");
+    }
+
+    @Test
     void aReplicaThatIsRemovedBeforeItCouldReplayIsSetAsideWithItsBatches() throws Exception {
         losePower();
         TestFolders.delete(journal().resolveSibling("replicas"));

@@ -117,11 +117,15 @@ final class RecoveryPoint {
         return write();
     }
 
-    /** @throws LostDataException when a log that ends at {@code logEndOffset} lacks records that were durable */
-    void require(long logEndOffset) throws LostDataException {
+    /** @throws LostDataException when a loss was {@linkplain #lose noted} */
+    void requireNoLoss() throws LostDataException {
         if (!written.getLoss().isEmpty()) {
             throw new LostDataException(written.getLoss());
         }
+    }
+
+    /** @throws LostDataException when a log that ends at {@code logEndOffset} lacks records that were durable */
+    void require(long logEndOffset) throws LostDataException {
         if (logEndOffset < endOffset()) {
             throw new LostDataException("its segments end at offset " + logEndOffset + " but offsets below "
                     + endOffset() + " were durable");

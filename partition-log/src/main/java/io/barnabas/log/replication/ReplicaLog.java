@@ -177,6 +177,8 @@ final class ReplicaLog implements Closeable {
         if (fault.isPresent()) {
             throw new LostDataException("it was stopped earlier because it " + fault.get());
         }
+        // Opening truncates at the first hole. Without the journal, the batches after it may be the last copies.
+        setting.recoveryPoint().requireNoLoss();
         CompletableFuture<LogWriter> writer = new CompletableFuture<>();
         EvictedProducers evicted = EvictedProducers.open(
                 files,
