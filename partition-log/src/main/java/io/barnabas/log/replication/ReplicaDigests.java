@@ -66,8 +66,12 @@ record ReplicaDigests(LocalReplica replica, ReplicaEnvironment environment, Scru
     /** Only on the lane do the high watermark and the last stable offset belong to the same moment. */
     private DigestPage.State state() throws IOException {
         return await(replica.ask(running -> {
-                    PartitionReplica.Offsets offsets = replica.localOffsets();
                     SegmentLog segments = running.log().segments();
+                    // The disk's thread writes a marker before the lane learns of it. The last stable offset
+                    // must cover all that counts as written, or the replica would seem stuck.
+                    long written = segments.logEndOffset();
+                    running.updateStableOffset();
+                    PartitionReplica.Offsets offsets = replica.localOffsets();
                     return new DigestPage.State(
                             ((long) System.identityHashCode(segments) << Integer.SIZE)
                                     + running.state().log().truncations(),
@@ -75,7 +79,7 @@ record ReplicaDigests(LocalReplica replica, ReplicaEnvironment environment, Scru
                             offsets.logStartOffset(),
                             offsets.lastStableOffset(),
                             offsets.highWatermark(),
-                            segments.logEndOffset(),
+                            written,
                             replica.knowsHighWatermark(),
                             replica.config().compaction().enabled() || segments.cleanedTo() > 0);
                 }))

@@ -264,6 +264,11 @@ final class ReplicaDriver {
                 highWatermark, isTruncatingCommitted ? 0 : log.producers().stableOffset(written));
     }
 
+    /** Publishes the last stable offset for the markers that are in the segments now. */
+    void updateStableOffset() {
+        showCommitted(replica.highWatermark());
+    }
+
     // Messages.
 
     /**
@@ -365,7 +370,7 @@ final class ReplicaDriver {
     /** Notes that the log is durable between two offsets, after a number of truncations. */
     void flushed(long startOffset, long endOffset, int truncations) {
         watch.diskMoves();
-        showCommitted(replica.highWatermark());
+        updateStableOffset();
         long start = state.log().startOffset();
         happen(new Event.Flushed(startOffset, endOffset, truncations));
         leader.ifElected(term -> {
