@@ -367,4 +367,11 @@ class ArchitectureTest {
             }
         };
     }
+
+    @ArchTest
+    static final ArchRule nodesDropNoCallback = classes()
+            .that()
+            .resideInAnyPackage("io.barnabas.metadata..", "io.barnabas.log..", "io.barnabas.net..")
+            .should(new NoDroppedCallbacks())
+            .because("the dropped future would hide the callback's exception; use io.barnabas.tasks.Callbacks");
 }

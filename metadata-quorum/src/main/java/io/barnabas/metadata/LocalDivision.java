@@ -1,5 +1,6 @@
 package io.barnabas.metadata;
 
+import io.barnabas.tasks.Callbacks;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.Optional;
@@ -112,7 +113,7 @@ final class LocalDivision {
     void standForElection(boolean stands, Executor closer) throws IOException {
         long call = requests.nextCallId();
         RaftServer.Division division = get();
-        server.leaderElectionManagementAsync(
+        Callbacks.watch(server.leaderElectionManagementAsync(
                         stands
                                 ? LeaderElectionManagementRequest.newResume(
                                         clientId, peerId, RatisMetadataQuorum.GROUP_ID, call)
@@ -122,7 +123,7 @@ final class LocalDivision {
                     if (stands && division.getInfo().isCandidate()) {
                         closer.execute(division::close);
                     }
-                });
+                }));
     }
 
     /** Hands the leadership to another voter, if this node leads; {@code prepare} runs before that. */

@@ -20,6 +20,7 @@ import io.barnabas.metadata.rules.transaction.TransactionMachine;
 import io.barnabas.metadata.rules.transaction.TransactionRequest;
 import io.barnabas.metadata.rules.transaction.TransactionResponse;
 import io.barnabas.metadata.rules.transaction.TransactionSummary;
+import io.barnabas.tasks.Callbacks;
 import io.barnabas.tasks.InternalErrors;
 import io.barnabas.tasks.Task;
 import io.barnabas.tasks.TaskRunner;
@@ -197,7 +198,7 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
                     refusal.apply(GroupError.COORDINATOR_LOAD_IN_PROGRESS, "the coordinator is overloaded; try again"));
             return answer;
         }
-        answer.whenComplete((response, error) -> queued.decrementAndGet());
+        Callbacks.whenComplete(answer, (response, error) -> queued.decrementAndGet());
         if (!execute(() -> ask(key, asking, refusal, answer))) {
             answer.complete(refusal.apply(GroupError.COORDINATOR_NOT_AVAILABLE, "the node is stopping"));
         }
@@ -223,7 +224,7 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
         } else {
             inShard(shard, () -> {
                 long ticket = asking.ask(shard, answer);
-                answer.whenComplete((response, error) -> {
+                Callbacks.whenComplete(answer, (response, error) -> {
                     if (answer.isCancelled()) {
                         execute(() -> shard.forget(ticket));
                     }
@@ -389,8 +390,9 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
         }
         nextToPropose = batch.getLast().shard();
         proposing = true;
-        quorum.propose(new MetadataCommand.AppendGroupRecords(batch))
-                .whenComplete((result, error) -> execute(() -> proposed(sent, result, error)));
+        Callbacks.whenComplete(
+                quorum.propose(new MetadataCommand.AppendGroupRecords(batch)),
+                (result, error) -> execute(() -> proposed(sent, result, error)));
     }
 
     private void proposed(Map<Shard, Integer> sent, @Nullable CommandResult result, @Nullable Throwable error) {
@@ -438,9 +440,10 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
         }
         askingForEpochs = true;
         long nodeEpoch = image().node(config.nodeId()).map(node -> node.epoch()).orElse(-1L);
-        quorum.propose(new MetadataCommand.RenewCoordinators(
-                        config.nodeId(), nodeEpoch, List.copyOf(renewing.keySet())))
-                .whenComplete((result, error) -> execute(() -> {
+        Callbacks.whenComplete(
+                quorum.propose(new MetadataCommand.RenewCoordinators(
+                        config.nodeId(), nodeEpoch, List.copyOf(renewing.keySet()))),
+                (result, error) -> execute(() -> {
                     askingForEpochs = false;
                     follow(image());
                     if (result instanceof CommandResult.Accepted) {

@@ -18,6 +18,7 @@ import io.barnabas.metadata.rules.transaction.TransactionRequest;
 import io.barnabas.metadata.rules.transaction.TransactionResponse;
 import io.barnabas.metadata.rules.transaction.TransactionStep;
 import io.barnabas.metadata.rules.transaction.TransactionSummary;
+import io.barnabas.tasks.Callbacks;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -295,10 +296,10 @@ final class Shard {
     private void end(TransactionEnding decided, TransactionMachine transactions, Moment moment) {
         CompletableFuture<Void> told = markers.write(number, epoch, decided);
         ending.add(told);
-        told.thenRun(() -> moment.later(this, () -> {
+        Callbacks.watch(told.thenRun(() -> moment.later(this, () -> {
             ending.remove(told);
             take(transactions.ended(decided.transactionalId(), decided.marker(), moment.nowMs()), transactions, moment);
-        }));
+        })));
     }
 
     private void onceCommitted(Runnable action) {

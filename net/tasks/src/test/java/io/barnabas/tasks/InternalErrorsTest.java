@@ -9,6 +9,7 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.RejectedExecutionException;
@@ -64,6 +65,18 @@ class InternalErrorsTest {
             node.start(new Task("failing", Duration.ofDays(1), InternalErrorsTest::bug), thread);
             await().until(() -> node.internalErrors().count() >= 3);
         }
+    }
+
+    @Test
+    void callbacksReportTheirBugsAlsoAfterAnExpectedFailure() {
+        CompletableFuture<String> failed = CompletableFuture.failedFuture(new IOException());
+        Callbacks.watch(failed);
+        assertThat(node.internalErrors().count()).isZero();
+
+        Callbacks.whenComplete(failed, (_, _) -> bug());
+        Callbacks.whenCompleteAsync(failed, (_, _) -> bug(), Runnable::run);
+        Callbacks.watch(CompletableFuture.runAsync(InternalErrorsTest::bug, Runnable::run));
+        assertThat(node.internalErrors().count()).isEqualTo(3);
     }
 
     @Test

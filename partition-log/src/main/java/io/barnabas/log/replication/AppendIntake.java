@@ -9,6 +9,7 @@ import io.barnabas.log.rules.BatchRules;
 import io.barnabas.log.rules.LogConfig;
 import io.barnabas.log.rules.RecordStream;
 import io.barnabas.log.rules.codec.UnreadableRecordsException;
+import io.barnabas.tasks.Callbacks;
 import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -207,15 +208,16 @@ final class AppendIntake {
             passed = CompletableFuture.failedFuture(e);
         }
         // A refusal is known to the producer's context before the next batch is looked at.
-        passed.whenComplete((append, failure) -> {
-            (failure == null ? append : CompletableFuture.<AppendOutcome>failedFuture(failure))
-                    .whenComplete((outcome, error) -> {
-                        if (error == null) {
-                            first.outcome().complete(outcome);
-                        } else {
-                            first.outcome().completeExceptionally(error);
-                        }
-                    });
+        Callbacks.whenComplete(passed, (append, failure) -> {
+            CompletableFuture<AppendOutcome> appended =
+                    failure == null ? append : CompletableFuture.failedFuture(failure);
+            Callbacks.whenComplete(appended, (outcome, error) -> {
+                if (error == null) {
+                    first.outcome().complete(outcome);
+                } else {
+                    first.outcome().completeExceptionally(error);
+                }
+            });
             next();
         });
     }

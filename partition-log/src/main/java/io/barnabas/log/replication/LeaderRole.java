@@ -16,6 +16,7 @@ import io.barnabas.log.rules.BatchHeader;
 import io.barnabas.log.rules.ProducerEntry;
 import io.barnabas.log.rules.SequenceCheck;
 import io.barnabas.log.rules.TransactionPermit;
+import io.barnabas.tasks.Callbacks;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;
@@ -337,7 +338,7 @@ final class LeaderRole {
             return;
         }
         term.handOver(to.get(), done);
-        done.whenComplete((given, error) -> replica.execute(term::keep));
+        Callbacks.whenComplete(done, (given, error) -> replica.execute(term::keep));
         tryHandOver(term);
     }
 

@@ -19,6 +19,7 @@ import io.barnabas.log.tier.OutdatedLogCheck;
 import io.barnabas.log.tier.RemoteLog;
 import io.barnabas.log.upkeep.KeptReplica;
 import io.barnabas.log.upkeep.ReplicaScrub;
+import io.barnabas.tasks.Callbacks;
 import io.barnabas.tasks.InternalErrors;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -264,7 +265,7 @@ final class LocalReplica implements DelegatingReplica, KeptReplica {
             }
         });
         if (isFirst) {
-            var _ = checkLog(spec).thenRun(() -> lane.execute(() -> mayStand = true));
+            Callbacks.watch(checkLog(spec).thenRun(() -> lane.execute(() -> mayStand = true)));
         }
     }
 

@@ -7,6 +7,7 @@ import io.barnabas.log.journal.DiskWriter;
 import io.barnabas.log.journal.Round;
 import io.barnabas.log.segment.DiskFault;
 import io.barnabas.log.segment.SegmentLog;
+import io.barnabas.tasks.Callbacks;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -189,7 +190,10 @@ final class LogWriter implements DiskLog {
         }
         // While the recovery point is being written this thread serves other logs, whose first batches share a sync
         // with those of this one.
-        (noted.isDone() ? noted : noted.thenRunAsync(() -> {}, setting.disk().syncs())).whenComplete((done, error) -> {
+        CompletableFuture<?> due = noted.isDone()
+                ? noted
+                : noted.thenRunAsync(() -> {}, setting.disk().syncs());
+        Callbacks.whenComplete(due, (done, error) -> {
             if (error == null) {
                 owner.flushed(files.startOffset(), end, truncations);
                 owner.wake();

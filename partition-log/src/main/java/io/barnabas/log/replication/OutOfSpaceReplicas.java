@@ -2,6 +2,7 @@ package io.barnabas.log.replication;
 
 import io.barnabas.log.directory.LogDirectories;
 import io.barnabas.log.directory.LogDirectory;
+import io.barnabas.tasks.Callbacks;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
@@ -88,7 +89,7 @@ final class OutOfSpaceReplicas {
                     return null;
                 });
                 reopening.add(attempt);
-                attempt.thenRun(() -> reopening.remove(attempt));
+                Callbacks.watch(attempt.thenRun(() -> reopening.remove(attempt)));
             }
         }
     }

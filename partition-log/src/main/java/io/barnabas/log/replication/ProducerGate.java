@@ -6,6 +6,7 @@ import io.barnabas.log.rules.BatchHeader;
 import io.barnabas.log.rules.ProducerEntry;
 import io.barnabas.log.rules.ProducerLedger;
 import io.barnabas.log.rules.TransactionPermit;
+import io.barnabas.tasks.Callbacks;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -51,10 +52,9 @@ final class ProducerGate {
             waiting = new ArrayList<>();
             held.put(id, waiting);
             Before before = now(id);
-            log.evicted()
-                    .find(id)
-                    .whenComplete((found, error) ->
-                            driver.inTurn(error == null ? () -> open(id, before, found) : () -> refuse(id)));
+            Callbacks.whenComplete(
+                    log.evicted().find(id),
+                    (found, error) -> driver.inTurn(error == null ? () -> open(id, before, found) : () -> refuse(id)));
         }
         waiting.add(new Held(append, permit));
         return true;

@@ -12,6 +12,7 @@ import io.barnabas.log.rules.BatchCheck;
 import io.barnabas.log.rules.BatchHeader;
 import io.barnabas.log.rules.TransactionEnd;
 import io.barnabas.log.rules.TransactionMarker;
+import io.barnabas.tasks.Callbacks;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -42,7 +43,7 @@ final class ReplicaAppends implements AppendableReplica {
             replica.execute(() -> lead(pending));
             return pending.outcome();
         });
-        appended.whenComplete((outcome, error) -> {
+        Callbacks.whenComplete(appended, (outcome, error) -> {
             if (!(outcome instanceof AppendOutcome.Appended)) {
                 release.run();
             }

@@ -16,6 +16,7 @@ import io.barnabas.log.replication.rules.ReplicaState;
 import io.barnabas.log.replication.rules.ReplicaState.Following;
 import io.barnabas.log.replication.rules.ReplicaState.Leading;
 import io.barnabas.log.replication.rules.StoredState;
+import io.barnabas.tasks.Callbacks;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -240,18 +241,20 @@ final class ReplicaDriver {
     /** Holds up all later steps until the disk has written. */
     private void awaitDisk(CompletableFuture<Void> durable) {
         storing = true;
-        durable.whenComplete((done, error) -> replica.execute(() -> {
-            if (error != null) {
-                replica.failures().failToWrite("cannot write: " + error.getMessage(), error);
-            } else {
-                storing = false;
-                if (isTruncatingCommitted) {
-                    isTruncatingCommitted = false;
-                    showCommitted(replica.highWatermark());
-                }
-                goOn();
-            }
-        }));
+        Callbacks.whenComplete(
+                durable,
+                (done, error) -> replica.execute(() -> {
+                    if (error != null) {
+                        replica.failures().failToWrite("cannot write: " + error.getMessage(), error);
+                    } else {
+                        storing = false;
+                        if (isTruncatingCommitted) {
+                            isTruncatingCommitted = false;
+                            showCommitted(replica.highWatermark());
+                        }
+                        goOn();
+                    }
+                }));
     }
 
     /**

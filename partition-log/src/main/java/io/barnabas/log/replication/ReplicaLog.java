@@ -20,6 +20,7 @@ import io.barnabas.log.segment.AbortedTransactions;
 import io.barnabas.log.segment.SegmentFiles;
 import io.barnabas.log.segment.SegmentLog;
 import io.barnabas.log.segment.SegmentLogConfig;
+import io.barnabas.tasks.Callbacks;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -189,7 +190,7 @@ final class ReplicaLog implements Closeable {
                         () -> setting.clockMs().getAsLong()
                                 - setting.producers().idleMs().getAsLong(),
                         setting.features().evictedProducers(),
-                        cause -> writer.thenAccept(opened -> opened.failUnlessClosed(cause))));
+                        cause -> Callbacks.watch(writer.thenAccept(opened -> opened.failUnlessClosed(cause)))));
         try {
             Opened opened = open(setting, config, replay, evicted, owner);
             writer.complete(opened.log().writer);

@@ -1,5 +1,6 @@
 package io.barnabas.log.replication;
 
+import io.barnabas.tasks.Callbacks;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -38,7 +39,7 @@ final class ReplicaShutdown {
         List<LocalReplica> replicas = List.copyOf(running);
         chooseShutdownFiles(replicas);
         CountDownLatch open = new CountDownLatch(replicas.size());
-        replicas.forEach(replica -> replica.stop().whenComplete((closed, error) -> open.countDown()));
+        replicas.forEach(replica -> Callbacks.whenComplete(replica.stop(), (closed, error) -> open.countDown()));
         try {
             long before = open.getCount();
             while (!open.await(STALL_TIMEOUT_MS, TimeUnit.MILLISECONDS)) {

@@ -3,6 +3,7 @@ package io.barnabas.log.replication;
 import io.barnabas.log.AppendOutcome;
 import io.barnabas.log.rules.BatchHeader;
 import io.barnabas.log.rules.TransactionPermit;
+import io.barnabas.tasks.Callbacks;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -60,7 +61,9 @@ final class TransactionGate {
     void hold(PendingAppend first, TransactionPermit permit) {
         Writer writer = Writer.of(first);
         held.computeIfAbsent(writer, none -> new ArrayDeque<>()).addFirst(first);
-        first.producer().enterTransaction().thenAccept(refusal -> inTurn.accept(() -> open(writer, permit, refusal)));
+        Callbacks.watch(first.producer()
+                .enterTransaction()
+                .thenAccept(refusal -> inTurn.accept(() -> open(writer, permit, refusal))));
     }
 
     private void open(Writer writer, TransactionPermit permit, Optional<AppendOutcome.Refused> refusal) {

@@ -20,6 +20,7 @@ import io.barnabas.log.store.ObjectStore;
 import io.barnabas.log.tier.RemoteReader.Attempt;
 import io.barnabas.log.tier.rules.EpochStart;
 import io.barnabas.log.tier.rules.Manifest;
+import io.barnabas.tasks.Callbacks;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -220,8 +221,9 @@ public final class RemoteLog {
         AtomicReference<Runnable> waiter = new AtomicReference<>(wake);
         if (manifest(present).then(manifest -> present.orElseThrow().reader().locate(manifest, offset, false))
                 instanceof Attempt.Waiting<?> waiting) {
-            waiting.progress()
-                    .whenComplete((done, error) -> waiter.getAndSet(() -> {}).run());
+            Callbacks.whenComplete(
+                    waiting.progress(),
+                    (done, error) -> waiter.getAndSet(() -> {}).run());
         } else {
             wake.run();
         }

@@ -2,6 +2,7 @@ package io.barnabas.net.broker;
 
 import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.rules.MetadataCommand;
+import io.barnabas.tasks.Callbacks;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +42,7 @@ public final class MetadataBarrier {
             isProposing = passed != null;
         }
         if (passed != null) {
-            quorum.propose(MetadataCommand.NOTHING).whenComplete((_, error) -> {
+            Callbacks.whenComplete(quorum.propose(MetadataCommand.NOTHING), (_, error) -> {
                 if (error == null) {
                     passed.complete(null);
                 } else {

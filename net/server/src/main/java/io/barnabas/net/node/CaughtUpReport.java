@@ -8,6 +8,7 @@ import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.net.node.rules.PendingPartitions;
 import io.barnabas.net.node.rules.PendingPartitions.State;
+import io.barnabas.tasks.Callbacks;
 import io.barnabas.tasks.Task;
 import java.time.Duration;
 import java.util.List;
@@ -118,7 +119,9 @@ final class CaughtUpReport {
 
     private void report(long epoch) {
         inFlight = true;
-        quorum.propose(new MetadataCommand.NodeCaughtUp(nodeId, epoch))
-                .whenCompleteAsync((result, error) -> inFlight = false, thread);
+        Callbacks.whenCompleteAsync(
+                quorum.propose(new MetadataCommand.NodeCaughtUp(nodeId, epoch)),
+                (result, error) -> inFlight = false,
+                thread);
     }
 }

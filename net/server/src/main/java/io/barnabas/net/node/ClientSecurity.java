@@ -10,6 +10,7 @@ import io.barnabas.net.common.security.login.Kerberos;
 import io.barnabas.net.common.security.login.Mechanisms;
 import io.barnabas.net.common.security.quota.ClientQuotas;
 import io.barnabas.net.node.settings.NodeConfig;
+import io.barnabas.tasks.Callbacks;
 import io.barnabas.tasks.Task;
 import java.io.IOException;
 import java.time.Duration;
@@ -49,8 +50,9 @@ final class ClientSecurity {
                     boolean due = quorum.image().security().tokens().values().stream()
                             .anyMatch(token -> token.isExpired(nowMs));
                     if (due && proposing.compareAndSet(false, true)) {
-                        quorum.propose(new MetadataCommand.RemoveExpiredDelegationTokens(nowMs))
-                                .whenComplete((result, error) -> proposing.set(false));
+                        Callbacks.whenComplete(
+                                quorum.propose(new MetadataCommand.RemoveExpiredDelegationTokens(nowMs)),
+                                (result, error) -> proposing.set(false));
                     }
                 })
                 .onlyWhile(() -> quorum.status().leader() == config.nodeId());

@@ -4,6 +4,7 @@ import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.clock.ClusterClock;
+import io.barnabas.tasks.Callbacks;
 import io.barnabas.tasks.Task;
 import java.time.Duration;
 import java.util.List;
@@ -72,9 +73,9 @@ final class ClockPoll {
         int voters = broker.quorum().status().voters().size();
         clock.resize(Math.max(others.size() + 1, voters), image.nodes().size());
         for (NodeInfo node : others) {
-            broker.peers()
+            Callbacks.watch(broker.peers()
                     .ask(node, VERSION, new ApiVersionsRequestData(), TIMEOUT)
-                    .thenAccept(response -> clock.answered(node.id(), (ApiVersionsResponseData) response, sentMs));
+                    .thenAccept(response -> clock.answered(node.id(), (ApiVersionsResponseData) response, sentMs)));
         }
     }
 

@@ -18,6 +18,7 @@ import io.barnabas.net.node.rules.IsrSchedule;
 import io.barnabas.net.node.rules.LeaderReturns;
 import io.barnabas.net.node.rules.PreferredLeaderRule;
 import io.barnabas.net.node.settings.NodeConfig.LeaderBalance;
+import io.barnabas.tasks.Callbacks;
 import io.barnabas.tasks.Task;
 import java.time.Duration;
 import java.util.HashSet;
@@ -255,7 +256,7 @@ final class IsrController {
         if (transferring.add(id)) {
             LOG.info("{}-{}: transferring leadership to node {}", topic.name(), partition.partition(), node);
             // The calling thread may have to carry out other steps of the replica, which read its files.
-            Thread.startVirtualThread(() -> host.handOver(id, node).whenComplete((done, error) -> {
+            Thread.startVirtualThread(() -> Callbacks.whenComplete(host.handOver(id, node), (done, error) -> {
                 transferring.remove(id);
                 ended.add(id);
                 if (error != null) {
@@ -285,8 +286,8 @@ final class IsrController {
         }
         proposing = true;
         changes.values().forEach(change -> LOG.debug("{}", change));
-        quorum.propose(new MetadataCommand.ChangeMembers(List.copyOf(changes.values())))
-                .whenComplete((result, error) -> {
+        Callbacks.whenComplete(
+                quorum.propose(new MetadataCommand.ChangeMembers(List.copyOf(changes.values()))), (result, error) -> {
                     ended.addAll(changes.keySet());
                     proposing = false;
                     if (error != null) {

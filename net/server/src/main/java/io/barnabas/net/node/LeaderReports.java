@@ -9,6 +9,7 @@ import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.MetadataCommand.ElectedLeader;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.PartitionIds;
+import io.barnabas.tasks.Callbacks;
 import io.barnabas.tasks.Task;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -141,8 +142,10 @@ final class LeaderReports {
         boolean moreWillCome = leaders.size() >= MANY && leaders.size() < MAX_REPORTED_AT_ONCE;
         nextReportNs =
                 System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(moreWillCome ? MANY_EVERY_MS : REPORT_EVERY_MS);
-        quorum.propose(new MetadataCommand.LeadersElected(leaders))
-                .whenCompleteAsync((result, error) -> answered(sent, result, error), control);
+        Callbacks.whenCompleteAsync(
+                quorum.propose(new MetadataCommand.LeadersElected(leaders)),
+                (result, error) -> answered(sent, result, error),
+                control);
     }
 
     private List<ElectedLeader> collect(MetadataImage image, Map<UUID, Integer> sent) {

@@ -9,6 +9,7 @@ import io.barnabas.metadata.rules.Refusal;
 import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.NodeOverrides;
 import io.barnabas.net.Causes;
+import io.barnabas.tasks.Callbacks;
 import io.barnabas.tasks.Task;
 import io.barnabas.tasks.TaskRunner;
 import java.time.Duration;
@@ -105,16 +106,17 @@ final class Membership {
         }
         // A new node without a vote gets no entries before it registers.
         boolean follows = voter || quorum.image().node(registration.nodeId()).isPresent();
-        (follows ? catchUp() : quorum.heartbeat(epoch))
-                .whenCompleteAsync(
-                        (done, error) -> {
-                            if (error == null) {
-                                reached.complete(null);
-                            } else {
-                                noAnswer(error, this::ask);
-                            }
-                        },
-                        control);
+        CompletableFuture<?> contact = follows ? catchUp() : quorum.heartbeat(epoch);
+        Callbacks.whenCompleteAsync(
+                contact,
+                (done, error) -> {
+                    if (error == null) {
+                        reached.complete(null);
+                    } else {
+                        noAnswer(error, this::ask);
+                    }
+                },
+                control);
     }
 
     /** The first heartbeat shows that a proposal fails later because of this node, and not for want of a leader. */
@@ -158,9 +160,11 @@ final class Membership {
                 ? quorum.propose(new MetadataCommand.InitClusterAtLevel(registration.clusterId(), FeatureLevels.NEWEST))
                 : CompletableFuture.completedFuture(null);
         long registeredNs = System.nanoTime();
-        named.thenCompose(result ->
-                        result instanceof CommandResult.Refused ? named : quorum.propose(shortestRegistration()))
-                .whenCompleteAsync((result, error) -> registered(result, error, registeredNs), control);
+        Callbacks.whenCompleteAsync(
+                named.thenCompose(result ->
+                        result instanceof CommandResult.Refused ? named : quorum.propose(shortestRegistration())),
+                (result, error) -> registered(result, error, registeredNs),
+                control);
     }
 
     /** The list of replicas matters only if the node last ran on other disks, which an image shows only after it has caught up. */
@@ -236,23 +240,21 @@ final class Membership {
         heartbeatsInFlight.incrementAndGet();
         long sentWith = epoch;
         long sentNs = System.nanoTime();
-        quorum.heartbeat(sentWith)
-                .whenCompleteAsync(
-                        (known, error) -> {
-                            heartbeatsInFlight.decrementAndGet();
-                            if (error != null) {
-                                complain("a heartbeat got no response: " + Causes.message(error));
-                            } else if (!known && state == State.MEMBER && epoch == sentWith) {
-                                LOG.warn(
-                                        "the metadata quorum does not know epoch {} of this node; registering again",
-                                        epoch);
-                                state = State.JOINING;
-                                register();
-                            } else if (known) {
-                                heard(sentNs);
-                            }
-                        },
-                        control);
+        Callbacks.whenCompleteAsync(
+                quorum.heartbeat(sentWith),
+                (known, error) -> {
+                    heartbeatsInFlight.decrementAndGet();
+                    if (error != null) {
+                        complain("a heartbeat got no response: " + Causes.message(error));
+                    } else if (!known && state == State.MEMBER && epoch == sentWith) {
+                        LOG.warn("the metadata quorum does not know epoch {} of this node; registering again", epoch);
+                        state = State.JOINING;
+                        register();
+                    } else if (known) {
+                        heard(sentNs);
+                    }
+                },
+                control);
     }
 
     /**
@@ -265,14 +267,14 @@ final class Membership {
             heardNs = sentNs;
             return;
         }
-        quorum.propose(MetadataCommand.NOTHING)
-                .whenCompleteAsync(
-                        (result, error) -> {
-                            if (error == null) {
-                                heardNs = sentNs;
-                            }
-                        },
-                        control);
+        Callbacks.whenCompleteAsync(
+                quorum.propose(MetadataCommand.NOTHING),
+                (result, error) -> {
+                    if (error == null) {
+                        heardNs = sentNs;
+                    }
+                },
+                control);
     }
 
     /**

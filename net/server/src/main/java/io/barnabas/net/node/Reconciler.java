@@ -12,6 +12,7 @@ import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.net.node.rules.ErasureRule;
 import io.barnabas.net.node.rules.ReconcilePlan;
 import io.barnabas.net.node.rules.ReconcilePlan.Action;
+import io.barnabas.tasks.Callbacks;
 import io.barnabas.tasks.InternalErrors;
 import io.barnabas.tasks.Task;
 import io.barnabas.tasks.TaskRunner;
@@ -175,9 +176,9 @@ final class Reconciler implements AutoCloseable {
         while (busy.size() < limit && !steps.isEmpty()) {
             Action action = steps.pollFirstEntry().getValue();
             busy.add(action.partitionId());
-            take(action)
-                    .orTimeout(STEP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-                    .whenComplete((done, error) -> runAfter(Duration.ZERO, () -> taken(action, error)));
+            Callbacks.whenComplete(
+                    take(action).orTimeout(STEP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS),
+                    (done, error) -> runAfter(Duration.ZERO, () -> taken(action, error)));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.barnabas.net.raft;
 
 import io.barnabas.net.Causes;
+import io.barnabas.tasks.Callbacks;
 import io.netty.channel.Channel;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -75,7 +76,7 @@ final class CallReceiver {
         try {
             threads.execute(() -> {
                 try {
-                    action.run().whenComplete((reply, error) -> {
+                    Callbacks.whenComplete(action.run(), (reply, error) -> {
                         frame.handled();
                         if (error == null) {
                             answer(channel, id, reply);

@@ -1,5 +1,6 @@
 package io.barnabas.net.raft;
 
+import io.barnabas.tasks.Callbacks;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.HashSet;
@@ -104,14 +105,15 @@ final class LeadershipWatch {
         try {
             threads.execute(() -> {
                 try {
-                    server.transferLeadershipAsync(new TransferLeadershipRequest(
+                    Callbacks.whenComplete(
+                            server.transferLeadershipAsync(new TransferLeadershipRequest(
                                     clientId,
                                     server.getId(),
                                     groupId,
                                     callIds.incrementAndGet(),
                                     null,
-                                    STEP_DOWN_TIMEOUT_MS))
-                            .whenComplete((reply, error) -> steppingDown.set(false));
+                                    STEP_DOWN_TIMEOUT_MS)),
+                            (reply, error) -> steppingDown.set(false));
                 } catch (IOException | RuntimeException e) {
                     steppingDown.set(false);
                     LOG.debug("{} does not step down", groupId, e);

@@ -1,5 +1,6 @@
 package io.barnabas.net.raft;
 
+import io.barnabas.tasks.Callbacks;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
@@ -191,7 +192,7 @@ final class PeerLink {
                                     "node " + peer + " did not respond to " + name + " within " + timeout)),
                     timeout.toNanos(),
                     TimeUnit.NANOSECONDS);
-            answer.whenComplete((done, error) -> timer.cancel(false));
+            Callbacks.whenComplete(answer, (done, error) -> timer.cancel(false));
             Channel channel = open;
             if (channel != null) {
                 calls.send(id, channel, this::write);

@@ -2,6 +2,7 @@ package io.barnabas.net.raft;
 
 import io.barnabas.log.replication.ReplicaNetwork;
 import io.barnabas.net.PeerRpc;
+import io.barnabas.tasks.Callbacks;
 import io.barnabas.tasks.InternalErrors;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -122,7 +123,7 @@ public final class ReplicaLinks implements ReplicaNetwork, PeerRpc {
 
     private void answer(int from, Frame frame, Channel channel) throws GarbageException {
         long id = frame.number8();
-        answerOf(from, frame.rest()).whenComplete((answer, error) -> {
+        Callbacks.whenComplete(answerOf(from, frame.rest()), (answer, error) -> {
             frame.handled();
             InternalErrors.reportIfUnexpected("a request from another node", error);
             Throwable failure = error == null && isTooLarge(answer) ? tooLarge("answer", answer) : error;

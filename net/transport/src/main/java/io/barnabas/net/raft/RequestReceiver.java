@@ -3,6 +3,7 @@ package io.barnabas.net.raft;
 import io.barnabas.net.Causes;
 import io.barnabas.net.RefusalLog;
 import io.barnabas.net.raft.Frames.AppendAnswer;
+import io.barnabas.tasks.Callbacks;
 import io.barnabas.tasks.InternalErrors;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
@@ -135,7 +136,7 @@ final class RequestReceiver {
                 return;
             }
             PromotedListeners.beforeAppend(division);
-            give((RaftServerAsynchronousProtocol) division, request).whenComplete((reply, error) -> {
+            Callbacks.whenComplete(give((RaftServerAsynchronousProtocol) division, request), (reply, error) -> {
                 frame.handled();
                 if (reply == null) {
                     replies.add(answer(appender, request, null, error));
@@ -230,7 +231,8 @@ final class RequestReceiver {
     }
 
     private void beat(long appender, AppendEntriesRequestProto request, ReplyQueue replies) {
-        give(server, request).whenComplete((reply, error) -> replies.add(answer(appender, request, reply, error)));
+        Callbacks.whenComplete(
+                give(server, request), (reply, error) -> replies.add(answer(appender, request, reply, error)));
     }
 
     private boolean followsSender(AppendEntriesRequestProto request) {

@@ -14,6 +14,7 @@ import io.barnabas.net.broker.connection.RequestContext;
 import io.barnabas.net.broker.events.rules.Event;
 import io.barnabas.net.common.security.access.Access;
 import io.barnabas.net.common.text.Controls;
+import io.barnabas.tasks.Callbacks;
 import io.barnabas.tasks.InternalErrors;
 import java.time.Duration;
 import java.util.HashMap;
@@ -146,7 +147,7 @@ public final class AdminDispatcher {
         boolean isHere = api.routing() != AdminApi.Routing.QUORUM_LEADER || broker.leadsQuorum();
         CompletionStage<ApiMessage> response = isHere ? carryOut(row, request, call) : forward(api, call);
         if (isAudited(api, call.context())) {
-            response.thenAccept(done -> audit(api, request, call.context(), done));
+            Callbacks.watch(response.thenAccept(done -> audit(api, request, call.context(), done)));
         }
         // The connection cancels the stage when the client leaves, and the change must be logged all the same.
         return response.toCompletableFuture().copy();

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.barnabas.net.broker.events.EventLog;
 import io.barnabas.net.common.text.PropertiesText;
+import io.barnabas.tasks.Callbacks;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
@@ -64,9 +65,9 @@ final class ChangeLog {
         if (!CHANGES.contains(key) || PeerRequests.isFromPeer(context) || handler.logsChangeItself(request)) {
             return answer;
         }
-        answer.thenAccept(done -> tell(context, key, request, done));
-        answer.thenAccept(done -> ChangeEvents.of(request, done, context.cause())
-                .forEach(event -> history.record(event.by(context.login().principal()))));
+        Callbacks.watch(answer.thenAccept(done -> tell(context, key, request, done)));
+        Callbacks.watch(answer.thenAccept(done -> ChangeEvents.of(request, done, context.cause())
+                .forEach(event -> history.record(event.by(context.login().principal())))));
         return answer.toCompletableFuture().copy();
     }
 

@@ -10,6 +10,7 @@ import io.barnabas.net.frame.ArrivedFrame;
 import io.barnabas.net.frame.FrameMemory;
 import io.barnabas.net.frame.FrameReader;
 import io.barnabas.net.frame.RefusedFrameException;
+import io.barnabas.tasks.Callbacks;
 import io.barnabas.tasks.InternalErrors;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -195,7 +196,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         }
         CompletableFuture<? extends ApiMessage> future = answer.toCompletableFuture();
         waiting.add(future);
-        future.whenComplete((body, error) -> {
+        Callbacks.whenComplete(future, (body, error) -> {
             request.memory().giveBack();
             onEventLoop(channel, body, () -> {
                 waiting.remove(future);

@@ -1,5 +1,6 @@
 package io.barnabas.net.broker.connection;
 
+import io.barnabas.tasks.Callbacks;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -14,7 +15,7 @@ public final class Departure {
     private final Set<Runnable> atEnd = ConcurrentHashMap.newKeySet();
 
     public Departure() {
-        end.thenRun(() -> atEnd.forEach(this::runAtEnd));
+        Callbacks.watch(end.thenRun(() -> atEnd.forEach(this::runAtEnd)));
     }
 
     /** Completes when the client's connection has ended. */

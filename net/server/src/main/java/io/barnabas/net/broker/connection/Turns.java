@@ -1,5 +1,6 @@
 package io.barnabas.net.broker.connection;
 
+import io.barnabas.tasks.Callbacks;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
@@ -121,12 +122,12 @@ final class Turns {
                 answer.complete(null);
                 return;
             }
-            answer.whenComplete((body, error) -> {
+            Callbacks.whenComplete(answer, (body, error) -> {
                 if (answer.isCancelled()) {
                     stage.toCompletableFuture().cancel(false);
                 }
             });
-            finish.of(stage).whenComplete((body, error) -> {
+            Callbacks.whenComplete(finish.of(stage), (body, error) -> {
                 if (error != null) {
                     answer.completeExceptionally(error);
                 } else if (!answer.complete(body)) {

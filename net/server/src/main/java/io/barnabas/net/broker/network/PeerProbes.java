@@ -10,6 +10,7 @@ import io.barnabas.net.broker.network.rules.RouteState;
 import io.barnabas.net.proto.Probe;
 import io.barnabas.net.raft.ProbeLink;
 import io.barnabas.net.raft.RaftTransport;
+import io.barnabas.tasks.Callbacks;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -92,8 +93,9 @@ final class PeerProbes implements AutoCloseable {
             ticksSinceLarge = 0;
             awaitsLarge = true;
             hasStalled = false;
-            large.send(bytes(probe.toBuilder().setPadding(PADDING).build()), LARGE_TIMEOUT)
-                    .whenComplete((answer, error) -> largeEnded(error == null));
+            Callbacks.whenComplete(
+                    large.send(bytes(probe.toBuilder().setPadding(PADDING).build()), LARGE_TIMEOUT),
+                    (answer, error) -> largeEnded(error == null));
         }
     }
 
@@ -106,7 +108,7 @@ final class PeerProbes implements AutoCloseable {
             port.link().closeIfSilent(SILENCE_TO_RECONNECT);
         }
         long sentNs = System.nanoTime();
-        port.link().send(bytes(probe), TIMEOUT).whenComplete((answer, error) -> {
+        Callbacks.whenComplete(port.link().send(bytes(probe), TIMEOUT), (answer, error) -> {
             if (error == null) {
                 long roundTripNs = System.nanoTime() - sentNs;
                 long clockMs = NetworkMonitor.systemMs() - TimeUnit.NANOSECONDS.toMillis(roundTripNs / 2);

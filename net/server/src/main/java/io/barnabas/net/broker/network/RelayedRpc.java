@@ -8,6 +8,7 @@ import io.barnabas.net.broker.network.rules.NetworkState;
 import io.barnabas.net.broker.network.rules.RouteTable;
 import io.barnabas.net.proto.PeerQuery;
 import io.barnabas.net.proto.RelayQuestion;
+import io.barnabas.tasks.Callbacks;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -42,7 +43,7 @@ public final class RelayedRpc implements PeerRpc {
         if (relay.isEmpty()) {
             CompletableFuture<ByteBuffer> answer = direct.ask(node, address, question, timeout);
             unanswered.put(answer, node);
-            answer.whenComplete((_, _) -> unanswered.remove(answer));
+            Callbacks.whenComplete(answer, (_, _) -> unanswered.remove(answer));
             return answer;
         }
         PeerQuery wrapped = PeerQuery.newBuilder()

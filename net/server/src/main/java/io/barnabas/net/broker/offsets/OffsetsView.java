@@ -10,6 +10,7 @@ import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.OffsetsTopic;
+import io.barnabas.tasks.Callbacks;
 import io.barnabas.tasks.NotAvailableException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -102,7 +103,7 @@ public final class OffsetsView implements AutoCloseable {
 
     private void proposeUntilReady(CompletableFuture<Void> done) {
         // Proposals complete on Raft's thread, which must not be held up.
-        propose()
+        Callbacks.watch(propose()
                 .thenAcceptAsync(
                         isAccepted -> {
                             if (isAccepted && !isReady()) {
@@ -111,7 +112,7 @@ public final class OffsetsView implements AutoCloseable {
                                 done.complete(null);
                             }
                         },
-                        Thread::startVirtualThread);
+                        Thread::startVirtualThread));
     }
 
     /** Proposes a step unless one is under way; completes with whether it was accepted. */

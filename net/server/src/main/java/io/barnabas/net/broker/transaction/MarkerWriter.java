@@ -10,6 +10,7 @@ import io.barnabas.net.proto.EndedTransactionMessage;
 import io.barnabas.net.proto.MarkersAnswer;
 import io.barnabas.net.proto.MarkersQuestion;
 import io.barnabas.net.proto.PeerQuery;
+import io.barnabas.tasks.Callbacks;
 import io.barnabas.tasks.NotAvailableException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -183,7 +184,7 @@ public final class MarkerWriter implements TransactionMarkers {
             }
             MarkersQuestion.Builder markers = MarkersQuestion.newBuilder();
             letters.forEach(letter -> markers.addTransactions(letter.ending().message(letter.partitions())));
-            ask(markers.build()).whenComplete((answer, error) -> {
+            Callbacks.whenComplete(ask(markers.build()), (answer, error) -> {
                 for (int i = 0; i < letters.size(); i++) {
                     Letter letter = letters.get(i);
                     Set<TransactionPartition> again = error == null

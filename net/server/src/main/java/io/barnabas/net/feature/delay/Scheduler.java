@@ -22,6 +22,7 @@ import io.barnabas.net.feature.delay.rules.Schedule;
 import io.barnabas.net.feature.delay.rules.Scheduled;
 import io.barnabas.net.feature.delay.rules.Takeover;
 import io.barnabas.net.feature.delay.rules.Trimmer;
+import io.barnabas.tasks.Callbacks;
 import io.barnabas.tasks.InternalErrors;
 import io.barnabas.tasks.NotAvailableException;
 import java.io.IOException;
@@ -342,7 +343,7 @@ final class Scheduler {
     }
 
     private void append(ScheduleLog log, Dispatcher dispatcher, List<Note> notes) {
-        log.append(term, notes)
+        Callbacks.watch(log.append(term, notes)
                 .thenAccept(outcome -> post(() -> {
                     if (outcome instanceof AppendOutcome.Appended appended) {
                         dispatcher.appended(appended.baseOffset() + notes.size());
@@ -361,7 +362,7 @@ final class Scheduler {
                             return () -> append(log, dispatcher, notes);
                         });
                     }
-                }));
+                })));
     }
 
     /** A backup must have the carried records before it loses their first copies. */

@@ -10,6 +10,7 @@ import io.barnabas.net.node.data.DataDirectories;
 import io.barnabas.net.raft.RecoveryEpoch;
 import io.barnabas.net.raft.RecoveryEpoch.Claim;
 import io.barnabas.net.raft.RecoveryGate;
+import io.barnabas.tasks.Callbacks;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -191,12 +192,12 @@ public final class NodeRecovery implements RecoveryGate {
                 RecoveryState.RESOURCE,
                 isRival ? RecoveryState.ofRival(node, nowMs) : RecoveryState.ofReturn(node, nowMs),
                 List.of());
-        quorum.thenAccept(opened -> {
+        Callbacks.watch(quorum.thenAccept(opened -> {
             if (own.isRecovered() || opened.image().has(FeatureLevels.Feature.QUORUM_RECOVERY)) {
                 // If this fails, a later refusal tries again.
                 opened.propose(note);
             }
-        });
+        }));
     }
 
     static String rivalry(int node, RecoveryEpoch other, RecoveryEpoch own) {
@@ -210,7 +211,7 @@ public final class NodeRecovery implements RecoveryGate {
         if (files.pending().equals(Optional.of(own))) {
             files.clearPending();
         }
-        quorum.thenAccept(opened -> {
+        Callbacks.watch(quorum.thenAccept(opened -> {
             RecoveryState state = RecoveryState.of(opened.image());
             List<String> reports = isRejoining ? state.keysOfReports(nodeId) : List.of();
             Map<String, String> rejoin = new HashMap<>(
@@ -224,6 +225,6 @@ public final class NodeRecovery implements RecoveryGate {
                 // If this fails, the findings expire, and the next start reports the rejoin.
                 opened.propose(new MetadataCommand.AlterConfigs(RecoveryState.RESOURCE, rejoin, reports));
             }
-        });
+        }));
     }
 }

@@ -6,6 +6,7 @@ import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.common.kafkaclient.TopicIds;
+import io.barnabas.tasks.Callbacks;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -35,7 +36,7 @@ public final class Coordination {
     public <A> CompletableFuture<A> ask(GroupRequest request, Function<GroupResponse, A> answer) {
         CompletableFuture<GroupResponse> asked = broker.groups().submit(request);
         CompletableFuture<A> answered = asked.thenApply(answer);
-        answered.whenComplete((done, error) -> {
+        Callbacks.whenComplete(answered, (done, error) -> {
             if (answered.isCancelled()) {
                 asked.cancel(false);
             }
@@ -47,7 +48,7 @@ public final class Coordination {
     public static <A> CompletableFuture<List<A>> all(List<CompletableFuture<A>> answers) {
         CompletableFuture<List<A>> all = CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
                 .thenApply(done -> answers.stream().map(CompletableFuture::join).toList());
-        all.whenComplete((done, error) -> {
+        Callbacks.whenComplete(all, (done, error) -> {
             if (all.isCancelled()) {
                 answers.forEach(answer -> answer.cancel(false));
             }

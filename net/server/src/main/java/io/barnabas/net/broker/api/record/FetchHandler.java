@@ -3,6 +3,7 @@ package io.barnabas.net.broker.api.record;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
+import io.barnabas.tasks.Callbacks;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -58,7 +59,7 @@ public final class FetchHandler implements ApiHandler<FetchRequestData, FetchRes
             FetchSession.Turn turn = session.begin(fetcher.conditions(), context.departure(), false);
             CompletableFuture<FetchResponseData> response =
                     new PendingFetch(broker, context, request, fetcher, turn).start();
-            response.whenComplete((sent, error) -> {
+            Callbacks.whenComplete(response, (sent, error) -> {
                 if (error != null) {
                     // The client will never learn the session's id.
                     sessions.remove(session.id());

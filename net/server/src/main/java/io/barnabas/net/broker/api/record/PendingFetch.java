@@ -8,6 +8,7 @@ import io.barnabas.net.broker.api.record.FetchSession.Wanted;
 import io.barnabas.net.broker.api.record.PartitionFetcher.Read;
 import io.barnabas.net.broker.api.record.PartitionResult.Kind;
 import io.barnabas.net.broker.connection.RequestContext;
+import io.barnabas.tasks.Callbacks;
 import io.netty.util.concurrent.ScheduledFuture;
 import java.util.Collections;
 import java.util.HashMap;
@@ -88,7 +89,7 @@ final class PendingFetch {
 
     /** Starts reading. The response is cancelled when the connection ends first; the fetch then stops waiting. */
     CompletableFuture<FetchResponseData> start() {
-        response.whenComplete((done, error) -> {
+        Callbacks.whenComplete(response, (done, error) -> {
             if (error != null) {
                 stopWaiting();
                 results.values().forEach(PartitionResult::release);
@@ -179,9 +180,9 @@ final class PendingFetch {
 
     private void awaitDisk(Read read, CompletableFuture<PartitionResult> result) {
         waitsForDisk = true;
-        result.whenComplete((done, error) -> {
+        Callbacks.whenComplete(result, (done, error) -> {
             if (!onEventLoop(() -> diskAnswered(read, result))) {
-                result.thenAccept(PartitionResult::release);
+                Callbacks.watch(result.thenAccept(PartitionResult::release));
             }
         });
     }
@@ -189,7 +190,7 @@ final class PendingFetch {
     private void diskAnswered(Read read, CompletableFuture<PartitionResult> done) {
         waitsForDisk = false;
         if (response.isDone()) {
-            done.thenAccept(PartitionResult::release);
+            Callbacks.watch(done.thenAccept(PartitionResult::release));
         }
         step(() -> {
             PartitionResult result = done.join();

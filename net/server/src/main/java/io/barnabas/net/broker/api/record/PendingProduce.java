@@ -3,6 +3,7 @@ package io.barnabas.net.broker.api.record;
 import io.barnabas.log.AppendOutcome;
 import io.barnabas.log.AppendRefusal;
 import io.barnabas.log.PartitionReplica;
+import io.barnabas.tasks.Callbacks;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.ScheduledFuture;
 import java.util.ArrayList;
@@ -74,7 +75,7 @@ final class PendingProduce {
     /** Delays the response until a step has ended that an append's answer has begun. */
     void alsoAwait(CompletableFuture<?> step) {
         open.incrementAndGet();
-        step.whenComplete((done, error) -> countDown());
+        Callbacks.whenComplete(step, (done, error) -> countDown());
     }
 
     /** Starts the timer, after the last append was added; completes when all have their outcome. */

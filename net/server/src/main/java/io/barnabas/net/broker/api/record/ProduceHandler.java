@@ -23,6 +23,7 @@ import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.DropConnectionException;
 import io.barnabas.net.broker.connection.RequestContext;
 import io.barnabas.net.frame.HeldMemory;
+import io.barnabas.tasks.Callbacks;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -241,9 +242,8 @@ public final class ProduceHandler implements ApiHandler<ProduceRequestData, Prod
         });
         // The client may have its response, and the request may be over, before the last append attempt is made.
         HeldMemory held = in.context().memory().another();
-        submission
-                .submit(idempotent == null ? ProducerContext.NONE : idempotent, held)
-                .whenComplete((outcome, error) -> {
+        Callbacks.whenComplete(
+                submission.submit(idempotent == null ? ProducerContext.NONE : idempotent, held), (outcome, error) -> {
                     held.giveBack();
                     append.end(
                             error == null ? outcome : broker.traffic().failing().failed(led.replica(), error));

@@ -8,6 +8,7 @@ import io.barnabas.metadata.rules.transaction.TransactionPartition;
 import io.barnabas.metadata.rules.transaction.TransactionRequest;
 import io.barnabas.metadata.rules.transaction.TransactionResponse;
 import io.barnabas.net.broker.Transactions;
+import io.barnabas.tasks.Callbacks;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
@@ -79,9 +80,9 @@ final class TransactionVerifier {
         Gathered gathered = take(key);
         TransactionRequest request = new TransactionRequest.AddPartitions(
                 key.transactionalId(), key.producer(), gathered.partitions(), key.isAnnounced());
-        coordinators
-                .ask(request, eventLoop)
-                .whenComplete((answer, error) -> gathered.answer().complete(error == null ? answer : NODE_STOPS));
+        Callbacks.whenComplete(
+                coordinators.ask(request, eventLoop),
+                (answer, error) -> gathered.answer().complete(error == null ? answer : NODE_STOPS));
     }
 
     private Gathered take(Key key) {

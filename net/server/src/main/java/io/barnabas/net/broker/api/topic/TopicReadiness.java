@@ -5,6 +5,7 @@ import io.barnabas.metadata.rules.image.ScheduleTopics;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.ClusterView;
+import io.barnabas.tasks.Callbacks;
 import io.netty.channel.EventLoop;
 import java.time.Duration;
 import java.util.Collection;
@@ -84,13 +85,13 @@ public final class TopicReadiness {
             if (topic.isEmpty() || System.nanoTime() - deadlineNanos >= 0) {
                 ready.complete(null);
             } else if (isLed(view, topic.get())) {
-                isKnownTo(view.liveNodes(), topic.get()).thenAccept(known -> {
+                Callbacks.watch(isKnownTo(view.liveNodes(), topic.get()).thenAccept(known -> {
                     if (known) {
                         ready.complete(null);
                     } else {
                         lookAgain();
                     }
-                });
+                }));
             } else {
                 lookAgain();
             }

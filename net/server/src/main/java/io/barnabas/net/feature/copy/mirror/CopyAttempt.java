@@ -8,6 +8,7 @@ import io.barnabas.net.feature.copy.mirror.Destination.Removed;
 import io.barnabas.net.feature.copy.mirror.Destination.Tail;
 import io.barnabas.net.feature.copy.mirror.MirrorProblem.Kind;
 import io.barnabas.net.feature.copy.mirror.rules.Overlap;
+import io.barnabas.tasks.Callbacks;
 import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.HashMap;
@@ -398,12 +399,11 @@ final class CopyAttempt {
             return;
         }
         heldBytes.addAndGet(bytes);
-        partition
-                .destination()
-                .append(piece.batches(), () -> {
+        Callbacks.whenComplete(
+                partition.destination().append(piece.batches(), () -> {
                     heldBytes.addAndGet(-bytes);
                     released.run();
-                })
-                .whenComplete((_, error) -> partition.appended(this, bytes, end, epoch, error));
+                }),
+                (_, error) -> partition.appended(this, bytes, end, epoch, error));
     }
 }

@@ -11,6 +11,7 @@ import io.barnabas.net.feature.share.partition.SharedPartition;
 import io.barnabas.net.feature.share.partition.SharedPartition.Found;
 import io.barnabas.net.feature.share.rules.ShareLedger;
 import io.barnabas.net.feature.share.rules.ShareLedger.Demand;
+import io.barnabas.tasks.Callbacks;
 import io.netty.util.concurrent.ScheduledFuture;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -81,11 +82,11 @@ final class PendingShareFetch {
      *     before; other fetches that wait for records go first
      */
     CompletableFuture<SortedMap<Wanted, PartitionData>> start(CompletableFuture<?> written) {
-        response.whenComplete((done, error) -> stopWaiting());
+        Callbacks.whenComplete(response, (done, error) -> stopWaiting());
         if (written.isDone() || !othersWait()) {
             attempt();
         } else {
-            written.whenComplete((done, error) -> wakeUp());
+            Callbacks.whenComplete(written, (done, error) -> wakeUp());
         }
         return response;
     }

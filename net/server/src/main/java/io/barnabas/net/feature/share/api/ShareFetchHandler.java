@@ -9,6 +9,7 @@ import io.barnabas.net.feature.share.partition.ShareSession;
 import io.barnabas.net.feature.share.partition.ShareSession.Wanted;
 import io.barnabas.net.feature.share.partition.ShareSessions;
 import io.barnabas.net.feature.share.partition.ShareSettings;
+import io.barnabas.tasks.Callbacks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -116,10 +117,10 @@ public final class ShareFetchHandler implements ApiHandler<ShareFetchRequestData
             }
             return response(request.groupId(), partitions);
         });
-        answer.whenComplete((done, error) -> {
+        Callbacks.whenComplete(answer, (done, error) -> {
             if (answer.isCancelled()) {
                 fetched.cancel(false);
-                fetched.thenAccept(PendingShareFetch::release);
+                Callbacks.watch(fetched.thenAccept(PendingShareFetch::release));
             }
         });
         return answer;

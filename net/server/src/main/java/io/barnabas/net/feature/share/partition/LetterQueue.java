@@ -7,6 +7,7 @@ import io.barnabas.net.broker.Broker;
 import io.barnabas.net.feature.share.rules.GivenUp;
 import io.barnabas.net.feature.share.rules.ShareLedger;
 import io.barnabas.net.feature.share.rules.UnwrittenLetters;
+import io.barnabas.tasks.Callbacks;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -83,9 +84,9 @@ final class LetterQueue {
         Optional<GivenUp> next = letters.next(given, SharedPartition.nowMs());
         if (next.isPresent()) {
             writing = true;
-            deadLetters
-                    .write(place, replica, next.get(), topic, settings.copies())
-                    .whenCompleteAsync((result, error) -> partition.accept(() -> written(ledger, result, error)));
+            Callbacks.whenCompleteAsync(
+                    deadLetters.write(place, replica, next.get(), topic, settings.copies()),
+                    (result, error) -> partition.accept(() -> written(ledger, result, error)));
         } else if (!retrying) {
             retrying = true;
             CompletableFuture.delayedExecutor(UnwrittenLetters.RETRY_MS, TimeUnit.MILLISECONDS)

@@ -3,6 +3,7 @@ package io.barnabas.net.feature.share.partition;
 import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.PartitionReplica.Registration;
 import io.barnabas.log.ReadOutcome;
+import io.barnabas.tasks.Callbacks;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.IsolationLevel;
@@ -66,18 +67,18 @@ final class ShareReader {
     private Optional<ReadOutcome> await(CompletableFuture<?> event) {
         progress = event;
         // On another thread, so that the log does not wait for a fetch that holds the partition's lock.
-        event.whenCompleteAsync((done, error) -> onReady.run());
+        Callbacks.whenCompleteAsync(event, (done, error) -> onReady.run());
         return Optional.empty();
     }
 
     /** Gives up the read that was started, and releases its records. */
     void close() {
         if (started != null) {
-            started.outcome().thenAccept(outcome -> {
+            Callbacks.watch(started.outcome().thenAccept(outcome -> {
                 if (outcome instanceof ReadOutcome.Records unused) {
                     unused.records().release();
                 }
-            });
+            }));
             started = null;
         }
         if (loading != null) {

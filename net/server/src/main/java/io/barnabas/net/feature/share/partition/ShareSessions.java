@@ -4,6 +4,7 @@ import io.barnabas.net.admin.report.DeadLetterCondition;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.common.config.GroupConfigs;
 import io.barnabas.net.feature.share.partition.ShareSession.Wanted;
+import io.barnabas.tasks.Callbacks;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -69,7 +70,7 @@ public final class ShareSessions {
             }
             sessions.put(key, session);
         }
-        connectionEnd.thenRun(() -> end(key, session));
+        Callbacks.watch(connectionEnd.thenRun(() -> end(key, session)));
         return new Turn.Next(session);
     }
 

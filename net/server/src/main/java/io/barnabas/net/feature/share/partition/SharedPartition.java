@@ -12,6 +12,7 @@ import io.barnabas.net.common.config.GroupConfigs;
 import io.barnabas.net.feature.share.rules.Acknowledgement;
 import io.barnabas.net.feature.share.rules.ShareLedger;
 import io.barnabas.net.feature.share.rules.ShareLedger.Demand;
+import io.barnabas.tasks.Callbacks;
 import io.barnabas.tasks.InternalErrors;
 import java.io.IOException;
 import java.time.Duration;
@@ -432,8 +433,9 @@ public final class SharedPartition {
         List<CompletableFuture<Errors>> answers = unwritten;
         unwritten = new ArrayList<>();
         ShareLedger open = ledger.orElseThrow();
-        progress.write(place, unwrittenSinceNs, stateEpoch, leaderEpoch, open.startOffset(), open.known())
-                .thenAccept(error -> written(error, answers));
+        Callbacks.watch(
+                progress.write(place, unwrittenSinceNs, stateEpoch, leaderEpoch, open.startOffset(), open.known())
+                        .thenAccept(error -> written(error, answers)));
     }
 
     private void written(Errors error, List<CompletableFuture<Errors>> answers) {
@@ -528,7 +530,9 @@ public final class SharedPartition {
             watching = true;
             // On another thread, so that the log does not wait for a fetch that holds this lock.
             growth = Optional.of(replica.whenAbove(
-                    next.getAsLong(), settings.isolation(), () -> CompletableFuture.runAsync(this::grown)));
+                    next.getAsLong(),
+                    settings.isolation(),
+                    () -> Callbacks.watch(CompletableFuture.runAsync(this::grown))));
         }
     }
 

@@ -5,6 +5,7 @@ import io.barnabas.log.AppendRefusal;
 import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.ProducerContext;
 import io.barnabas.log.rules.BatchHeader;
+import io.barnabas.tasks.Callbacks;
 import io.barnabas.tasks.ExpectedFailure;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
@@ -87,7 +88,7 @@ final class BatchAppends {
             throw e;
         }
         unanswered.incrementAndGet();
-        appended.whenComplete((outcome, error) -> {
+        Callbacks.whenComplete(appended, (outcome, error) -> {
             if (!(outcome instanceof AppendOutcome.Appended)) {
                 failure.compareAndSet(null, error != null ? error : refusal(replica, outcome));
             }
