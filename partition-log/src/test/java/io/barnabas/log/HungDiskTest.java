@@ -181,17 +181,15 @@ class HungDiskTest {
     @Test
     void downloadsGoToAWorkingDisk() throws Exception {
         ReplicaHost host = start(1, FlushMode.SYNC);
-        RemoteStorageConfig remote = new RemoteStorageConfig(
-                new MemoryStore(), 200, 0, 64 << 20, -1, Long.MAX_VALUE, new MemoryLogStarts(), 100);
-        hosts.remote(_ -> remote);
+        useRemoteStorage();
         UUID tiered = hosts.create("t", TieredPartition.CONFIG);
-        assertThat(host.place(tiered, hosts.disk(1, 1))).succeedsWithin(TIMEOUT);
+        assertThat(host.place(tiered, hosts.disk(1, 0))).succeedsWithin(TIMEOUT);
         commit(tiered, "a".repeat(1_500));
         commit(tiered, "b".repeat(1_500));
         PartitionReplica replica = hosts.leader(tiered);
         await().atMost(TIMEOUT).until(() -> replica.offsets().localStartOffset() > 0);
 
-        // Of two disks with the same room, downloads prefer the first.
+        // Downloads prefer the replica's own disk.
         Path hung = hosts.disk(1, 0);
         disks.getFirst().holdSyncsIn(hung);
         host.startProbes();
@@ -202,6 +200,77 @@ class HungDiskTest {
                 .isInstanceOfSatisfying(
                         ReadOutcome.Records.class, read -> read.records().release());
         assertThat(Files.getLastModifiedTime(hung)).isEqualTo(changed);
+    }
+
+    @Test
+    void uploadsAndKeyFiltersContinueOnTheOtherDisk() throws Exception {
+        ReplicaHost host = start(1, FlushMode.SYNC);
+        useRemoteStorage();
+        LogConfig plain = TieredPartition.CONFIG.with(LogConfig.Tiering.OFF);
+        LogConfig filtered = plain.with(new LogConfig.Segments(2_000, Long.MAX_VALUE, 500, true));
+        UUID hung = hosts.create("hung", plain);
+        UUID other = hosts.create("other", plain);
+        for (UUID id : List.of(hung, hung, other, other)) {
+            commit(id, "a".repeat(1_500));
+        }
+        disks.getFirst().holdReadsAndSyncsIn(host.directoryOf(hung).orElseThrow());
+        hosts.configure(hung, filtered.with(new LogConfig.Tiering("topics/hung/", true, -1, 0)));
+        await().atMost(TIMEOUT).until(() -> disks.getFirst().heldSyncs() >= 2);
+        host.startProbes();
+
+        PartitionReplica replica = hosts.leader(other);
+        hosts.configure(other, filtered);
+        await().atMost(TIMEOUT)
+                .until(() -> replica.status().sizeInBytes() > replica.status().segmentBytes());
+        hosts.configure(other, filtered.with(TieredPartition.CONFIG.tiering()));
+        await().atMost(TIMEOUT).until(() -> replica.offsets().localStartOffset() > 0);
+
+        disks.getFirst().releaseSyncs();
+        await().atMost(TIMEOUT).until(() -> hosts.leader(hung).offsets().localStartOffset() > 0);
+    }
+
+    @Test
+    void movesBetweenOtherDisksPassOneThatHangs() throws Exception {
+        hosts = new LocalHosts(directory, 1, FlushMode.SYNC, 3, _ -> disks.getFirst());
+        ReplicaHost host = hosts.host(1);
+        List<UUID> all = IntStream.range(0, 3)
+                .mapToObj(i -> hosts.create("t" + i, LogConfig.DEFAULT))
+                .toList();
+        List<Path> homes =
+                all.stream().map(id -> host.directoryOf(id).orElseThrow()).toList();
+        hang(1, all.get(0));
+        host.startProbes();
+        CompletableFuture<Void> stuck = host.place(all.get(1), homes.get(0));
+        CompletableFuture<Void> queued = host.place(all.get(0), homes.get(1));
+
+        assertThat(host.place(all.get(2), homes.get(1))).succeedsWithin(TIMEOUT);
+        assertThat(queued.exceptionNow()).hasMessageEndingWith(" hangs");
+        assertThat(stuck).isNotDone();
+    }
+
+    @Test
+    void aReplicaRunsAgainIfTheTargetHangsDuringItsPause() throws Exception {
+        ReplicaHost host = start(1, FlushMode.SYNC);
+        UUID moved = hosts.create("moved", LogConfig.DEFAULT);
+        Path target = host.directoryOf(hosts.create("other", LogConfig.DEFAULT)).orElseThrow();
+        commit(moved, "a");
+        disks.getFirst().holdSyncsIn(target.resolve("partitions/" + moved + "-future/log/clean-shutdown"));
+        CompletableFuture<Void> move = host.place(moved, target);
+        await().atMost(TIMEOUT).until(() -> disks.getFirst().heldSyncs() > 0);
+        disks.getFirst().holdSyncsIn(target);
+        host.startProbes();
+
+        await().atMost(TIMEOUT).ignoreExceptions().untilAsserted(() -> commit(moved, "b"));
+
+        disks.getFirst().releaseSyncs();
+        assertThat(move).failsWithin(TIMEOUT).withThrowableThat().withMessageEndingWith(" hangs");
+        assertThat(Batches.readAll(hosts.leader(moved))).containsExactly("0=a", "1=b");
+    }
+
+    private void useRemoteStorage() {
+        RemoteStorageConfig remote = new RemoteStorageConfig(
+                new MemoryStore(), 200, 0, 64 << 20, -1, Long.MAX_VALUE, new MemoryLogStarts(), 100);
+        hosts.remote(_ -> remote);
     }
 
     private void hang(int node, UUID partition) {

@@ -25,7 +25,7 @@ public final class FileRoom {
     private final SegmentFiles files;
     private final Path directory;
     private final AtomicBoolean hasFailed = new AtomicBoolean();
-    private SpaceStage stage = SpaceStage.AMPLE;
+    private volatile SpaceStage stage = SpaceStage.AMPLE;
 
     FileRoom(SegmentFiles files, Path directory) {
         this.files = files;
@@ -41,8 +41,13 @@ public final class FileRoom {
         return files.inodes(directory);
     }
 
-    /** Returns the stage that these shortages impose. For one thread. */
-    SpaceStage measure() {
+    /** The stage that these shortages impose. */
+    SpaceStage stage() {
+        return stage;
+    }
+
+    /** Updates the {@link #stage}. For one thread at a time. */
+    void measure() {
         Inodes inodes = inodes();
         if (hasFailed.getAndSet(false) && lacksRoomFor(TEST_BYTES)) {
             hasFailed.set(true);
@@ -53,7 +58,6 @@ public final class FileRoom {
             // Some network file systems always report that no inode is free.
             stage = inodes.free() == 0 && lacksRoomFor(0) ? SpaceStage.EXHAUSTED : SpaceStage.AMPLE;
         }
-        return stage;
     }
 
     private boolean lacksRoomFor(int bytes) {

@@ -242,6 +242,14 @@ public final class LogDirectories implements Closeable {
         return places.get(partitionId).map(place -> directories.get(place.directory()));
     }
 
+    /** The online directories whose disks hang. */
+    public List<Path> hung() {
+        return online().stream()
+                .filter(LogDirectory::isHung)
+                .map(LogDirectory::path)
+                .toList();
+    }
+
     /** Whether the disk hangs on which a replica is, or is being created. */
     public boolean isHung(UUID partitionId) {
         return of(partitionId)
@@ -467,7 +475,10 @@ public final class LogDirectories implements Closeable {
 
     private void setAsideStrays(UUID partitionId) throws IOException {
         for (LogDirectory directory : online()) {
-            setAsideStray(directory, partitionId);
+            // The next start finds the files on a disk that hangs now.
+            if (!directory.isHung()) {
+                setAsideStray(directory, partitionId);
+            }
         }
     }
 

@@ -1,5 +1,6 @@
 package io.barnabas.log.directory;
 
+import io.barnabas.log.HangGuard;
 import io.barnabas.log.compact.IoThrottle;
 import io.barnabas.log.segment.SegmentFiles;
 import io.barnabas.tasks.InternalErrors;
@@ -10,10 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -22,7 +25,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Moves replicas to other log directories of the node, one at a time.
+ * Moves replicas to other log directories of the node, one at a time, except for moves that wait for a hung disk.
  *
  * <p>While the replica runs, each pass rolls its log and copies the closed segments, until little is left. Then it is
  * stopped, the rest is copied without the throttle and synced, the record of
@@ -47,6 +50,7 @@ public final class ReplicaMoves implements AutoCloseable {
     private final IoThrottle throttle;
     private final Replicas replicas;
     private final Map<UUID, Move> moves = new ConcurrentHashMap<>();
+    private final HangGuard guard = new HangGuard("replica-move");
     private final ExecutorService thread = Executors.newSingleThreadExecutor(
             Thread.ofPlatform().daemon().name("replica-mover").factory());
 
@@ -98,9 +102,7 @@ public final class ReplicaMoves implements AutoCloseable {
             return CompletableFuture.completedFuture(null);
         }
         if (source.isHung() || target.isHung()) {
-            // Such a move would hold up all later ones.
-            return CompletableFuture.failedFuture(
-                    new IOException("the disk of " + (source.isHung() ? source : target) + " hangs"));
+            return CompletableFuture.failedFuture(hangs(source.isHung() ? source : target));
         }
         Path to = PlaceScan.beside(target.replica(partitionId), PlaceScan.COPY);
         Move move = new Move(
@@ -112,7 +114,7 @@ public final class ReplicaMoves implements AutoCloseable {
                     + " is already being moved to another directory; wait for that move to finish"));
         }
         try {
-            thread.execute(() -> run(partitionId, source, move));
+            guard.around(thread, directories::hung).execute(() -> run(partitionId, source, move));
         } catch (RejectedExecutionException e) {
             moves.remove(partitionId);
             return CompletableFuture.failedFuture(e);
@@ -120,7 +122,16 @@ public final class ReplicaMoves implements AutoCloseable {
         return move.done();
     }
 
+    private static IOException hangs(LogDirectory directory) {
+        return new IOException("the disk of " + directory + " hangs");
+    }
+
     private void run(UUID partitionId, LogDirectory source, Move move) {
+        if (source.isHung() || move.target().isHung()) {
+            moves.remove(partitionId);
+            move.done().completeExceptionally(hangs(source.isHung() ? source : move.target()));
+            return;
+        }
         try {
             LOG.info("moving replica {} from {} to {}", partitionId, source, move.target());
             move(partitionId, source, move);
@@ -189,17 +200,37 @@ public final class ReplicaMoves implements AutoCloseable {
     private boolean trySwitch(UUID partitionId, LogDirectory source, Move move, long maxBytes) throws IOException {
         // If the target's disk has begun to hang, the move waits here, while the replica still runs.
         move.target().probe();
+        CompletableFuture<?> copying = CompletableFuture.completedFuture(null);
         try {
             await(replicas.stop(partitionId));
             if (move.copy().segmentBytesLeft() > maxBytes) {
                 return false;
             }
-            move.copy().copyRest();
+            copying = guard.attempt(() -> copyRest(move), move.target()::isHung);
+            if (copying.state() != Future.State.SUCCESS) {
+                move.copy().cancel();
+                throw hangs(move.target());
+            }
             directories.moved(partitionId, move.target());
             PlaceScan.condemn(source.replica(partitionId));
             return true;
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof IOException cause) {
+                throw cause;
+            }
+            throw e;
         } finally {
             await(replicas.start(partitionId));
+            // The copy must not be deleted while it is written.
+            copying.exceptionally(_ -> null).join();
+        }
+    }
+
+    private static void copyRest(Move move) {
+        try {
+            move.copy().copyRest();
+        } catch (IOException e) {
+            throw new CompletionException(e);
         }
     }
 
@@ -252,12 +283,11 @@ public final class ReplicaMoves implements AutoCloseable {
     public void close() {
         thread.shutdown();
         moves.values().forEach(move -> move.copy().cancel());
-        try {
-            if (!thread.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS)) {
-                LOG.warn("a move did not stop in time; its files are cleaned up at the next start");
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+        CompletableFuture.allOf(moves.keySet().stream().map(this::settled).toArray(CompletableFuture[]::new))
+                .completeOnTimeout(null, STOP_SECONDS, TimeUnit.SECONDS)
+                .join();
+        if (!moves.isEmpty()) {
+            LOG.warn("a move did not stop in time; its files are cleaned up at the next start");
         }
     }
 }

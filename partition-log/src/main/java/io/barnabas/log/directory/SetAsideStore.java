@@ -37,6 +37,9 @@ public final class SetAsideStore {
     private final Map<String, SetAsideLog> logs = new ConcurrentHashMap<>();
     private final AtomicLong lastTimeMs = new AtomicLong();
 
+    /** One for each log directory, since a disk may hang. */
+    private final Map<Path, Object> locks = new ConcurrentHashMap<>();
+
     /** Finds the logs in the directory {@code partitions/} of a log directory. */
     public void load(Path partitions) throws IOException {
         try (Stream<Path> entries = Files.list(partitions)) {
@@ -78,24 +81,33 @@ public final class SetAsideStore {
     }
 
     /** Stores another reason for a log, unless the log was deleted. */
-    public synchronized void setReason(String id, Reason reason) throws IOException {
-        SetAsideLog log = logs.get(id);
-        if (log != null && log.reason() != reason) {
-            rename(log.path(), name(log.partitionId(), log.generation(), log.committed(), log.timeMs(), reason));
+    public void setReason(String id, Reason reason) throws IOException {
+        synchronized (lockOf(id)) {
+            SetAsideLog log = logs.get(id);
+            if (log != null && log.reason() != reason) {
+                rename(log.path(), name(log.partitionId(), log.generation(), log.committed(), log.timeMs(), reason));
+            }
         }
     }
 
     /** Erases a log; returns false if there is none with that id. */
-    public synchronized boolean delete(String id) throws IOException {
-        SetAsideLog log = logs.get(id);
-        if (log == null) {
-            return false;
+    public boolean delete(String id) throws IOException {
+        synchronized (lockOf(id)) {
+            SetAsideLog log = logs.get(id);
+            if (log == null) {
+                return false;
+            }
+            PlaceScan.delete(log.path());
+            // Fails if the files only seem to be gone because their disk is.
+            LogDirectory.sync(LogDirectory.parentOf(log.path()));
+            logs.remove(id);
+            return true;
         }
-        PlaceScan.delete(log.path());
-        // Fails if the files only seem to be gone because their disk is.
-        LogDirectory.sync(LogDirectory.parentOf(log.path()));
-        logs.remove(id);
-        return true;
+    }
+
+    private Object lockOf(String id) {
+        SetAsideLog log = logs.get(id);
+        return log == null ? this : locks.computeIfAbsent(LogDirectory.parentOf(log.path()), _ -> new Object());
     }
 
     private static String name(

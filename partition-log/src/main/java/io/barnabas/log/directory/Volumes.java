@@ -82,9 +82,7 @@ public final class Volumes {
         // The test file must not take the last bytes of a disk from the metadata.
         SpaceStage ofFiles = limits.stage(SpaceStage.AMPLE, free).isFull()
                 ? SpaceStage.AMPLE
-                : Collections.max(sharing.stream()
-                        .map(directory -> directory.room().measure())
-                        .toList());
+                : Collections.max(sharing.stream().map(this::measureRoom).toList());
         VolumeSpace space = new VolumeSpace(
                 limits, before, free, ofFiles, sharing.getFirst().room().inodes(), usage.largest());
         space.takeNewReplicas(
@@ -103,6 +101,11 @@ public final class Volumes {
                     () -> sharing.stream().anyMatch(LogDirectory::isHung),
                     () -> file.adjust(limits.reserveBytes() / files.size(), size.usableBytes(), stage)));
         }
+    }
+
+    private SpaceStage measureRoom(LogDirectory directory) {
+        guard.run(directory, directory::isHung, directory.room()::measure);
+        return directory.room().stage();
     }
 
     private Usage count(List<LogDirectory> sharing) {

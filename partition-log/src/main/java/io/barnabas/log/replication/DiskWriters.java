@@ -1,5 +1,6 @@
 package io.barnabas.log.replication;
 
+import io.barnabas.log.HangGuard;
 import io.barnabas.log.MemoryShare;
 import io.barnabas.log.directory.LogDirectories;
 import io.barnabas.log.directory.LogDirectory;
@@ -59,6 +60,7 @@ final class DiskWriters implements AutoCloseable {
     private final Set<LogDirectory> stalled = ConcurrentHashMap.newKeySet();
     private final List<RunningTask> probes = new CopyOnWriteArrayList<>();
     private final ScheduledExecutorService timer = TaskRunner.newThreads("log-disk-timer", 2);
+    private final HangGuard guard = new HangGuard("log-journal-release");
 
     /** @param afterRound as for {@link DiskWriter} */
     DiskWriters(PartitionHostConfig config, LogDirectories directories, LogMetrics metrics, Runnable afterRound) {
@@ -211,9 +213,10 @@ final class DiskWriters implements AutoCloseable {
     }
 
     private void releaseJournals() {
-        for (LogDirectory directory : Set.copyOf(left.keySet())) {
-            left.computeIfPresent(directory, (_, recovery) -> recovery.release() ? null : recovery);
-        }
+        guard.forEach(
+                left.keySet(),
+                LogDirectory::isHung,
+                directory -> left.computeIfPresent(directory, (_, recovery) -> recovery.release() ? null : recovery));
     }
 
     /** Returns the writer of the log directory in which a replica is. */

@@ -13,6 +13,7 @@ import io.barnabas.log.ReadOutcome;
 import io.barnabas.log.TrimOutcome;
 import io.barnabas.log.compact.LastOffsets;
 import io.barnabas.log.directory.LogDirectories;
+import io.barnabas.log.directory.LogDirectory;
 import io.barnabas.log.replication.rules.Event;
 import io.barnabas.log.rules.BatchCheck;
 import io.barnabas.log.rules.BatchHeader;
@@ -193,5 +194,10 @@ record LocalPart(LocalReplica replica, ReplicaEnvironment environment) implement
     @Override
     public void fail(String reason, Throwable cause) {
         replica.fail(reason, cause);
+    }
+
+    @Override
+    public Optional<LogDirectory> disk() {
+        return environment.directories().of(replica.partitionId());
     }
 }

@@ -94,6 +94,11 @@ public interface PartitionHost extends AutoCloseable {
         return List.of();
     }
 
+    /** Whether a path is in one of the {@link #hungDirectories}. */
+    default boolean isHung(Path path) {
+        return hungDirectories().stream().anyMatch(path::startsWith);
+    }
+
     /** Whether a replica takes no part in its partition, because its disk has stalled and the others can continue. */
     default boolean isSuspended(UUID partitionId) {
         return false;

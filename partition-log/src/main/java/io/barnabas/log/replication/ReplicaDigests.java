@@ -4,6 +4,7 @@ import io.barnabas.log.ComparableReplica;
 import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.ScrubConfig;
 import io.barnabas.log.compact.IoThrottle;
+import io.barnabas.log.directory.LogDirectory;
 import io.barnabas.log.rules.DigestPage;
 import io.barnabas.log.segment.CorruptLogException;
 import io.barnabas.log.segment.SegmentLog;
@@ -12,6 +13,7 @@ import io.barnabas.log.upkeep.ScrubbedFile;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
@@ -33,26 +35,14 @@ record ReplicaDigests(LocalReplica replica, ReplicaEnvironment environment, Scru
         ReplicaLog log = Optional.ofNullable(replica.servedLog()).orElseThrow(this::stopped);
         DigestPage.State before = state();
         DigestReader reader = new DigestReader(log.segments(), log.aborted(), environment.decompression(), query);
-        FutureTask<Void> reading = new FutureTask<>(() -> {
-            reader.read(
-                    Math.min(before.lastStableOffset(), before.writtenOffset()),
-                    isThrottled ? Math.clamp(config.bytesPerSecond(), 1, PAGE_BYTES) : PAGE_BYTES);
-            replica.scrub().wasRead(log.segments(), reader.bytesRead());
-            return null;
-        });
         try {
-            environment
-                    .readers()
-                    .execute(
-                            environment
-                                    .directories()
-                                    .of(replica.partitionId())
-                                    .orElseThrow(this::stopped)
-                                    .path(),
-                            reading);
-            await(reading);
-        } catch (RejectedExecutionException e) {
-            throw new IOException("too many reads are waiting for its disk", e);
+            onDisk(() -> {
+                reader.read(
+                        Math.min(before.lastStableOffset(), before.writtenOffset()),
+                        isThrottled ? Math.clamp(config.bytesPerSecond(), 1, PAGE_BYTES) : PAGE_BYTES);
+                replica.scrub().wasRead(log.segments(), reader.bytesRead());
+                return true;
+            });
         } catch (CorruptLogException e) {
             replica.scrub().damaged(log.segments(), e);
             throw e;
@@ -87,6 +77,20 @@ record ReplicaDigests(LocalReplica replica, ReplicaEnvironment environment, Scru
                 .orElseThrow(this::stopped);
     }
 
+    private <T> T onDisk(Callable<T> work) throws IOException {
+        LogDirectory disk = environment.directories().of(replica.partitionId()).orElseThrow(this::stopped);
+        if (disk.isHung()) {
+            throw new IOException("its disk hangs");
+        }
+        FutureTask<T> task = new FutureTask<>(work);
+        try {
+            environment.readers().execute(disk.path(), task);
+        } catch (RejectedExecutionException e) {
+            throw new IOException("too many reads are waiting for its disk", e);
+        }
+        return await(task);
+    }
+
     private <T> T await(Future<T> work) throws IOException {
         try {
             return work.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
@@ -111,12 +115,15 @@ record ReplicaDigests(LocalReplica replica, ReplicaEnvironment environment, Scru
 
     @Override
     public long comparedAtMs() throws IOException {
-        return ScrubbedFile.COMPARED.read(
-                environment.files(), replica.directory().orElseThrow(this::stopped));
+        return onDisk(() -> ScrubbedFile.COMPARED.read(
+                environment.files(), replica.directory().orElseThrow(this::stopped)));
     }
 
     @Override
     public void compared(long nowMs) throws IOException {
-        ScrubbedFile.COMPARED.write(environment.files(), replica.directory().orElseThrow(this::stopped), nowMs);
+        onDisk(() -> {
+            ScrubbedFile.COMPARED.write(environment.files(), replica.directory().orElseThrow(this::stopped), nowMs);
+            return true;
+        });
     }
 }

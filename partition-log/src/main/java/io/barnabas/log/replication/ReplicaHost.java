@@ -137,7 +137,7 @@ public final class ReplicaHost implements PartitionHost {
                 new TieredStorage(
                         () -> dynamic.remote(),
                         this::remoteWorklist,
-                        directories::responsiveStatus,
+                        directories,
                         () -> dynamic.cleaner(),
                         decompression,
                         config.retentionCheckMs(),
@@ -304,7 +304,8 @@ public final class ReplicaHost implements PartitionHost {
         boolean isLeft = present != null && isDiskWell && ReplicaSalvage.isDue(spec, self);
         CompletableFuture<Void> settled = moves.cancel(id);
         return isLeft
-                ? settled.thenCompose(done -> stop(id)).thenApplyAsync(stopped -> opener.salvage(spec, self), making)
+                ? settled.thenCompose(done -> stop(id))
+                        .thenApplyAsync(stopped -> opener.salvage(spec, self), blocking.of(id))
                 : settled.thenCompose(done -> discard(id, false))
                         .thenCompose(gone -> opener.create(spec, self, making));
     }
@@ -569,10 +570,7 @@ public final class ReplicaHost implements PartitionHost {
 
     @Override
     public List<Path> hungDirectories() {
-        return directories.online().stream()
-                .filter(LogDirectory::isHung)
-                .map(LogDirectory::path)
-                .toList();
+        return directories.hung();
     }
 
     @Override

@@ -22,6 +22,7 @@ public final class ScratchSegment implements Closeable {
     /** Bytes between two entries of the index in memory. */
     private static final int INDEX_INTERVAL = 16 << 10;
 
+    private final Path directory;
     private final SegmentFile file;
     private final RecordTimes times;
     private int size;
@@ -29,9 +30,14 @@ public final class ScratchSegment implements Closeable {
     private int[] positions = {};
 
     public ScratchSegment(Path directory, DecompressionBudget decompression) throws IOException {
+        this.directory = directory;
         this.file = new SegmentFile(SegmentFiles.direct(), directory.resolve(UUID.randomUUID() + ".tmp"));
         this.times = new RecordTimes(decompression);
         file.delete();
+    }
+
+    public Path directory() {
+        return directory;
     }
 
     /** Appends bytes, which in the end have to be whole batches. */

@@ -475,9 +475,17 @@ final class SegmentFile {
     }
 
     /** Renames the file; a file that has the new name is replaced. */
-    synchronized void rename(Path to) throws IOException {
-        files.rename(path, to);
-        path = to;
+    void rename(Path to) throws IOException {
+        // Keeps the threads of other disks, which close cold files, from waiting for this lock.
+        pin();
+        try {
+            synchronized (this) {
+                files.rename(path, to);
+                path = to;
+            }
+        } finally {
+            release();
+        }
     }
 
     void delete() throws IOException {

@@ -218,6 +218,9 @@ final class Archiver {
     }
 
     private void attempt(Work work) {
+        if (local.isDiskHung()) {
+            return;
+        }
         stepping.lock();
         try {
             work.run();

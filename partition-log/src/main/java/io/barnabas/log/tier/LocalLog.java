@@ -9,6 +9,7 @@ import io.barnabas.log.PartitionReplica.TimestampOffset;
 import io.barnabas.log.ReadOutcome;
 import io.barnabas.log.TrimOutcome;
 import io.barnabas.log.compact.LastOffsets;
+import io.barnabas.log.directory.LogDirectory;
 import io.barnabas.log.rules.LogConfig;
 import io.barnabas.log.rules.OffsetRange;
 import io.barnabas.log.rules.ProducerEntry;
@@ -18,6 +19,7 @@ import io.barnabas.log.tier.rules.Manifest;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.IsolationLevel;
 
@@ -112,6 +114,13 @@ public interface LocalLog {
 
     /** Whether this replica's disk is low on space, or that of another replica is full. */
     boolean isShortOfSpace();
+
+    /** The log directory that has the replica. */
+    Optional<LogDirectory> disk();
+
+    default boolean isDiskHung() {
+        return disk().filter(LogDirectory::isHung).isPresent();
+    }
 
     /** Stops the replica, since its files are damaged. */
     void fail(String reason, Throwable cause);

@@ -200,7 +200,7 @@ final class LogUploader {
     void uploadGapTo(long offset) throws IOException {
         Manifest before = writer.claimed();
         int epoch = Math.max(0, before.epochOf(before.endOffset()));
-        try (ScratchSegment file = node.scratch()) {
+        try (ScratchSegment file = node.scratch(local)) {
             for (Pending batch : Pending.gap(before.endOffset(), offset, epoch)) {
                 file.append(batch.header().withoutRecords());
             }

@@ -111,8 +111,8 @@ final class RemoteCompaction implements CleanableLog, Compactable {
     }
 
     @Override
-    public void takeSpace(long bytes) throws IOException {
-        node.requireScratchSpace();
+    public boolean isDiskHung() {
+        return local.isDiskHung();
     }
 
     @Override
@@ -186,7 +186,7 @@ final class RemoteCompaction implements CleanableLog, Compactable {
                 && old.getFirst().fromOffset() == fromOffset
                 && old.getLast().toOffset() == toOffset
                 && manifest.holes().isEmpty();
-        return fits ? Optional.of(new Replacing(old, node.scratch())) : Optional.empty();
+        return fits ? Optional.of(new Replacing(old, node.scratch(local))) : Optional.empty();
     }
 
     /** A compacted segment, which gathers on the local disk before its upload. */
@@ -205,6 +205,7 @@ final class RemoteCompaction implements CleanableLog, Compactable {
 
         @Override
         public void append(ByteBuffer batch) throws IOException {
+            node.requireSpaceFor(file);
             BatchHeader header = BatchHeader.parse(batch, batch.position());
             aborted.of(header).ifPresent(kept::add);
             nextOffset = header.nextOffset();

@@ -100,7 +100,8 @@ public final class RemoteLog {
                     || !present.archiver().stored().store().equals(store.get())) {
                 endTerm();
                 Archiver archiver = new Archiver(store.get(), directory, local, leadership.epoch(), node);
-                present = new Term(archiver, new RemoteReader(archiver.stored(), archiver.checks(), node), directory);
+                present = new Term(
+                        archiver, new RemoteReader(archiver.stored(), archiver.checks(), node, local), directory);
                 term = present;
                 present.archiver().begin();
             }
@@ -405,6 +406,10 @@ public final class RemoteLog {
             node.uploads()
                     .execute(() -> poll(config.store(), local.config().tiering().directory()));
         }
+    }
+
+    boolean isDiskHung() {
+        return local.isDiskHung();
     }
 
     /** Whether this replica leads and has work that the next ticks continue. */

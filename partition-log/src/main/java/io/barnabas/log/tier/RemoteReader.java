@@ -38,13 +38,15 @@ final class RemoteReader {
     private final StoredPartition stored;
     private final ObjectChecks checks;
     private final TieredStorage node;
+    private final LocalLog local;
     private volatile Optional<String> failure = Optional.empty();
     private volatile long failedMs;
 
-    RemoteReader(StoredPartition stored, ObjectChecks checks, TieredStorage node) {
+    RemoteReader(StoredPartition stored, ObjectChecks checks, TieredStorage node, LocalLog local) {
         this.checks = checks;
         this.stored = stored;
         this.node = node;
+        this.local = local;
     }
 
     /** A value, or the wait for it. */
@@ -132,7 +134,7 @@ final class RemoteReader {
     }
 
     private ScratchSegment download(RemoteSegment segment, RemoteIndex.Chunk chunk) throws IOException {
-        ScratchSegment file = node.scratch();
+        ScratchSegment file = node.scratch(local);
         try {
             BufferedOutputStream out = new BufferedOutputStream(file.output(), 128 << 10);
             stored.read(segment, chunk, out);

@@ -34,7 +34,7 @@ final class SegmentUploader {
     StoredPartition.Indexed upload(long baseOffset, BatchRegion batches, Collection<AbortedTransaction> aborted)
             throws IOException {
         RemoteIndex.Builder builder = new RemoteIndex.Builder(aborted);
-        try (UploadFilters filters = new UploadFilters(node, baseOffset, local.hasKeyFilters())) {
+        try (UploadFilters filters = new UploadFilters(node, local, baseOffset)) {
             batches.scan(node.decompression(), (header, batch, maxTimestamp) -> {
                 builder.add(header, batch, maxTimestamp);
                 filters.add(header, batch);

@@ -2,12 +2,14 @@ package io.barnabas.log.tier;
 
 import io.barnabas.log.CleanerConfig;
 import io.barnabas.log.DecompressionBudget;
+import io.barnabas.log.HangGuard;
 import io.barnabas.log.MachineSize;
 import io.barnabas.log.RemoteStorageConfig;
 import io.barnabas.log.ThreadPools;
 import io.barnabas.log.TimeOfDay;
 import io.barnabas.log.compact.CleanerThread;
 import io.barnabas.log.compact.IoThrottle;
+import io.barnabas.log.directory.LogDirectories;
 import io.barnabas.log.directory.LogDirectoryStatus;
 import io.barnabas.log.rules.SpaceStage;
 import io.barnabas.log.segment.ScratchSegment;
@@ -16,12 +18,15 @@ import io.barnabas.tasks.InternalErrors;
 import io.barnabas.tasks.Task;
 import io.barnabas.tasks.TaskRunner;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
@@ -41,18 +46,23 @@ public final class TieredStorage implements AutoCloseable {
 
     private final Supplier<Optional<RemoteStorageConfig>> config;
     private final Supplier<List<RemoteLog>> logs;
-    private final Supplier<List<LogDirectoryStatus>> directories;
+    private final LogDirectories directories;
     private final DecompressionBudget decompression;
     private final long retentionCheckMs;
     private final TimeOfDay time;
+    private final HangGuard guard = new HangGuard("remote-work");
+
+    /** A thread for each log directory. Closing a chunk frees its blocks, and so waits for its disk. */
+    private final Map<Path, Executor> closers = new ConcurrentHashMap<>();
+
     private final ExecutorService uploads = pool("remote-upload", MachineSize.HERE.uploadThreads());
     private final ExecutorService downloads = pool("remote-download", DOWNLOAD_THREADS);
     private final DownloadCache<RemoteIndex> indexes =
-            new DownloadCache<>(downloads, () -> INDEX_CACHE_BYTES, TieredStorage::elapsedMs, index -> {});
+            new DownloadCache<>(downloads(), () -> INDEX_CACHE_BYTES, TieredStorage::elapsedMs, index -> {});
     private final DownloadCache<byte[]> shards =
-            new DownloadCache<>(downloads, () -> SHARD_CACHE_BYTES, TieredStorage::elapsedMs, shard -> {});
+            new DownloadCache<>(downloads(), () -> SHARD_CACHE_BYTES, TieredStorage::elapsedMs, shard -> {});
     private final DownloadCache<ScratchSegment> chunks =
-            new DownloadCache<>(downloads, this::cacheLimit, TieredStorage::elapsedMs, TieredStorage::discard);
+            new DownloadCache<>(downloads(), this::cacheLimit, TieredStorage::elapsedMs, this::discard);
     private final ScheduledExecutorService timer = TaskRunner.newThreads("remote-tick", 1);
     private final IoThrottle uploading = IoThrottle.of(
             () -> config().map(RemoteStorageConfig::uploadBytesPerSecond).orElse(0L));
@@ -60,7 +70,7 @@ public final class TieredStorage implements AutoCloseable {
     private volatile List<LogDirectoryStatus> disks = List.of();
     private boolean isCleaning;
     /** The logs that need the next tick even if they do not change. */
-    private Set<RemoteLog> busy = new HashSet<>();
+    private final Set<RemoteLog> busy = ConcurrentHashMap.newKeySet();
 
     /**
      * @param config empty while the cluster has no {@code storage.url}
@@ -70,7 +80,7 @@ public final class TieredStorage implements AutoCloseable {
     public TieredStorage(
             Supplier<Optional<RemoteStorageConfig>> config,
             Supplier<Supplier<List<RemoteLog>>> worklists,
-            Supplier<List<LogDirectoryStatus>> directories,
+            LogDirectories directories,
             Supplier<CleanerConfig> cleaning,
             DecompressionBudget decompression,
             long retentionCheckMs,
@@ -119,11 +129,11 @@ public final class TieredStorage implements AutoCloseable {
             isCleaning = true;
             cleaner.start();
         }
-        disks = directories.get();
-        Set<RemoteLog> due = busy;
+        disks = directories.responsiveStatus();
+        Set<RemoteLog> due = new HashSet<>(busy);
         due.addAll(logs.get());
-        busy = new HashSet<>();
-        for (RemoteLog log : due) {
+        guard.forEach(due, RemoteLog::isDiskHung, log -> {
+            busy.remove(log);
             try {
                 log.tick(present);
             } catch (IOException | RuntimeException e) {
@@ -135,7 +145,7 @@ public final class TieredStorage implements AutoCloseable {
             if (log.isBusy()) {
                 busy.add(log);
             }
-        }
+        });
     }
 
     Optional<RemoteStorageConfig> config() {
@@ -177,7 +187,7 @@ public final class TieredStorage implements AutoCloseable {
     }
 
     Executor uploads() {
-        return uploads;
+        return guard.around(uploads, directories::hung);
     }
 
     IoThrottle uploading() {
@@ -185,7 +195,7 @@ public final class TieredStorage implements AutoCloseable {
     }
 
     Executor downloads() {
-        return downloads;
+        return task -> guard.around(downloads, directories::hung).execute(task);
     }
 
     DownloadCache<RemoteIndex> indexes() {
@@ -227,26 +237,35 @@ public final class TieredStorage implements AutoCloseable {
                 .orElse(wanted);
     }
 
-    /** Creates a temporary file in the log directory that has the most room. */
-    ScratchSegment scratch() throws IOException {
-        List<LogDirectoryStatus> sampled = disks;
-        return new ScratchSegment(
-                emptiest(sampled.isEmpty() ? directories.get() : sampled)
-                        .orElseThrow(() -> new IOException("no log directory is online"))
-                        .path(),
-                decompression);
+    /** Creates a temporary file for a log: on its own disk, so that no other can hold it up, unless another has far more room. */
+    ScratchSegment scratch(LocalLog log) throws IOException {
+        List<LogDirectoryStatus> sampled = disks.isEmpty() ? directories.responsiveStatus() : disks;
+        LogDirectoryStatus emptiest =
+                emptiest(sampled).orElseThrow(() -> new IOException("no log directory is online"));
+        LogDirectoryStatus chosen = sampled.stream()
+                .filter(disk -> directories.at(disk.path()).equals(log.disk()))
+                .filter(disk -> disk.stage() == SpaceStage.AMPLE && disk.usableBytes() >= emptiest.usableBytes() / 2)
+                .findFirst()
+                .orElse(emptiest);
+        return new ScratchSegment(chosen.path(), decompression);
     }
 
     /** @throws IOException when a {@link #scratch} file of a compaction or an upload must not grow any more */
-    void requireScratchSpace() throws IOException {
-        if (emptiest(directories.get())
-                .filter(disk -> disk.stage() == SpaceStage.EXHAUSTED)
+    void requireSpaceFor(ScratchSegment file) throws IOException {
+        if (directories
+                .at(file.directory())
+                .filter(disk -> disk.space().stage() == SpaceStage.EXHAUSTED)
                 .isPresent()) {
             throw new IOException("the disks are full, and the rest of their space is reserved");
         }
     }
 
-    private static void discard(ScratchSegment chunk) {
+    private void discard(ScratchSegment chunk) {
+        closers.computeIfAbsent(chunk.directory(), _ -> ThreadPools.onDemand("remote-discard", 1))
+                .execute(() -> close(chunk));
+    }
+
+    private static void close(ScratchSegment chunk) {
         try {
             chunk.close();
         } catch (IOException e) {

@@ -28,6 +28,7 @@ final class UploadFilters implements Closeable {
     private static final int MAX_FILTERS = 128;
 
     private final TieredStorage node;
+    private final LocalLog local;
     private final List<KeyFilter> filters = new ArrayList<>();
     private boolean isActive;
     private long nextOffset;
@@ -35,11 +36,11 @@ final class UploadFilters implements Closeable {
     private @Nullable ScratchSegment file;
     private @Nullable BatchRegion shards;
 
-    /** @param isEnabled whether the segment gets filters at all */
-    UploadFilters(TieredStorage node, long baseOffset, boolean isEnabled) {
+    UploadFilters(TieredStorage node, LocalLog local, long baseOffset) {
         this.node = node;
+        this.local = local;
         this.nextOffset = baseOffset;
-        this.isActive = isEnabled;
+        this.isActive = local.hasKeyFilters();
     }
 
     void add(BatchHeader header, ByteBuffer batch) {
@@ -74,10 +75,10 @@ final class UploadFilters implements Closeable {
 
     private void store(KeyFilterBuilder.Built built) throws IOException {
         builder = null;
-        node.requireScratchSpace();
         if (file == null) {
-            file = node.scratch();
+            file = node.scratch(local);
         }
+        node.requireSpaceFor(file);
         file.append(ByteBuffer.wrap(built.shards()));
         shards = file.region();
         filters.add(built.filter());

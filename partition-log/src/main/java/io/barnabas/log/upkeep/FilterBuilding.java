@@ -1,12 +1,13 @@
 package io.barnabas.log.upkeep;
 
+import io.barnabas.log.HangGuard;
 import io.barnabas.tasks.InternalErrors;
 import java.io.IOException;
 import java.util.Collection;
-import java.util.HashMap;
-import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -25,7 +26,8 @@ final class FilterBuilding implements AutoCloseable {
 
     private final Supplier<? extends Collection<? extends KeptReplica>> replicas;
     private final CountDownLatch closing = new CountDownLatch(1);
-    private final Map<KeptReplica, Long> failedAtNs = new HashMap<>();
+    private final HangGuard guard = new HangGuard("log-key-filters");
+    private final Map<KeptReplica, Long> failedAtNs = new ConcurrentHashMap<>();
 
     FilterBuilding(Supplier<? extends Collection<? extends KeptReplica>> replicas) {
         this.replicas = replicas;
@@ -40,11 +42,17 @@ final class FilterBuilding implements AutoCloseable {
     }
 
     private void run() {
-        Set<KeptReplica> busy = new LinkedHashSet<>();
+        Set<KeptReplica> busy = ConcurrentHashMap.newKeySet();
         while (!waits(busy.isEmpty() ? IDLE_NS : 0)) {
             busy.addAll(replicas.get());
             failedAtNs.values().removeIf(atNs -> System.nanoTime() - atNs >= RETRY_NS);
-            busy.removeIf(replica -> closing.getCount() == 0 || failedAtNs.containsKey(replica) || !step(replica));
+            List<KeptReplica> due = List.copyOf(busy);
+            busy.clear();
+            guard.forEach(due, KeptReplica::isDiskHung, replica -> {
+                if (closing.getCount() > 0 && !failedAtNs.containsKey(replica) && step(replica)) {
+                    busy.add(replica);
+                }
+            });
         }
     }
 

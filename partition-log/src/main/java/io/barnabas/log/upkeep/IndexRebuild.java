@@ -1,11 +1,14 @@
 package io.barnabas.log.upkeep;
 
+import io.barnabas.log.HangGuard;
 import io.barnabas.log.segment.SegmentLog;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,7 +25,8 @@ final class IndexRebuild implements AutoCloseable {
     private final Supplier<? extends Collection<? extends KeptReplica>> replicas;
     private final long bytesPerSecond;
     private final CountDownLatch closing = new CountDownLatch(1);
-    private long passed;
+    private final HangGuard guard = new HangGuard("log-index-rebuild");
+    private final AtomicLong passed = new AtomicLong();
 
     IndexRebuild(Supplier<? extends Collection<? extends KeptReplica>> replicas, long bytesPerSecond) {
         this.replicas = replicas;
@@ -40,14 +44,14 @@ final class IndexRebuild implements AutoCloseable {
     private void run() {
         while (!waits(TimeUnit.MILLISECONDS.toNanos(CHECK_MS))) {
             long begun = System.nanoTime();
-            passed = 0;
-            int restored = 0;
-            for (KeptReplica replica : replicas.get()) {
+            passed.set(0);
+            AtomicInteger restored = new AtomicInteger();
+            guard.forEach(replicas.get(), KeptReplica::isDiskHung, replica -> {
                 if (closing.getCount() > 0 && restore(replica)) {
-                    restored++;
+                    restored.incrementAndGet();
                 }
-            }
-            if (passed > 0) {
+            });
+            if (passed.get() > 0) {
                 LOG.info(
                         "index entries of {} partitions were restored from {} bytes of segments in {} ms",
                         restored,
@@ -69,7 +73,7 @@ final class IndexRebuild implements AutoCloseable {
     }
 
     private void pace(long bytes) {
-        passed += bytes;
+        passed.addAndGet(bytes);
         waits(TimeUnit.SECONDS.toNanos(1) * bytes / bytesPerSecond);
     }
 

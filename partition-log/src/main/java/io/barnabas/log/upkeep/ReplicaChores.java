@@ -3,6 +3,7 @@ package io.barnabas.log.upkeep;
 import io.barnabas.log.CleanerConfig;
 import io.barnabas.log.DecompressionBudget;
 import io.barnabas.log.FlushMode;
+import io.barnabas.log.HangGuard;
 import io.barnabas.log.MachineSize;
 import io.barnabas.log.PartitionReplica.Offsets;
 import io.barnabas.log.ScrubConfig;
@@ -66,6 +67,7 @@ public final class ReplicaChores implements AutoCloseable {
     private long retainedEarlyNs = System.nanoTime();
     private volatile long flushedNs = System.nanoTime();
     private final ScheduledExecutorService timer = TaskRunner.newThreads("log-upkeep", 2);
+    private final HangGuard guard = new HangGuard("log-retention");
 
     /**
      * The intervals and rates of the work.
@@ -130,7 +132,11 @@ public final class ReplicaChores implements AutoCloseable {
                         worklists.newList(),
                         KeptReplica::sendRemovalLimit),
                 timer);
-        tasks.start(every("applying the retention", pace.retentionCheckMs(), toRetain, this::retain), timer);
+        tasks.start(
+                new Task("applying the retention", Duration.ofMillis(pace.retentionCheckMs()), this::retainAll)
+                        .delayed()
+                        .hangsAfter(HANG_TIMEOUT),
+                timer);
         tasks.start(
                 every(
                                 "expiring idle producers",
@@ -146,7 +152,7 @@ public final class ReplicaChores implements AutoCloseable {
         long nowNs = System.nanoTime();
         if (nowNs - retainedEarlyNs >= EARLY_RETENTION_NS) {
             retainedEarlyNs = nowNs;
-            timer.execute(() -> toRetain.get().forEach(this::retain));
+            timer.execute(this::retainAll);
         }
     }
 
@@ -215,6 +221,10 @@ public final class ReplicaChores implements AutoCloseable {
                 .toList();
     }
 
+    private void retainAll() {
+        guard.forEach(toRetain.get(), KeptReplica::isDiskHung, this::retain);
+    }
+
     /** Deletes the records that are beyond the retention, if the replica leads. A tiered log has its own retention. */
     private void retain(KeptReplica replica) {
         Optional<SegmentLog> segments = replica.segments();
@@ -226,7 +236,6 @@ public final class ReplicaChores implements AutoCloseable {
                 || !retention.enabled()
                 || config.holdsDeletions()
                 || !leads
-                || replica.isDiskHung()
                 || config.tiering().isEnabled()) {
             return;
         }

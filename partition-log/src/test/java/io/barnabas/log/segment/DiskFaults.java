@@ -27,6 +27,7 @@ public final class DiskFaults extends ForwardingFiles {
     private boolean holding;
     private volatile Predicate<Path> heldFiles = file -> true;
     private int held;
+    private volatile boolean holdsReads;
 
     public DiskFaults() {
         super(SegmentFiles.direct());
@@ -83,6 +84,12 @@ public final class DiskFaults extends ForwardingFiles {
     public void holdSyncsIn(Path directory) {
         heldFiles = file -> file.startsWith(directory);
         holdSyncs();
+    }
+
+    /** As {@link #holdSyncsIn}. Reads wait too, and count among the {@link #heldSyncs}. */
+    public void holdReadsAndSyncsIn(Path directory) {
+        holdSyncsIn(directory);
+        holdsReads = true;
     }
 
     public synchronized void releaseSyncs() {
@@ -150,6 +157,9 @@ public final class DiskFaults extends ForwardingFiles {
 
         @Override
         public int read(ByteBuffer dst, long position) throws IOException {
+            if (holdsReads && heldFiles.test(path)) {
+                waitWhileHeld();
+            }
             fail(reads, path);
             if (path.toString().endsWith(".log")) {
                 segmentReads.incrementAndGet();

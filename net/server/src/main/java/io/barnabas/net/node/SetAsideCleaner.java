@@ -1,5 +1,6 @@
 package io.barnabas.net.node;
 
+import io.barnabas.log.HangGuard;
 import io.barnabas.log.directory.SetAsideLog;
 import io.barnabas.log.directory.SetAsideLog.Reason;
 import io.barnabas.log.directory.SetAsideStore;
@@ -35,6 +36,7 @@ final class SetAsideCleaner {
 
     private final Broker broker;
     private final SetAsideStore store;
+    private final HangGuard guard = new HangGuard("set-aside");
     private long passes;
 
     SetAsideCleaner(Broker broker) {
@@ -67,7 +69,10 @@ final class SetAsideCleaner {
             if (Thread.currentThread().isInterrupted()) {
                 return;
             }
-            apply(log, decide(log, reports, nowMs));
+            guard.run(
+                    log.id(),
+                    () -> broker.partitions().isHung(log.path()),
+                    () -> apply(log, decide(log, reports, nowMs)));
         }
     }
 

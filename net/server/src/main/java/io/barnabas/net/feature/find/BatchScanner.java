@@ -126,9 +126,12 @@ final class BatchScanner {
     /** Scans the batches of one read, and releases them; returns the offset to read from next. */
     private long scanInTurn(int partition, ReadOutcome.Records read, long from, long below, Sink sink)
             throws SearchStoppedException {
-        turns.acquireUninterruptibly();
+        boolean hasTurn = false;
         try {
+            // A disk that hangs must not hold a turn.
             ByteBuffer bytes = load(read.records());
+            turns.acquireUninterruptibly();
+            hasTurn = true;
             sink.scanned(bytes.limit());
             throttleMs = quota.applyAsLong(bytes.limit());
             AbortedLookup aborted = new AbortedLookup(read.aborted());
@@ -156,7 +159,9 @@ final class BatchScanner {
             throw new SearchStoppedException(
                     Reason.UNREADABLE, "offset " + from + " cannot be read: " + Causes.message(e));
         } finally {
-            turns.release();
+            if (hasTurn) {
+                turns.release();
+            }
             read.records().release();
         }
     }

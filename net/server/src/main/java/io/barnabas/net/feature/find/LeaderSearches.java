@@ -1,6 +1,8 @@
 package io.barnabas.net.feature.find;
 
 import io.barnabas.log.DecompressionBudget;
+import io.barnabas.log.HangGuard;
+import io.barnabas.log.PartitionReplica;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.common.security.quota.ClientQuotas;
 import io.barnabas.net.common.security.quota.QuotaKey;
@@ -32,6 +34,7 @@ final class LeaderSearches {
     private final CurrentMetadata metadata;
     private final DecompressionBudget decompression;
     private final ClientQuotas quotas;
+    private final HangGuard guard = new HangGuard("find-scan");
     private final Semaphore turns =
             new Semaphore(Math.max(1, Runtime.getRuntime().availableProcessors() / 4), true);
 
@@ -63,7 +66,9 @@ final class LeaderSearches {
                 decompression,
                 new RecordMatcher(request, part.keys()));
         try {
-            return CompletableFuture.supplyAsync(() -> run(topicId, positions, request, part, scanner), threads);
+            return CompletableFuture.supplyAsync(
+                    () -> run(topicId, positions, request, part, scanner),
+                    guard.around(threads, broker.partitions()::hungDirectories));
         } catch (RejectedExecutionException e) {
             return CompletableFuture.completedFuture(Findings.failed(
                     positions, Reason.BUSY, "too many searches are waiting on node " + broker.nodeId()));
@@ -77,8 +82,13 @@ final class LeaderSearches {
         for (Map.Entry<Integer, Long> at : positions.entrySet()) {
             Findings found = broker.replica(topicId, at.getKey())
                     .filter(replica -> replica.leadership().local() && replica.knowsHighWatermark())
-                    .map(replica ->
-                            new PartitionSearch(replica, request, part.keys(), scanner, committing).run(at.getValue()))
+                    .map(replica -> isDiskHung(replica)
+                            ? Findings.failed(
+                                    Map.ofEntries(at),
+                                    Reason.UNREADABLE,
+                                    "its disk on node " + broker.nodeId() + " hangs")
+                            : new PartitionSearch(replica, request, part.keys(), scanner, committing)
+                                    .run(at.getValue()))
                     .orElseGet(() -> Findings.failed(
                             Map.ofEntries(at),
                             Reason.NO_LEADER,
@@ -86,5 +96,12 @@ final class LeaderSearches {
             all = all.merge(found, request.options().limit());
         }
         return all;
+    }
+
+    private boolean isDiskHung(PartitionReplica replica) {
+        return broker.partitions()
+                .directoryOf(replica.partitionId())
+                .filter(broker.partitions()::isHung)
+                .isPresent();
     }
 }

@@ -1,5 +1,6 @@
 package io.barnabas.net.broker.api.topic;
 
+import io.barnabas.log.HangGuard;
 import io.barnabas.log.directory.SetAsideLog;
 import io.barnabas.log.inspect.SetAsideFiles;
 import io.barnabas.log.segment.DiskFault;
@@ -38,6 +39,7 @@ public final class SetAsideRequests {
     private static final int TOPIC_ID_LENGTH = 8;
 
     private final Broker broker;
+    private final HangGuard guard = new HangGuard("set-aside-work");
     private final ThreadPoolExecutor threads = new ThreadPoolExecutor(
             AT_ONCE,
             AT_ONCE,
@@ -83,7 +85,7 @@ public final class SetAsideRequests {
                             throw AdminException.refused(DiskFault.reasonOf(e));
                         }
                     },
-                    threads);
+                    guard.around(threads, broker.partitions()::hungDirectories));
         } catch (RejectedExecutionException e) {
             throw AdminException.unavailable("too many requests for set-aside logs are waiting");
         }
@@ -137,13 +139,21 @@ public final class SetAsideRequests {
         if (log.topic().equals(log.partitionId().toString()) && !access.allowsCluster(Operation.ALTER)) {
             throw new IOException("the log's topic is unknown, and you may not alter the cluster");
         }
+        requireWorkingDisk(log);
         return new SetAsideFiles(log.path());
+    }
+
+    private void requireWorkingDisk(SetAsideLog log) throws IOException {
+        if (broker.partitions().isHung(log.path())) {
+            throw new IOException("the disk of " + log.path() + " hangs");
+        }
     }
 
     private int delete(List<String> ids) throws IOException {
         Set<String> wanted = new HashSet<>(ids);
         for (SetAsideLog log : broker.partitions().setAside().list()) {
             if (wanted.contains(log.id())) {
+                requireWorkingDisk(log);
                 broker.partitions().setAside().delete(log.id());
                 LOG.info(
                         "deleted the set-aside log {} of {}:{} at an operator's request",
