@@ -64,8 +64,9 @@ final class ElectionTimer {
                 return;
             }
             follower.leader()
-                    .ifPresent(leader -> driver.loseLeader(new FailoverLog.Loss(
-                            leader.node(), FailoverCause.CONNECTION_LOST, nowNs - electionTimeoutNs)));
+                    .ifPresent(leader -> driver.inbox()
+                            .loseLeader(new FailoverLog.Loss(
+                                    leader.node(), FailoverCause.CONNECTION_LOST, nowNs - electionTimeoutNs)));
             driver.happen(new Event.LeaderLost());
         }
         // Before the metadata has told of the partition, the replica does not know how many copies a record needs.

@@ -196,7 +196,7 @@ final class PeerMonitor implements ReplicaNetwork.Receiver, AutoCloseable {
     public void connected(int node) {
         connected.add(node);
         beat(node);
-        tellAll(running -> running.connected(node));
+        tellAll(running -> running.inbox().connected(node));
         for (int lane = 0; lane < lanes.size(); lane++) {
             ready(node, lane);
         }
@@ -204,7 +204,7 @@ final class PeerMonitor implements ReplicaNetwork.Receiver, AutoCloseable {
 
     @Override
     public void disconnected(int node) {
-        tellAll(running -> running.disconnected(node));
+        tellAll(running -> running.inbox().disconnected(node));
     }
 
     @Override
@@ -268,7 +268,7 @@ final class PeerMonitor implements ReplicaNetwork.Receiver, AutoCloseable {
         LocalReplica replica = replicas.get(letter.partition());
         if (replica != null && replica.self().filter(letter.to()::equals).isPresent()) {
             Runnable release = letter.rest().hasRemaining() ? holders.hold() : () -> {};
-            replica.inLine(running -> running.hear(letter.from(), letter.message(), letter.rest(), release));
+            replica.inLine(running -> running.inbox().receive(letter.from(), letter.message(), letter.rest(), release));
         }
     }
 

@@ -3,8 +3,6 @@ package io.barnabas.log.replication;
 import io.barnabas.log.AppendOutcome;
 import io.barnabas.log.AppendRefusal;
 import io.barnabas.log.PartitionReplica.Leadership;
-import io.barnabas.log.ReplicaStatus;
-import io.barnabas.log.metrics.FailoverCause;
 import io.barnabas.log.replication.rules.Effect;
 import io.barnabas.log.replication.rules.Event;
 import io.barnabas.log.replication.rules.Members;
@@ -13,16 +11,13 @@ import io.barnabas.log.replication.rules.ReplicaId;
 import io.barnabas.log.replication.rules.ReplicaInvariants;
 import io.barnabas.log.replication.rules.ReplicaRules;
 import io.barnabas.log.replication.rules.ReplicaState;
-import io.barnabas.log.replication.rules.ReplicaState.Following;
 import io.barnabas.log.replication.rules.ReplicaState.Leading;
 import io.barnabas.log.replication.rules.StoredState;
 import io.barnabas.tasks.Callbacks;
-import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -39,8 +34,6 @@ final class ReplicaDriver {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaDriver.class);
 
-    private static final long UNKNOWN = Long.MAX_VALUE;
-
     /**
      * The most producers that a follower is told of when its log begins anew, those seen last: two megabytes at most, which
      * a frame can hold.
@@ -53,6 +46,7 @@ final class ReplicaDriver {
     private final Ticker ticker;
     private final ReplicaLog log;
     private final ElectionTimer watch;
+    private final ReplicaInbox inbox;
     private final LeaderRole leader;
     private final ReplicaSpace space;
     private final ReplicaStall stall;
@@ -68,15 +62,6 @@ final class ReplicaDriver {
     private boolean isTickDue;
     /** The answer to clients' batches since the replica has stopped; null while it runs. */
     private AppendOutcome.@Nullable Refused stopped;
-
-    /** The loss of the last leader; null when another one has served since, or announced itself. */
-    private FailoverLog.@Nullable Loss loss;
-
-    /** The leader that has asked this replica to take over; forgotten like {@link #loss}. */
-    private @Nullable ReplicaId handingOver;
-
-    /** The high watermark that the leader has told this follower. */
-    private volatile long leaderWatermark = UNKNOWN;
 
     /** @param due the effects of the replica's creation */
     ReplicaDriver(
@@ -98,6 +83,7 @@ final class ReplicaDriver {
         this.removals = new ReplicaRemovals(this, replica, environment.isAlive());
         this.stall = new ReplicaStall(this, replica, environment);
         this.watch = new ElectionTimer(this, replica, environment, ticker.electionClock());
+        this.inbox = new ReplicaInbox(this, replica, watch);
         this.leader = new LeaderRole(this, replica, environment, log);
         due.forEach(effect -> steps.add(new QueuedStep.Take(effect, Payload.NOTHING)));
     }
@@ -109,7 +95,7 @@ final class ReplicaDriver {
         happen(event, Payload.NOTHING);
     }
 
-    private void happen(Event event, Payload payload) {
+    void happen(Event event, Payload payload) {
         assert lane.isCurrent() : replica + " is used outside of its lane";
         if (stopped != null) {
             payload.release();
@@ -192,13 +178,7 @@ final class ReplicaDriver {
                 if (leader.serve()) {
                     show();
                     environment.elected().accept(replica);
-                    if (loss != null) {
-                        environment.failovers().replaced(replica.toString(), loss, System.nanoTime());
-                    } else if (handingOver != null) {
-                        environment.failovers().handedOver(replica.toString(), handingOver.node());
-                    }
-                    loss = null;
-                    handingOver = null;
+                    inbox.logTakeOver(environment.failovers());
                 }
             }
             case Effect.LeadershipLost deposed -> leader.end(AppendRefusal.NOT_LEADER, replica + " lost leadership");
@@ -239,7 +219,7 @@ final class ReplicaDriver {
     }
 
     /** Holds up all later steps until the disk has written. */
-    private void awaitDisk(CompletableFuture<Void> durable) {
+    void awaitDisk(CompletableFuture<Void> durable) {
         storing = true;
         Callbacks.whenComplete(
                 durable,
@@ -274,62 +254,6 @@ final class ReplicaDriver {
 
     // Messages.
 
-    /**
-     * Handles a message from another replica.
-     *
-     * @param rest the records or producers that follow the message
-     * @param release as {@link ReplicaNetwork.Receiver#received}
-     */
-    void hear(ReplicaId from, Message message, ByteBuffer rest, Runnable release) {
-        if (stall.isSuspended()) {
-            release.run();
-            return;
-        }
-        if (message instanceof Message.SteppedDown
-                || message instanceof Message.VoteRequest
-                || message instanceof Message.FindLeader) {
-            noteLoss(new FailoverLog.Loss(from.node(), FailoverCause.STEPPED_DOWN, System.nanoTime()));
-        }
-        if (message instanceof Message.TimeoutNow) {
-            handingOver = from;
-        }
-        if (message instanceof Message.TimeoutNow && !replica.mayStand()) {
-            // Without its topic's settings a leader would take the local log for the whole one.
-            release.run();
-        } else if (message instanceof Message.Records sent && space.skips(state, sent, rest)) {
-            release.run();
-            happen(new Event.Heard(from, withoutBatches(sent)));
-        } else if (!rest.hasRemaining()) {
-            release.run();
-            happen(new Event.Heard(from, message));
-        } else {
-            hearMore(from, message, rest, release);
-        }
-        if (message instanceof Message.BeginEpoch) {
-            leaderWatermark = UNKNOWN;
-        }
-        if (message instanceof Message.Records told && state.role() instanceof Following follower) {
-            leaderWatermark = follower.history().isPresent() ? told.highWatermark() : UNKNOWN;
-            show();
-        }
-        watch.heard(from, message);
-        if (message instanceof Message.Synced synced) {
-            leader.followed();
-            removals.received(from, synced);
-        }
-        if (message instanceof Message.Removed removed
-                && removed.generation() >= members().generation()) {
-            inTurnUnlessStopped(() -> storeRemoved(removed.toOffset()));
-        }
-    }
-
-    /** Stores the leader's removed offset before the batches that follow, since this replica may lead with them. */
-    private void storeRemoved(long offset) {
-        if (offset > log.removed().offset()) {
-            awaitDisk(CompletableFuture.runAsync(() -> log.raiseRemoved(offset), replica.blocking()));
-        }
-    }
-
     /** Tells the followers how far they may remove tombstones and markers, if this replica leads. */
     void sendRemovalLimit() {
         removals.limitToSend().ifPresent(this::sendToOthers);
@@ -339,33 +263,6 @@ final class ReplicaDriver {
         members().all().stream()
                 .filter(member -> !member.equals(state.self()))
                 .forEach(member -> send(member, message));
-    }
-
-    /** Returns what a message says about the records that this log has, so that they are still committed and trimmed. */
-    private Message.Records withoutBatches(Message.Records sent) {
-        long end = state.log().endOffset();
-        return new Message.Records(sent.epoch(), sent.generation(), end, end, sent.startOffset(), sent.highWatermark());
-    }
-
-    private void hearMore(ReplicaId from, Message message, ByteBuffer rest, Runnable release) {
-        long before = state.log().endOffset();
-        Payload payload;
-        try {
-            payload = message instanceof Message.Records
-                    ? Payload.ofRecords(rest, before, state.log().startOffset() == before, release)
-                    : Payload.ofProducers(rest);
-        } catch (IOException e) {
-            release.run();
-            LOG.warn("{}: node {} sent data that cannot be used: {}", replica, from.node(), e.getMessage());
-            // Unless the leader announces itself again, another one is elected.
-            happen(new Event.Disconnected(from));
-            return;
-        }
-        happen(new Event.Heard(from, message), payload);
-        if (state.log().endOffset() == before) {
-            // No batch was taken.
-            release.run();
-        }
     }
 
     // The log.
@@ -442,6 +339,10 @@ final class ReplicaDriver {
         lane.wakeAtEndOfRound(log.submit());
     }
 
+    ReplicaInbox inbox() {
+        return inbox;
+    }
+
     ReplicaStall stall() {
         return stall;
     }
@@ -473,14 +374,6 @@ final class ReplicaDriver {
 
     Members members() {
         return state.stored().members();
-    }
-
-    /** How far this learner has caught up with the leader. */
-    ReplicaStatus.CatchUpProgress progress() {
-        long end = log.endOffset();
-        long target = leaderWatermark == UNKNOWN ? end : Math.max(end, leaderWatermark);
-        return new ReplicaStatus.CatchUpProgress(
-                log.startOffset(), end, target, log.segments().sizeInBytes());
     }
 
     /**
@@ -549,46 +442,12 @@ final class ReplicaDriver {
 
     /** Handles the loss of another node, which has fallen silent or whose process has ended. */
     void lost(FailoverLog.Loss of, long nowNs) {
-        loseLeader(of);
+        inbox.loseLeader(of);
         leader.lostNode();
         if (state.role() instanceof Leading) {
             wantTick();
         }
         tick(nowNs);
-    }
-
-    /** Gives up the leader, if it is on the node that was lost. */
-    void loseLeader(FailoverLog.Loss of) {
-        if (noteLoss(of)) {
-            happen(new Event.LeaderLost());
-        }
-    }
-
-    private boolean noteLoss(FailoverLog.Loss of) {
-        boolean isOfLeader =
-                state.leader().filter(followed -> followed.node() == of.node()).isPresent();
-        if (isOfLeader) {
-            loss = of;
-        }
-        return isOfLeader;
-    }
-
-    void connected(int node) {
-        members().all().stream()
-                .filter(member -> member.node() == node)
-                .forEach(member -> happen(new Event.Connected(member)));
-    }
-
-    /**
-     * Handles the end of a connection from another node. After an outage it may be one that this node's leader has replaced long
-     * ago. That leader has no reason to announce itself again, so its follower asks for that.
-     */
-    void disconnected(int node) {
-        Optional<ReplicaId> followed = state.leader().filter(known -> known.node() == node && state.isSettled());
-        members().all().stream()
-                .filter(member -> member.node() == node)
-                .forEach(member -> happen(new Event.Disconnected(member)));
-        followed.ifPresent(known -> happen(new Event.Connected(known)));
     }
 
     ReplicaState state() {
@@ -618,13 +477,14 @@ final class ReplicaDriver {
     }
 
     /** Publishes the replica's leadership and progress to other threads. */
-    private void show() {
+    void show() {
         int epoch = state.stored().currentEpoch();
         boolean settled = state.isSettled();
         if (settled) {
             watch.rest();
-            loss = state.role() instanceof Leading ? loss : null;
-            handingOver = state.role() instanceof Leading ? handingOver : null;
+            if (!(state.role() instanceof Leading)) {
+                inbox.forgetLastLeader();
+            }
         }
         if (stopped == null && (!settled || state.role() instanceof Leading || space.isWaiting())) {
             wantTick();
@@ -634,7 +494,6 @@ final class ReplicaDriver {
                 state.role() instanceof Leading
                         ? new Leadership(environment.nodeId(), epoch, leads)
                         : new Leadership(state.leader().map(ReplicaId::node).orElse(-1), epoch, false),
-                // Not the synced offset: under load that of the slowest disk is always behind the watermark.
-                leads || settled && state.log().endOffset() >= leaderWatermark);
+                leads || (settled && inbox.hasReachedLeader()));
     }
 }

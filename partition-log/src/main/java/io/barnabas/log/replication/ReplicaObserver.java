@@ -85,6 +85,6 @@ record ReplicaObserver(LocalReplica replica, ReplicaEnvironment environment) imp
                                 .members()
                                 .isVoter(running.state().self())
                 ? Optional.empty()
-                : Optional.of(running.progress());
+                : Optional.of(running.inbox().progress());
     }
 }
