@@ -25,6 +25,7 @@ import org.apache.kafka.clients.admin.ProducerState;
 import org.apache.kafka.clients.admin.TransactionDescription;
 import org.apache.kafka.clients.admin.TransactionState;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.errors.TransactionalIdNotFoundException;
 import org.apache.kafka.common.message.EndTxnRequestData;
 import org.apache.kafka.common.message.EndTxnResponseData;
@@ -170,14 +171,30 @@ final class TransactionAbortCommand implements Runnable {
         open.forEach((partition, state) -> {
             // Also after a question, during which the producer may have begun a live transaction.
             requireNoOwner(admin, partition, in.producer);
-            cluster.get(admin.abortTransaction(new AbortTransactionSpec(
-                            partition,
-                            state.producerId(),
-                            (short) state.producerEpoch(),
-                            state.coordinatorEpoch().orElse(0)))
-                    .all());
+            writeAbortMarker(admin, partition, state);
             report.messages().println("Aborted " + describe(partition, state));
         });
+    }
+
+    private void writeAbortMarker(Admin admin, TopicPartition partition, ProducerState state) {
+        AbortTransactionSpec marker = new AbortTransactionSpec(
+                partition,
+                state.producerId(),
+                (short) state.producerEpoch(),
+                state.coordinatorEpoch().orElse(0));
+        try {
+            cluster.get(admin.abortTransaction(marker).all());
+        } catch (CommandFailedException e) {
+            if (!e.isCausedBy(PolicyViolationException.class)) {
+                throw e;
+            }
+            String name = PartitionRef.name(partition);
+            throw new CommandFailedException(
+                    "not aborted: the replicas of " + name
+                            + " differ, so the transaction may have committed on one of them; run 'barnabas partition verify "
+                            + name + "'",
+                    e);
+        }
     }
 
     private static String describe(TopicPartition partition, ProducerState state) {

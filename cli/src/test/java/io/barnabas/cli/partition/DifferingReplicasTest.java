@@ -2,6 +2,7 @@ package io.barnabas.cli.partition;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.barnabas.cli.Run;
@@ -29,10 +30,13 @@ import java.util.concurrent.Future;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
+import org.apache.kafka.clients.admin.AbortTransactionSpec;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -58,6 +62,7 @@ class DifferingReplicasTest {
                 assertThat(awaitOutput("partition verify orders", "nodes 1, 2").out())
                         .containsPattern("anna +2 +0 +wrong")
                         .containsPattern("anna +3 +0 +right");
+                refuseAbort();
                 keepFindingWhileOnlyEqualReplicasRun();
                 repairUnderLoad();
                 assertThat(run("status").out()).doesNotContain(FINDING);
@@ -105,6 +110,14 @@ class DifferingReplicasTest {
                     segment,
                     batch.putInt(BatchHeader.ATTRIBUTES_AT - Integer.BYTES, (int) crc.getValue())
                             .array());
+        }
+    }
+
+    private void refuseAbort() {
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrap()))) {
+            AbortTransactionSpec marker = new AbortTransactionSpec(new TopicPartition("orders", 0), 1, (short) 0, 0);
+            assertThatThrownBy(() -> admin.abortTransaction(marker).all().get())
+                    .hasCauseInstanceOf(PolicyViolationException.class);
         }
     }
 

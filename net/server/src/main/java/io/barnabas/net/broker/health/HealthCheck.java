@@ -77,7 +77,7 @@ public final class HealthCheck {
                 .thenApply(seen -> access.allowsCluster(Operation.DESCRIBE)
                         ? NetworkFindings.addTo(HealthRule.verdict(seen.cluster()), broker.network())
                                 .with(DeletionHoldFindings.of(broker.quorum().image()))
-                                .with(TransactionFindings.of(seen.hanging()))
+                                .with(TransactionFindings.of(seen.hanging(), seen.ofFeatures()))
                                 .with(seen.ofFeatures())
                                 .with(otherHistories())
                         : HealthRule.verdict(

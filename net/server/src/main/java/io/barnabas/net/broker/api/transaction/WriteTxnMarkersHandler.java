@@ -8,6 +8,7 @@ import io.barnabas.net.broker.KafkaErrors;
 import io.barnabas.net.broker.api.Partitions;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
+import io.barnabas.net.common.rules.DifferingReplicas;
 import io.barnabas.net.common.security.access.Access;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,9 +34,11 @@ public final class WriteTxnMarkersHandler
     /** The version of transactions in which each has an epoch of its own (KIP-890). */
     private static final int TRANSACTIONS_WITH_EPOCHS = 2;
 
+    private final Broker broker;
     private final Partitions partitions;
 
     public WriteTxnMarkersHandler(Broker broker) {
+        this.broker = broker;
         this.partitions = new Partitions(broker);
     }
 
@@ -73,6 +76,10 @@ public final class WriteTxnMarkersHandler
         return switch (partitions.leader(Access.OPEN, Operation.WRITE, Uuid.ZERO_UUID, topic, partition, -1)) {
             case Partitions.Lookup.Not not -> CompletableFuture.completedFuture(not.error());
             case Partitions.Lookup.View _ -> CompletableFuture.completedFuture(Errors.INVALID_TOPIC_EXCEPTION);
+            // The leader may only have missed the marker of a transaction that has committed.
+            case Partitions.Lookup.Led led
+            when DifferingReplicas.of(broker.quorum().image(), led.replica().partitionId())
+                    .isPresent() -> CompletableFuture.completedFuture(Errors.POLICY_VIOLATION);
             case Partitions.Lookup.Led led ->
                 led.replica()
                         .endTransaction(end)
