@@ -363,7 +363,7 @@ class CommittedTruncationTest {
     }
 
     /** Sends the first batch of a transaction, which waits for the coordinator's answer. */
-    private static CompletableFuture<AppendOutcome> transact(
+    static CompletableFuture<AppendOutcome> transact(
             PartitionReplica leader, long producer, CompletableFuture<Optional<AppendOutcome.Refused>> answer) {
         ProducerContext context = new ProducerContext() {
             @Override
@@ -379,7 +379,7 @@ class CommittedTruncationTest {
         return leader.append(Batches.transactional(producer, 0, 0, "value"), Acks.MAJORITY, context, () -> {});
     }
 
-    private static AppendOutcome end(PartitionReplica leader, long producer, boolean commits) throws Exception {
+    static AppendOutcome end(PartitionReplica leader, long producer, boolean commits) throws Exception {
         return leader.endTransaction(new TransactionEnd(producer, (short) 1, commits, 1, TransactionEnd.ToldBy.EPOCH))
                 .get();
     }

@@ -10,13 +10,18 @@ import io.barnabas.log.inspect.LogVerifier;
 import io.barnabas.log.inspect.ReplicaPaths;
 import io.barnabas.log.rules.DigestPage;
 import io.barnabas.log.rules.LogConfig;
+import io.barnabas.log.segment.DiskFaults;
+import io.barnabas.log.segment.SegmentFiles;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -123,6 +128,39 @@ class ScrubTest {
             assertThatThrownBy(() -> digests.read(new DigestPage.Query(0, end, DigestPage.Detail.DIGEST), false))
                     .hasMessageContaining("CRC");
             assertThat(replica.status().failure()).isPresent();
+        }
+    }
+
+    @Test
+    void aMarkerThatIsWrittenAndNotSyncedDoesNotLookLikeAStuckTransaction() throws Exception {
+        DiskFaults faults = new DiskFaults();
+        try (LocalHosts hosts =
+                new LocalHosts(directory, 3, FlushMode.SYNC, id -> id == 3 ? faults : SegmentFiles.direct())) {
+            UUID group = hosts.create("t", LogConfig.DEFAULT);
+            PartitionReplica leader = hosts.leader(group);
+            ComparableReplica follower = hosts.host(3).comparable(group);
+            Callable<DigestPage.State> state =
+                    () -> follower.read(DigestPage.Query.STATE, false).state();
+            faults.holdSyncs();
+            try {
+                CommittedTruncationTest.transact(leader, 7, CompletableFuture.completedFuture(Optional.empty()))
+                        .get();
+                await().atMost(LONG).until(() -> faults.heldSyncs() > 0);
+                CommittedTruncationTest.end(leader, 7, true);
+                await().atMost(LONG).until(state, now -> now.highWatermark() == 2);
+
+                DigestPage.State written = await().atMost(LONG)
+                        .until(
+                                () -> {
+                                    DigestPage.State now = state.call();
+                                    faults.releaseHeldSyncs();
+                                    return now;
+                                },
+                                now -> now.writtenOffset() == 2);
+                assertThat(written.lastStableOffset()).isEqualTo(2);
+            } finally {
+                faults.releaseSyncs();
+            }
         }
     }
 

@@ -27,6 +27,7 @@ public final class DiskFaults extends ForwardingFiles {
     private boolean holding;
     private volatile Predicate<Path> heldFiles = file -> true;
     private int held;
+    private int releases;
     private volatile boolean holdsReads;
 
     public DiskFaults() {
@@ -97,6 +98,12 @@ public final class DiskFaults extends ForwardingFiles {
         notifyAll();
     }
 
+    /** Lets the syncs that wait now continue. Later ones wait again. */
+    public synchronized void releaseHeldSyncs() {
+        releases++;
+        notifyAll();
+    }
+
     /** Syncs that wait now. */
     public synchronized int heldSyncs() {
         return held;
@@ -114,8 +121,9 @@ public final class DiskFaults extends ForwardingFiles {
 
     private synchronized void waitWhileHeld() throws IOException {
         held++;
+        int before = releases;
         try {
-            while (holding) {
+            while (holding && releases == before) {
                 wait();
             }
         } catch (InterruptedException e) {
