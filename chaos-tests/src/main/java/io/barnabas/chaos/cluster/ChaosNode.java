@@ -109,7 +109,7 @@ public final class ChaosNode {
         }
     }
 
-    boolean wasStarted() {
+    public boolean wasStarted() {
         return process.isPresent();
     }
 

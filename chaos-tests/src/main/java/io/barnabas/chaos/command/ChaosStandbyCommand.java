@@ -1,6 +1,6 @@
 package io.barnabas.chaos.command;
 
-import io.barnabas.chaos.rules.standby.LagFigures;
+import io.barnabas.chaos.rules.checkpoint.LagFigures;
 import io.barnabas.chaos.run.standby.StandbyRun;
 import io.barnabas.cli.shared.Durations;
 import io.barnabas.cli.shared.Output;

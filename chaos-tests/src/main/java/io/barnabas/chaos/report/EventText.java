@@ -34,6 +34,7 @@ final class EventText {
                 turn.scenario().isEmpty() ? "no more faults" : "scenario " + turn.scenario() + " starts";
             case Event.FaultBegin fault -> "fault " + fault.fault() + ": " + fault.kind() + " " + fault.targets();
             case Event.FaultEnd fault -> "fault " + fault.fault() + " is healed";
+            case Event.Noted noted -> noted.fact().toString();
         };
     }
 

@@ -6,9 +6,7 @@ import io.barnabas.chaos.rules.check.ConsumedOnce;
 import io.barnabas.chaos.rules.check.DeliveredOnce;
 import io.barnabas.chaos.rules.check.DeliveredPromptly;
 import io.barnabas.chaos.rules.check.DeliveriesCounted;
-import io.barnabas.chaos.rules.check.Examination;
 import io.barnabas.chaos.rules.check.HighWatermarkForward;
-import io.barnabas.chaos.rules.check.Judgement;
 import io.barnabas.chaos.rules.check.LeaderAcksKept;
 import io.barnabas.chaos.rules.check.LeadersStay;
 import io.barnabas.chaos.rules.check.ListedOffsets;
@@ -28,7 +26,14 @@ import io.barnabas.chaos.rules.check.ServiceResumes;
 import io.barnabas.chaos.rules.check.TakenByOne;
 import io.barnabas.chaos.rules.check.TakenUntilDone;
 import io.barnabas.chaos.rules.check.TransactionsWhole;
-import io.barnabas.chaos.rules.check.Unavailability;
+import io.barnabas.chaos.rules.checkpoint.Checkpoints;
+import io.barnabas.chaos.rules.checkpoint.CopiesEqual;
+import io.barnabas.chaos.rules.checkpoint.GroupsContinue;
+import io.barnabas.chaos.rules.checkpoint.IdsUnique;
+import io.barnabas.chaos.rules.checkpoint.LagNotUnderstated;
+import io.barnabas.chaos.rules.checkpoint.LastCopyKept;
+import io.barnabas.chaos.rules.checkpoint.OnlyLostRecordsSaved;
+import io.barnabas.chaos.rules.checkpoint.ReportsAreTrue;
 import io.barnabas.chaos.rules.history.History;
 import io.barnabas.chaos.rules.linear.LinearRegisters;
 import io.barnabas.chaos.rules.linear.LinearTopics;
@@ -36,7 +41,7 @@ import io.barnabas.chaos.rules.plan.Scenarios;
 import java.time.Duration;
 import java.util.List;
 
-/** The list of all checkers. */
+/** The list of all checkers, which judges every kind of run. */
 public final class Promises {
 
     /** A partition that accepts no records for longer counts as unavailable. */
@@ -49,14 +54,7 @@ public final class Promises {
 
     /** Checks all promises against a history. */
     public static Report examine(History history) {
-        return Examination.of(history, all(GRACE_NS, MAX_STEPS), new Unavailability(UNAVAILABLE_NS));
-    }
-
-    /** As {@link #examine}, without the promises that the history has not tried. */
-    public static List<Judgement> tried(History history) {
-        return examine(history).judgements().stream()
-                .filter(judgement -> judgement.checked() > 0 || !judgement.passed())
-                .toList();
+        return Checkpoints.examine(history, () -> all(GRACE_NS, MAX_STEPS), UNAVAILABLE_NS);
     }
 
     /**
@@ -92,6 +90,13 @@ public final class Promises {
                 new ServiceResumes(),
                 new LeadersStay(),
                 new LinearRegisters(maxSteps),
-                new LinearTopics(maxSteps));
+                new LinearTopics(maxSteps),
+                new LastCopyKept(),
+                new IdsUnique(),
+                new ReportsAreTrue(),
+                new CopiesEqual(),
+                new GroupsContinue(),
+                new OnlyLostRecordsSaved(),
+                new LagNotUnderstated());
     }
 }

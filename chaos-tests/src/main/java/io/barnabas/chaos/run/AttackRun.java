@@ -5,12 +5,11 @@ import io.barnabas.chaos.attack.Newcomers;
 import io.barnabas.chaos.attack.Target;
 import io.barnabas.chaos.cluster.ChaosCluster;
 import io.barnabas.chaos.cluster.ChaosNode;
-import io.barnabas.chaos.cluster.NodeLogs;
 import io.barnabas.chaos.rules.Promises;
-import io.barnabas.chaos.rules.check.Judgement;
 import io.barnabas.chaos.rules.check.Report;
 import io.barnabas.chaos.rules.history.Replay;
 import io.barnabas.chaos.rules.timeline.LongestWaits;
+import io.barnabas.chaos.run.load.Inspections;
 import io.barnabas.chaos.run.load.Journal;
 import io.barnabas.chaos.run.load.LoadContext;
 import io.barnabas.chaos.run.load.Recorder;
@@ -18,7 +17,6 @@ import io.barnabas.chaos.run.load.SteadyLoad;
 import io.barnabas.chaos.run.load.Workloads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -125,28 +123,26 @@ public final class AttackRun {
     public Outcome run() throws InterruptedException {
         Path file = ChaosRun.journal(options.directory());
         boolean disks = options.attacks().stream().anyMatch(Attack::needsDisks);
-        Judgement internalErrors;
-        try {
-            Files.createDirectories(options.directory());
-            try (Journal journal = new Journal(file);
-                    ChaosCluster cluster = ChaosCluster.start(
-                            new ChaosCluster.Options(
-                                    options.home(),
-                                    options.directory(),
-                                    NODES,
-                                    0,
-                                    false,
-                                    disks ? DISK_MB : 0,
-                                    nodeSettings(),
-                                    Optional.empty(),
-                                    _ -> Map.of()),
-                            tell)) {
-                tell.accept(NODES + " nodes serve: " + cluster.description());
-                Recorder recorder = new Recorder(System::nanoTime, journal);
-                recorder.started("attacks", SEED, NODES, System.currentTimeMillis());
-                runOn(cluster, recorder);
-                internalErrors = NodeLogs.internalErrors(List.of(cluster));
-            }
+
+        try (Journal journal = new Journal(file);
+                ChaosCluster cluster = ChaosCluster.start(
+                        new ChaosCluster.Options(
+                                options.home(),
+                                options.directory(),
+                                NODES,
+                                0,
+                                false,
+                                disks ? DISK_MB : 0,
+                                nodeSettings(),
+                                Optional.empty(),
+                                _ -> Map.of()),
+                        tell)) {
+            tell.accept(NODES + " nodes serve: " + cluster.description());
+            Recorder recorder = new Recorder(System::nanoTime, journal);
+            recorder.started("attacks", SEED, NODES, System.currentTimeMillis());
+            runOn(cluster, recorder);
+            Inspections.finish(
+                    List.of(cluster), recovered ? List.of() : List.of("the cluster did not recover"), recorder);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write " + file, e);
         }
@@ -155,7 +151,7 @@ public final class AttackRun {
         List<Harm> harms = done.stream()
                 .map(one -> new Harm(one.attack(), one.ended(), waits.of(one.attack()), one.newcomerNs(), one.effect()))
                 .toList();
-        return new Outcome(harms, Promises.examine(Journal.of(file)).with(List.of(internalErrors)), recovered);
+        return new Outcome(harms, Promises.examine(Journal.of(file)), recovered);
     }
 
     /**

@@ -77,8 +77,8 @@ final class Campaign {
     }
 
     /** Returns the result of the check that {@link #run} has injected a fault of each scenario. */
-    Judgement judgement() {
-        return faults.judgement();
+    Judgement judgement(List<String> named) {
+        return faults.judgement(named);
     }
 
     /**

@@ -3,7 +3,6 @@ package io.barnabas.chaos.run;
 import io.barnabas.chaos.bucket.S3Server;
 import io.barnabas.chaos.cluster.ChaosCluster;
 import io.barnabas.chaos.cluster.NodeClock;
-import io.barnabas.chaos.cluster.NodeLogs;
 import io.barnabas.chaos.rules.Promises;
 import io.barnabas.chaos.rules.check.Judgement;
 import io.barnabas.chaos.rules.check.Report;
@@ -16,16 +15,15 @@ import io.barnabas.chaos.rules.plan.Schedule;
 import io.barnabas.chaos.run.load.BacklogLoad;
 import io.barnabas.chaos.run.load.DelayedLoad;
 import io.barnabas.chaos.run.load.HealthPoller;
+import io.barnabas.chaos.run.load.Inspections;
 import io.barnabas.chaos.run.load.Journal;
 import io.barnabas.chaos.run.load.LoadContext;
 import io.barnabas.chaos.run.load.ProbeLoad;
 import io.barnabas.chaos.run.load.Recorder;
-import io.barnabas.chaos.run.load.ReplicaComparison;
 import io.barnabas.chaos.run.load.Workload;
 import io.barnabas.chaos.run.load.Workloads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -70,7 +68,7 @@ public final class ChaosRun {
      * @param directory the directory for the journal and the nodes, which is created
      * @param name the name of the scenario or scenarios, for the journal
      * @param scenarios one or more
-     * @param preferred those of them that get a turn first, when the time does not suffice for all
+     * @param preferred those of them that the user has named, which get a turn first and fail the run without one
      * @param duration the duration of the plan, including the pauses between faults
      * @param settings node settings in addition to those that the workloads need
      * @param namespaces whether to try to give each node its own network namespace
@@ -121,7 +119,7 @@ public final class ChaosRun {
     private final Consumer<String> tell;
     private final List<String> troubles = new ArrayList<>();
 
-    /** The results of the checks that do not use the journal. */
+    /** The results of the checks that single scenarios make on the running cluster. */
     private final List<Judgement> judgements = new ArrayList<>();
 
     private boolean recovered = true;
@@ -146,7 +144,7 @@ public final class ChaosRun {
     public Outcome run() {
         Path file = journal(options.directory());
         Plan plan;
-        try (Journal journal = open(file);
+        try (Journal journal = new Journal(file);
                 Bucket bucket = needs(Fault.Needs.BUCKET)
                         ? Bucket.start(options.directory().resolve("bucket"), options.nodes() + 1, options.seed())
                         : null;
@@ -159,14 +157,18 @@ public final class ChaosRun {
             Recorder recorder = new Recorder(System::nanoTime, journal, figures);
             recorder.started(options.name(), options.seed(), options.nodes(), System.currentTimeMillis());
             runOn(cluster, Optional.ofNullable(bucket), plan, recorder, figures);
-            judgements.add(NodeLogs.internalErrors(List.of(cluster)));
+            judgements.forEach(judgement -> recorder.note(judgement.fact()));
+            Inspections.finish(
+                    List.of(cluster),
+                    recovered ? List.of() : List.of("the cluster did not recover: " + String.join("; ", troubles)),
+                    recorder);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write " + file, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("the run was interrupted", e);
         }
-        return new Outcome(plan, Promises.examine(Journal.of(file)).with(judgements), file, troubles, recovered);
+        return new Outcome(plan, Promises.examine(Journal.of(file)), file, troubles, recovered);
     }
 
     private ChaosCluster.Options clusterOptions() {
@@ -202,11 +204,6 @@ public final class ChaosRun {
 
     private boolean testsClocks() {
         return needs(Fault.Needs.CLOCKS) && NodeClock.library().isPresent();
-    }
-
-    private static Journal open(Path file) throws IOException {
-        Files.createDirectories(file.getParent());
-        return new Journal(file);
     }
 
     private Map<String, String> nodeSettings() {
@@ -315,13 +312,14 @@ public final class ChaosRun {
                     ? Optional.of(new BalanceTrial(cluster, admin, victims, recorder, commentary))
                     : Optional.empty();
             balance.ifPresent(BalanceTrial::noteTopics);
-            Moves moves = new Moves(cluster, victims);
+            Moves moves = new Moves(cluster, victims, recorder);
             Nemesis nemesis = new Nemesis(cluster, recorder, victims, moves, trial, balance);
             workloads.forEach(Workload::start);
             Campaign campaign = new Campaign(plan, nemesis, victims, recorder, figures, commentary, probes);
             recovered = campaign.run();
-            judgements.add(campaign.judgement());
-            judgements.add(moves.successes());
+            judgements.add(campaign.judgement(
+                    options.preferred().stream().map(Scenario::name).toList()));
+
             moves.lostJournals().ifPresent(judgements::add);
             if (cluster.hasEarlierRelease()) {
                 UpgradeFinish finish = new UpgradeFinish(cluster, victims, nemesis, commentary);
@@ -341,7 +339,7 @@ public final class ChaosRun {
             commentary.say("reading all records back");
             afterwards(workloads, workload -> () -> workload.readBack(READING), commentary);
             if (recovered) {
-                judgements.add(ReplicaComparison.of(List.of(cluster)));
+                Inspections.compareReplicas(cluster, recorder);
             }
             if (trial.isPresent()) {
                 ClusterLoss loss = new ClusterLoss(cluster, bucket.orElseThrow(), commentary);

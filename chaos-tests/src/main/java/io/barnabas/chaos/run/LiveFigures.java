@@ -53,6 +53,7 @@ final class LiveFigures implements Consumer<Event> {
             case Event.RunStarted started -> {}
             case Event.TopicDeclared declared -> {}
             case Event.TurnBegin turn -> {}
+            case Event.Noted noted -> {}
         }
     }
 

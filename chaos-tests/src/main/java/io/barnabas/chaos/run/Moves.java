@@ -3,9 +3,10 @@ package io.barnabas.chaos.run;
 import io.barnabas.chaos.cluster.ChaosCluster;
 import io.barnabas.chaos.cluster.HostCommandException;
 import io.barnabas.chaos.rules.check.Findings;
+import io.barnabas.chaos.rules.check.Inspection;
 import io.barnabas.chaos.rules.check.Judgement;
 import io.barnabas.chaos.rules.check.Place;
-import io.barnabas.chaos.rules.check.Success;
+import io.barnabas.chaos.run.load.Recorder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -39,10 +40,11 @@ final class Moves {
 
     private final ChaosCluster cluster;
     private final Victims victims;
-    private final List<Success> successes = new ArrayList<>();
+    private final Recorder recorder;
     private final Findings lostJournals = new Findings("a node notices that its journal is lost");
 
-    Moves(ChaosCluster cluster, Victims victims) {
+    Moves(ChaosCluster cluster, Victims victims, Recorder recorder) {
+        this.recorder = recorder;
         this.cluster = cluster;
         this.victims = victims;
     }
@@ -239,15 +241,10 @@ final class Moves {
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
         for (Set<Integer> now = nodes.get(); !now.isEmpty(); now = nodes.get()) {
             if (isResult.test(now) || System.nanoTime() - deadline > 0) {
-                successes.add(new Success(command, isResult.test(now)));
+                recorder.note(Inspection.success(command, isResult.test(now)));
                 return;
             }
             LockSupport.parkNanos(POLL_NS);
         }
-    }
-
-    /** Returns the result of the confirmations of commands. */
-    Judgement successes() {
-        return Success.check(successes).judgement();
     }
 }

@@ -61,11 +61,18 @@ class ChaosCommandIT {
         Run run = runUntil(String.join(",", SCENARIOS), 120, one -> one.faults() > SCENARIOS.size());
 
         assertThat(run.lines().stream().filter(line -> line.startsWith("not tried")))
-                .as("all workloads did their part, and only the availability scenarios check waits")
+                .as("all workloads did their part, and only other scenarios check waits, commands and copies")
                 .satisfiesExactlyInAnyOrder(
                         line -> assertThat(line).contains("a new client is served"),
                         line -> assertThat(line).contains("service resumes"),
-                        line -> assertThat(line).contains("leadership does not move"));
+                        line -> assertThat(line).contains("leadership does not move"),
+                        line -> assertThat(line).contains("the last copy"),
+                        line -> assertThat(line).contains("second meaning"),
+                        line -> assertThat(line).contains("is confirmed"),
+                        line -> assertThat(line).contains("a current standby"),
+                        line -> assertThat(line).contains("after a failover"),
+                        line -> assertThat(line).contains("lost.TOPIC"),
+                        line -> assertThat(line).contains("its lag"));
         assertThat(run.faults()).as("faults that began").isGreaterThan(SCENARIOS.size());
 
         Ended replay = barnabas("chaos", "replay", "--journal", run.journal().toString());

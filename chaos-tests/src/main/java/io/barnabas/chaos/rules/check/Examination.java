@@ -19,10 +19,11 @@ public final class Examination {
      * @param unavailability a new instance, which observes the history too
      * @throws IllegalArgumentException when the events are not a valid history
      */
-    public static Report of(History history, List<? extends Checker> checkers, Unavailability unavailability) {
+    public static Report of(
+            History history, List<? extends Checker> checkers, Unavailability unavailability, Observer... others) {
         LogRecords log = new LogRecords();
         Counts counts = new Counts();
-        List<Observer> observers = new ArrayList<>();
+        List<Observer> observers = new ArrayList<>(List.of(others));
         observers.add(log);
         observers.addAll(checkers);
         observers.add(unavailability);

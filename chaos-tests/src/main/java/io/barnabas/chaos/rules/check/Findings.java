@@ -3,6 +3,7 @@ package io.barnabas.chaos.rules.check;
 import io.barnabas.chaos.rules.history.Event;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /** Collects a checker's findings. It counts all violations, and keeps the first {@value #KEPT}. */
 public final class Findings {
@@ -57,12 +58,13 @@ public final class Findings {
         figures.add(figure);
     }
 
-    /** Adds the result for a part of the run, with a prefix that names the part. */
-    public void add(String prefix, Judgement part) {
+    /** Adds the result for a part of the run, with a new text for each violation. */
+    public void add(Judgement part, Function<Judgement.Violation, String> text) {
         checked += part.checked();
         broken += part.broken() - part.violations().size();
-        part.violations().forEach(violation -> broken(prefix + violation.what(), violation.place(), violation.proof()));
-        part.undecided().forEach(why -> undecided(prefix + why));
+        part.violations().forEach(violation -> broken(text.apply(violation), violation.place(), violation.proof()));
+        part.undecided().forEach(this::undecided);
+        figures.addAll(part.figures());
     }
 
     /** Returns all findings. */

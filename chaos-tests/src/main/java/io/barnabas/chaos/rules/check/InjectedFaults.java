@@ -56,8 +56,8 @@ public final class InjectedFaults {
         return reasons.getOrDefault(scenario, "the run ended before its turn");
     }
 
-    /** Returns a judgement that is undecided if a scenario has had a turn, but no fault. */
-    public Judgement judgement() {
+    /** Returns a judgement that is undecided if a scenario has had a turn but no fault, or was named but had no turn. */
+    public Judgement judgement(List<String> named) {
         Findings findings = new Findings("each scenario injects a fault");
         findings.checked(injected.size());
         if (injected.isEmpty() || !scenariosWithoutFault().isEmpty()) {
@@ -65,6 +65,10 @@ public final class InjectedFaults {
                     + String.join(", ", scenariosWithoutFault())
                     + "; check the nodes' logs, and repeat the run with a longer --duration or on a less busy machine");
         }
+        plan.leftOut().stream()
+                .filter(line -> named.stream().anyMatch(name -> line.startsWith(name + " ")))
+                .forEach(line -> findings.undecided("no fault was injected in " + line
+                        + "; leave it out of --scenario, or give it the time or the host that it needs"));
         return findings.judgement();
     }
 }

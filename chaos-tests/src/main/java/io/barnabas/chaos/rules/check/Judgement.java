@@ -1,6 +1,7 @@
 package io.barnabas.chaos.rules.check;
 
 import io.barnabas.chaos.rules.history.Event;
+import io.barnabas.chaos.rules.history.Fact;
 import java.util.List;
 
 /**
@@ -30,6 +31,29 @@ public record Judgement(
     /** Creates a result without figures. */
     public Judgement(String promise, long checked, long broken, List<Violation> violations, List<String> undecided) {
         this(promise, checked, broken, violations, undecided, List.of());
+    }
+
+    public static Judgement of(Fact.Checked fact) {
+        return new Judgement(
+                fact.promise(),
+                fact.checked(),
+                fact.broken(),
+                fact.violations().stream()
+                        .map(what -> new Violation(fact.promise(), what, Place.of("cluster"), List.of()))
+                        .toList(),
+                fact.undecided(),
+                fact.figures());
+    }
+
+    /** Returns this result for the journal. */
+    public Fact.Checked fact() {
+        return new Fact.Checked(
+                promise,
+                checked,
+                broken,
+                violations.stream().map(Violation::what).toList(),
+                undecided,
+                figures);
     }
 
     /** Returns whether there is no violation and nothing undecided. */

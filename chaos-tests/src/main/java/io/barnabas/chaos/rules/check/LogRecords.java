@@ -3,6 +3,7 @@ package io.barnabas.chaos.rules.check;
 import io.barnabas.chaos.rules.history.Answer;
 import io.barnabas.chaos.rules.history.Call;
 import io.barnabas.chaos.rules.history.Event;
+import io.barnabas.chaos.rules.history.Fact;
 import io.barnabas.chaos.rules.history.Observer;
 import io.barnabas.chaos.rules.history.Operation;
 import io.barnabas.chaos.rules.history.Records;
@@ -33,6 +34,13 @@ public final class LogRecords implements Observer {
     @Override
     public void declared(Event.TopicDeclared topic) {
         topics.put(topic.topic(), topic);
+    }
+
+    @Override
+    public void noted(Event.Noted noted) {
+        if (noted.fact() instanceof Fact.Position last) {
+            transactions.isAt(new Call.Committed(last.group(), last.partition()), last.offset());
+        }
     }
 
     @Override

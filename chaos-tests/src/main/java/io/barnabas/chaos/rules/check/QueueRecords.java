@@ -93,18 +93,24 @@ final class QueueRecords {
 
     private final Map<Item, List<Holding>> holdings = new LinkedHashMap<>();
     private final Set<Queue> queues = new HashSet<>();
+    private final Set<Item> implicitlyAccepted = new HashSet<>();
 
     void taken(Operation operation, Call.Take take, Answer.Taken taken) {
         queues.add(new Queue(take.group(), take.partition()));
         for (int i = 0; i < taken.records().size(); i++) {
-            holdings.computeIfAbsent(
-                            new Item(
-                                    take.group(),
-                                    take.partition(),
-                                    taken.records().offset(i)),
-                            item -> new ArrayList<>())
-                    .add(new Holding(operation, taken.deliveries().get(i)));
+            Item item = new Item(take.group(), take.partition(), taken.records().offset(i));
+            if (taken.deliveries().isEmpty()) {
+                implicitlyAccepted.add(item);
+            } else {
+                holdings.computeIfAbsent(item, _ -> new ArrayList<>())
+                        .add(new Holding(operation, taken.deliveries().get(i)));
+            }
         }
+    }
+
+    boolean isAccepted(Item item) {
+        return implicitlyAccepted.contains(item)
+                || holdings.getOrDefault(item, List.of()).stream().anyMatch(Holding::isAccepted);
     }
 
     void finishes(Event.Invocation invocation, Call.Finish finish) {

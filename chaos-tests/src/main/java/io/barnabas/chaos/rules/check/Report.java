@@ -2,7 +2,6 @@ package io.barnabas.chaos.rules.check;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Stream;
 
 /**
  * The outcome of a run.
@@ -20,14 +19,11 @@ public record Report(
         judgements = List.copyOf(judgements);
     }
 
-    /** Returns this report with more judgements. */
-    public Report with(List<Judgement> more) {
-        return new Report(
-                operations,
-                failed,
-                unknown,
-                Stream.concat(judgements.stream(), more.stream()).toList(),
-                unavailability);
+    /** Returns the judgements of the promises that the run has tried. */
+    public List<Judgement> tried() {
+        return judgements.stream()
+                .filter(judgement -> judgement.checked() > 0 || !judgement.passed())
+                .toList();
     }
 
     /** Returns whether every promise was kept, and nothing is undecided. */

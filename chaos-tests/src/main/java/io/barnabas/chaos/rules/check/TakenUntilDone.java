@@ -22,11 +22,12 @@ public final class TakenUntilDone implements Checker {
         for (QueueRecords.Queue queue : log.queues().queues()) {
             PartitionRecords partition = log.partition(queue.partition());
             partition.acknowledged().forEach((offset, entry) -> {
-                if (log.sent().acks(entry - 1) == Call.Acks.ALL) {
+                boolean mayBeCompacted = partition.isCompacted() && log.sent().key(entry - 1) != Call.Send.NO_KEY;
+                if (log.sent().acks(entry - 1) == Call.Acks.ALL && !mayBeCompacted) {
                     findings.checked();
                     Item item = new Item(queue.group(), queue.partition(), offset);
                     List<Holding> holdings = log.queues().holdings().getOrDefault(item, List.of());
-                    if (holdings.stream().noneMatch(Holding::isAccepted)) {
+                    if (!log.queues().isAccepted(item)) {
                         findings.broken(
                                 item + " was forgotten: delivered " + holdings.size() + " times, and never accepted",
                                 item.place());

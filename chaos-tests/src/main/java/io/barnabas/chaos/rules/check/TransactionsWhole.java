@@ -22,7 +22,7 @@ public final class TransactionsWhole implements Checker {
         TransactionRecords transactions = log.transactions();
         long unread = 0;
         for (Ended transaction : transactions.ended()) {
-            if (transaction.call().commits()) {
+            if (transaction.call().commits() && !transaction.call().values().isEmpty()) {
                 findings.checked();
                 List<LastReading> readings = transactions.lastReadingsOf(transaction);
                 if (readings.isEmpty() || !readings.stream().allMatch(LastReading::isWhole)) {

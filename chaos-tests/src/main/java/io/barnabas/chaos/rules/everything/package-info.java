@@ -1,7 +1,4 @@
-/**
- * The rules of the scenario {@code everything}: {@link io.barnabas.chaos.rules.everything.RandomPlans} draws a plan, and
- * {@link io.barnabas.chaos.rules.everything.GeneralChecks} judges what was observed, without knowing the plan.
- */
+/** The plans of the scenario {@code everything}, which {@link io.barnabas.chaos.rules.everything.RandomPlans} draws. */
 @NullMarked
 package io.barnabas.chaos.rules.everything;
 

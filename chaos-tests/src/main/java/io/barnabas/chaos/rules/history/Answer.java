@@ -75,7 +75,8 @@ public sealed interface Answer {
     /**
      * The records that were delivered to a member of a share group, which may be none.
      *
-     * @param deliveries the delivery count of each record, including this delivery
+     * @param deliveries the delivery count of each record, including this delivery; empty for a member that accepts
+     *     all records implicitly
      */
     record Taken(
             @JsonProperty("node") int node,

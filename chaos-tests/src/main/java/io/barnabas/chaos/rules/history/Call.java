@@ -67,8 +67,8 @@ public sealed interface Call {
      * @param session the producer instance; a new session begins when the producer is created again
      * @param sequence grows with each send of the session to the partition, in the order of the calls
      * @param value a 64-bit fingerprint of the record's key and value, unique within a run
-     * @param key the record's key, or {@link #NO_KEY}; it matters only for compaction. Tombstones are not checked, so
-     *     they must not be sent to a partition with checked records.
+     * @param key the record's key, or {@link #NO_KEY}; it matters only for compaction. Compaction may also remove
+     *     a tombstone, so only a {@link Write} can be one.
      * @param idempotent whether the producer guarantees no duplicates and no reordering
      */
     record Send(
@@ -155,7 +155,7 @@ public sealed interface Call {
      * @param id the transactional id, which other producers may use before and after this one
      * @param commits whether a commit is requested. Otherwise the transaction is aborted, abandoned by its client, or
      *     fenced by another producer, and none of its records may ever be read as committed.
-     * @param values the values of its records; at least one
+     * @param values the values of its records; none if only its input is known
      * @param consumed the offsets that it commits as consumed
      */
     record EndTransaction(

@@ -14,7 +14,8 @@ import java.util.List;
     @JsonSubTypes.Type(value = Event.Completion.class, name = "complete"),
     @JsonSubTypes.Type(value = Event.TurnBegin.class, name = "turn"),
     @JsonSubTypes.Type(value = Event.FaultBegin.class, name = "fault"),
-    @JsonSubTypes.Type(value = Event.FaultEnd.class, name = "healed")
+    @JsonSubTypes.Type(value = Event.FaultEnd.class, name = "healed"),
+    @JsonSubTypes.Type(value = Event.Noted.class, name = "fact")
 })
 public sealed interface Event {
 
@@ -101,4 +102,9 @@ public sealed interface Event {
     record FaultEnd(
             @JsonProperty("t") long timeNs,
             @JsonProperty("fault") long fault) implements Event {}
+
+    /** An observation of the harness. */
+    record Noted(
+            @JsonProperty("t") long timeNs,
+            @JsonProperty("fact") Fact fact) implements Event {}
 }

@@ -1,9 +1,12 @@
 package io.barnabas.chaos.rules.history;
 
+import com.fasterxml.jackson.annotation.JsonAutoDetect;
+import com.fasterxml.jackson.annotation.PropertyAccessor;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.KeyDeserializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.ObjectWriter;
@@ -21,7 +24,10 @@ final class JournalFormat {
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
             .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
+            .setVisibility(PropertyAccessor.IS_GETTER, JsonAutoDetect.Visibility.NONE)
             .registerModule(new SimpleModule()
+                    .registerSubtypes(Fact.class.getPermittedSubclasses())
+                    .addKeyDeserializer(TopicPartition.class, new PartitionKeyReader())
                     .addSerializer(new PartitionWriter())
                     .addDeserializer(TopicPartition.class, new PartitionReader()));
 
@@ -59,6 +65,13 @@ final class JournalFormat {
             }
             return new TopicPartition(
                     text.substring(0, dash), _parseIntPrimitive(in, context, text.substring(dash + 1)));
+        }
+    }
+
+    private static final class PartitionKeyReader extends KeyDeserializer {
+        @Override
+        public Object deserializeKey(String key, DeserializationContext context) throws IOException {
+            return context.readTreeAsValue(context.getNodeFactory().textNode(key), TopicPartition.class);
         }
     }
 }

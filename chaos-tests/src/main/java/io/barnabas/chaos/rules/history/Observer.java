@@ -21,6 +21,9 @@ public interface Observer {
     /** Called when a fault is healed. */
     default void faultEnded(Event.FaultEnd fault) {}
 
+    /** Called for each fact. */
+    default void noted(Event.Noted noted) {}
+
     /** Called after the last event, with its time. The operations without a completion follow. */
     default void ended(long timeNs) {}
 }

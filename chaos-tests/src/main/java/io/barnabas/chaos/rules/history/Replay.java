@@ -39,6 +39,7 @@ public final class Replay {
         timeNs = event.timeNs();
         switch (event) {
             case Event.RunStarted started -> {}
+            case Event.Noted noted -> observers.forEach(o -> o.noted(noted));
             case Event.TopicDeclared topic -> observers.forEach(o -> o.declared(topic));
             case Event.Invocation invocation -> {
                 if (underWay.put(invocation.operation(), invocation) != null) {

@@ -1,9 +1,10 @@
 package io.barnabas.chaos.run.everything;
 
 import io.barnabas.chaos.rules.everything.Aging;
-import io.barnabas.chaos.rules.everything.Excuse;
-import io.barnabas.chaos.rules.everything.FinalState;
 import io.barnabas.chaos.rules.everything.PlanTopic;
+import io.barnabas.chaos.rules.history.Excuse;
+import io.barnabas.chaos.run.load.FactRecorder;
+import io.barnabas.chaos.run.load.LogReader;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,8 @@ import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.apache.kafka.common.serialization.StringSerializer;
 
 /** Copies the keys of a topic to another, and commits its offsets in the same transactions. */
 final class Application implements Clients.Client {
@@ -30,11 +33,23 @@ final class Application implements Clients.Client {
         this.topic = topic;
         this.offsetsRetention = aging.of(Aging.Scaled.OFFSETS_RETENTION_MINUTES);
         this.ledger = ledger;
-        this.producer = TopicWriter.producer(bootstrap, topic.copies(), "none");
+        this.producer = new KafkaProducer<>(
+                TopicWriter.settings(bootstrap, topic.copies(), "none"),
+                new StringSerializer(),
+                new ByteArraySerializer());
         this.consumer = LogReader.consumer(
-                bootstrap,
-                true,
-                Map.of("group.id", topic.copies(), "session.timeout.ms", 6_000, "heartbeat.interval.ms", 1_000));
+                Clients.settings(
+                        bootstrap,
+                        Map.of(
+                                "default.api.timeout.ms",
+                                Clients.CONSUMER_TIMEOUT_MS,
+                                "group.id",
+                                topic.copies(),
+                                "session.timeout.ms",
+                                6_000,
+                                "heartbeat.interval.ms",
+                                1_000)),
+                true);
     }
 
     static String name(PlanTopic topic) {
@@ -57,7 +72,7 @@ final class Application implements Clients.Client {
             producer.beginTransaction();
             for (ConsumerRecord<String, byte[]> record : input) {
                 var _ = producer.send(
-                        new ProducerRecord<>(topic.copies(), FinalState.COPY + record.key(), new byte[0]));
+                        new ProducerRecord<>(topic.copies(), FactRecorder.OUTPUT + record.key(), new byte[0]));
             }
             producer.sendOffsetsToTransaction(input.nextOffsets(), consumer.groupMetadata());
             producer.commitTransaction();

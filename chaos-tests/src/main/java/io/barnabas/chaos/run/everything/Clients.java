@@ -10,7 +10,6 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -45,6 +44,8 @@ final class Clients implements AutoCloseable {
         QUEUE_WORKER,
         END_OFFSET_READER
     }
+
+    static final int CONSUMER_TIMEOUT_MS = 15_000;
 
     private static final Duration RESTART_PAUSE = Duration.ofMillis(500);
     private static final Duration PROGRESS = Duration.ofSeconds(90);
@@ -100,9 +101,9 @@ final class Clients implements AutoCloseable {
                         () -> new Application(topic, plan.aging(), primary(), ledger)));
             }
             if (topic.has(PlanTopic.Feature.QUEUE)) {
-                Set<String> taken = ledger.taken(topic.name());
+
                 runners.add(
-                        new Runner(Role.QUEUE_WORKER, topic.queue(), () -> new QueueWorker(topic, primary(), taken)));
+                        new Runner(Role.QUEUE_WORKER, topic.queue(), () -> new QueueWorker(topic, primary(), ledger)));
             }
         }
         runners.add(new Runner(

@@ -3,8 +3,9 @@ package io.barnabas.chaos.run.everything;
 import io.barnabas.chaos.cluster.ChaosCluster;
 import io.barnabas.chaos.cluster.ChaosNode;
 import io.barnabas.chaos.cluster.ClusterPair;
-import io.barnabas.chaos.rules.everything.Observations;
+import io.barnabas.chaos.rules.history.Fact;
 import io.barnabas.chaos.run.Commentary;
+import io.barnabas.chaos.run.load.Recorder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,15 +20,16 @@ import java.util.function.Consumer;
 /** The cluster that the faults of a plan hit, and its standby if it has one. */
 record Clusters(Site first, Optional<Standby> standby, Path directory, Ledger ledger, Commentary commentary) {
 
-    static Clusters of(ChaosCluster cluster, Path directory, Consumer<String> tell) throws IOException {
-        Ledger ledger = new Ledger();
+    static Clusters of(ChaosCluster cluster, Path directory, Recorder recorder, Consumer<String> tell)
+            throws IOException {
+        Ledger ledger = new Ledger(recorder);
         Commentary commentary = new Commentary(tell, new ArrayList<>(), System.nanoTime());
         return new Clusters(
                 Site.of(cluster, directory, ledger, commentary), Optional.empty(), directory, ledger, commentary);
     }
 
-    static Clusters of(ClusterPair pair, Path directory, Consumer<String> tell) throws IOException {
-        Clusters one = of(pair.first(), directory, tell);
+    static Clusters of(ClusterPair pair, Path directory, Recorder recorder, Consumer<String> tell) throws IOException {
+        Clusters one = of(pair.first(), directory, recorder, tell);
         Site second = Site.of(pair.second(), directory.resolve(Standby.NAME), one.ledger, one.commentary);
         Standby standby = new Standby(pair, one.first, second, one.ledger);
         return new Clusters(one.first, Optional.of(standby), directory, one.ledger, one.commentary);
@@ -60,7 +62,7 @@ record Clusters(Site first, Optional<Standby> standby, Path directory, Ledger le
     }
 
     /** Counts the copies. The nodes stay frozen, since a replica that moves could be missed on both disks. */
-    Observations.Copies countCopies() {
+    Fact.Stored countCopies() {
         all().forEach(site -> site.cluster().nodes().forEach(ChaosNode::freeze));
         Set<String> elsewhere = new HashSet<>();
         for (Site site : all()) {
@@ -69,28 +71,25 @@ record Clusters(Site first, Optional<Standby> standby, Path directory, Ledger le
                 elsewhere.addAll(site.bucket().keys());
             }
         }
-        return new Observations.Copies(
+        return new Fact.Stored(
                 primary().disks().count(),
                 primary().bucket().keys(),
                 elsewhere,
                 first.disks().reduced(),
-                first.disks().destroyed());
+                first.disks().destroyed(),
+                producerIds(),
+                all().stream()
+                        .flatMap(site -> site.machines().crashesMs().stream())
+                        .toList());
     }
 
-    /** Returns the producer ids with which each key is stored, after {@link #countCopies}. */
-    Map<String, Set<Long>> producerIds() {
+    /** Returns the producer ids with which each key is stored, once the disks were read. */
+    private Map<String, Set<Long>> producerIds() {
         Map<String, Set<Long>> ids = new HashMap<>();
         all().forEach(site -> site.disks()
                 .producerIds()
                 .forEach((key, some) ->
                         ids.computeIfAbsent(key, _ -> new HashSet<>()).addAll(some)));
         return ids;
-    }
-
-    Observations.Processes processes() {
-        return all().stream()
-                .map(site -> site.machines().observed())
-                .reduce(Observations.Processes::and)
-                .orElseThrow();
     }
 }

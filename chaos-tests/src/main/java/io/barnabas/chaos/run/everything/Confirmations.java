@@ -1,6 +1,6 @@
 package io.barnabas.chaos.run.everything;
 
-import io.barnabas.chaos.rules.check.Success;
+import io.barnabas.chaos.rules.check.Inspection;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -64,7 +64,7 @@ final class Confirmations {
                     }
                     return isSeen;
                 })
-                .ifPresent(isSeen -> ledger.successes.add(new Success(command, isSeen)));
+                .ifPresent(isSeen -> ledger.note(Inspection.success(command, isSeen)));
     }
 
     /** Returns the nodes of each partition of some topics. */

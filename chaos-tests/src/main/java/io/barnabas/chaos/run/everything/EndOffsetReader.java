@@ -1,8 +1,8 @@
 package io.barnabas.chaos.run.everything;
 
-import io.barnabas.chaos.rules.everything.EndOffset;
 import io.barnabas.chaos.rules.everything.PlanTopic;
 import io.barnabas.chaos.rules.everything.RandomPlan;
+import io.barnabas.chaos.rules.history.Fact;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -37,11 +37,11 @@ final class EndOffsetReader implements Clients.Client {
     public void step() throws InterruptedException {
         long askedMs = ledger.nowMs();
         ListOffsetsResult answers =
-                admin.listOffsets(request, new ListOffsetsOptions().timeoutMs(EndOffset.TIMEOUT_MS));
+                admin.listOffsets(request, new ListOffsetsOptions().timeoutMs(Fact.EndOffset.TIMEOUT_MS));
         for (TopicPartition partition : request.keySet()) {
             try {
                 var end = answers.partitionResult(partition).get();
-                ledger.endOffsets.add(new EndOffset(partition, end.leaderEpoch().orElse(-1), end.offset(), askedMs));
+                ledger.note(new Fact.EndOffset(partition, end.leaderEpoch().orElse(-1), end.offset(), askedMs));
             } catch (ExecutionException e) {
                 // No answer is no wrong answer.
             }

@@ -1,26 +1,26 @@
 package io.barnabas.chaos.run.everything;
 
+import io.barnabas.chaos.rules.check.Inspection;
 import io.barnabas.chaos.rules.everything.Action;
-import io.barnabas.chaos.rules.everything.Answers;
-import io.barnabas.chaos.rules.everything.Excuse;
-import io.barnabas.chaos.rules.everything.FinalState;
 import io.barnabas.chaos.rules.everything.PlanTopic;
 import io.barnabas.chaos.rules.everything.RandomPlan;
-import io.barnabas.chaos.rules.everything.Write;
-import io.barnabas.chaos.run.load.ReplicaComparison;
+import io.barnabas.chaos.rules.history.Excuse;
+import io.barnabas.chaos.rules.history.Fact;
+import io.barnabas.chaos.rules.history.LogContent;
+import io.barnabas.chaos.rules.history.Write;
+import io.barnabas.chaos.run.load.Inspections;
+import io.barnabas.chaos.run.load.LogReader;
 import io.barnabas.net.Causes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
@@ -43,10 +43,8 @@ final class FinalReader {
     private final Ledger ledger;
     private final boolean isCommitted;
     private final Set<String> names;
-    private final Set<String> saved = new HashSet<>();
-    private final Map<TopicPartition, Long> positions = new HashMap<>();
     private final Map<Integer, String> schemas = new HashMap<>();
-    private final List<FinalState.Copy> copies = new ArrayList<>();
+
     private final List<String> failures = new ArrayList<>();
 
     FinalReader(RandomPlan plan, Clusters clusters, Topics topics) {
@@ -60,7 +58,7 @@ final class FinalReader {
                 .collect(Collectors.toSet());
     }
 
-    FinalState read(Clients clients) throws InterruptedException {
+    void read(Clients clients) throws InterruptedException {
         clients.setPaused(false);
         failures.addAll(clients.awaitProgress(Clients.Role.PRODUCER, Clients.Role.SCHEMA_WRITER));
         if (isCommitted && failures.isEmpty()) {
@@ -71,33 +69,37 @@ final class FinalReader {
                 Clients.Role.APPLICATION,
                 Clients.Role.SCHEMA_WRITER,
                 Clients.Role.END_OFFSET_READER);
-        Map<TopicPartition, Integer> inSync = Map.of();
-        try (LogReader reader = new LogReader(clusters.primary(), ledger, isCommitted)) {
-            try {
-                failures.addAll(new PassingClients(plan, clusters).writeToAll(names::contains));
-                readPositions(reader.admin());
-                readSaved();
-                failures.addAll(reader.read(names::contains, scheduled(), LogReader.TIMEOUT));
-                new Operations(plan, clusters).get(plan.topics().getFirst().name(), isCommitted);
-                readSchemas();
-                if (isCommitted) {
-                    awaitQueues(reader.records().keySet());
-                    readRestored();
-                    readStandby(reader);
-                }
-                compareReplicas();
-                inSync = reader.inSync(names::contains);
-            } catch (ExecutionException | KafkaException | IOException e) {
-                failures.add("a request fails: " + Causes.message(e));
+        try (LogReader reader = clusters.primary().reader(ledger, isCommitted)) {
+            failures.addAll(new PassingClients(plan, clusters).writeToAll(names::contains));
+            readPositions(reader.admin());
+            readSaved();
+            Map<TopicPartition, Long> ends = reader.ends(names::contains);
+            failures.addAll(reader.read(ends, scheduled(), LogReader.TIMEOUT));
+            new Operations(plan, clusters).get(plan.topics().getFirst().name(), isCommitted);
+            readSchemas();
+            Map<String, String> queues = plan.topicsWith(PlanTopic.Feature.QUEUE).stream()
+                    .collect(Collectors.toMap(PlanTopic::name, PlanTopic::queue));
+            if (isCommitted) {
+                awaitQueues(reader);
+                readRestored();
+                readStandby(reader, ends);
             }
-            return new FinalState(reader.records(), isCommitted, saved, positions, inSync, schemas, copies, failures);
+            compareReplicas();
+            // Records that could not be read are not known to be lost.
+            if (failures.isEmpty()) {
+                ledger.note(new Fact.FinalState(queues, reader.inSync(names::contains), schemas));
+                reader.note(LogContent.Role.PRIMARY, topic -> topic, ends);
+            }
+        } catch (ExecutionException | KafkaException | IOException e) {
+            failures.add("a request fails: " + Causes.message(e));
         }
+        ledger.note(Inspection.REPORTS.found(1, failures));
     }
 
     /** The manual warns that a replica on an old copy of its disk may use offsets again, without being detected. */
     private void compareReplicas() throws InterruptedException {
         if (ledger.excuses.stream().noneMatch(excuse -> excuse.kind() == Excuse.Kind.OUTDATED_DISK)) {
-            ledger.judgements.add(ReplicaComparison.of(List.of(clusters.first().cluster())));
+            Inspections.compareReplicas(clusters.first().cluster(), ledger.recorder());
         }
     }
 
@@ -106,37 +108,37 @@ final class FinalReader {
             admin.listConsumerGroupOffsets(topic.copies(), new ListConsumerGroupOffsetsOptions().requireStable(true))
                     .partitionsToOffsetAndMetadata()
                     .get()
-                    .forEach((partition, offset) -> positions.put(partition, offset.offset()));
+                    .forEach((partition, offset) ->
+                            ledger.note(new Fact.Position(topic.copies(), partition, offset.offset())));
         }
     }
 
     private void readSaved() throws InterruptedException, ExecutionException {
         if (clusters.hasFailedOver()) {
-            try (LogReader reader = new LogReader(clusters.first(), ledger, false)) {
-                failures.addAll(reader.read(topic -> topic.startsWith("lost."), Set.of(), LogReader.TIMEOUT));
-                saved.addAll(reader.records().keySet());
+            try (LogReader reader = clusters.first().reader(ledger, false)) {
+                failures.addAll(reader.readSaved());
             }
         }
     }
 
-    /** Returns the keys of the scheduled records that must still arrive. */
-    private Set<String> scheduled() {
-        return keysWithoutExcuse(write -> !write.hasOffset() && !saved.contains(write.key()));
+    /** Returns the scheduled records that must still arrive. */
+    private List<Write> scheduled() {
+        Set<Long> saved = ledger.facts().numbers(LogContent.Role.SAVED);
+        return withoutExcuse(write -> write.isCommitted() && !write.hasOffset() && !saved.contains(write.number()));
     }
 
-    private Set<String> keysWithoutExcuse(Predicate<Write> selected) {
+    private List<Write> withoutExcuse(Predicate<Write> selected) {
         topics.noteExpiry();
         Set<String> reduced = clusters.first().disks().reduced();
-        return ledger.writes.stream()
-                .filter(write -> !write.isAborted() && selected.test(write))
+        return ledger.facts().writes().stream()
+                .filter(write -> !write.isRow() && selected.test(write))
                 .filter(write -> ledger.excuses.stream().noneMatch(excuse -> excuse.allowsLossOf(write, reduced)))
-                .map(Write::key)
-                .collect(Collectors.toSet());
+                .toList();
     }
 
     private void readSchemas() throws IOException, InterruptedException {
         try (Registry registry = new Registry(clusters.primary().cluster())) {
-            for (Answers.Registration registration : ledger.registrations) {
+            for (Fact.Registration registration : ledger.facts().all(Fact.Registration.class)) {
                 find(registry, registration.id()).ifPresent(schema -> schemas.put(registration.id(), schema));
             }
         }
@@ -155,11 +157,14 @@ final class FinalReader {
         }
     }
 
-    private void awaitQueues(Set<String> read) throws InterruptedException {
+    private void awaitQueues(LogReader primary) throws InterruptedException {
         for (PlanTopic topic : plan.topicsWith(PlanTopic.Feature.QUEUE)) {
-            Set<String> expected =
-                    keysWithoutExcuse(write -> write.topic().equals(topic.name()) && read.contains(write.key()));
-            ledger.await(QUEUE_TIMEOUT, () -> ledger.taken(topic.name()).containsAll(expected));
+            List<Write> expected = withoutExcuse(
+                    write -> write.isCommitted() && write.topic().equals(topic.name()) && primary.has(write));
+            ledger.await(
+                    QUEUE_TIMEOUT,
+                    () -> expected.stream()
+                            .allMatch(write -> ledger.facts().hasReceived(topic.queue(), write.number())));
         }
     }
 
@@ -170,31 +175,20 @@ final class FinalReader {
             if (clusters.hasFailedOver() || isDeleted(original)) {
                 continue;
             }
-            try (LogReader reader = new LogReader(clusters.primary(), ledger, true)) {
-                failures.addAll(reader.read(restored.name()::equals, Set.of(), LogReader.TIMEOUT));
-                if (reader.ends().isEmpty()
-                        || reader.ends().size() != restored.ends().size()) {
-                    failures.add("the restored topic " + restored.name() + " has "
-                            + reader.ends().size() + " partitions, but the restore has listed "
+            try (LogReader reader = clusters.primary().reader(ledger, true)) {
+                Map<TopicPartition, Long> found = reader.ends(restored.name()::equals);
+                failures.addAll(reader.read(found, List.of(), LogReader.TIMEOUT));
+                if (found.isEmpty() || found.size() != restored.ends().size()) {
+                    failures.add("the restored topic " + restored.name() + " has " + found.size()
+                            + " partitions, but the restore has listed "
                             + restored.ends().size());
                 }
-                UnaryOperator<TopicPartition> renamed =
-                        partition -> new TopicPartition(original, partition.partition());
-                Map<String, List<FinalState.Position>> records = new HashMap<>();
-                reader.records()
-                        .forEach((key, places) -> records.put(
-                                key,
-                                places.stream()
-                                        .map(place -> new FinalState.Position(
-                                                renamed.apply(place.partition()), place.offset()))
-                                        .toList()));
                 Map<TopicPartition, Long> ends = new HashMap<>(restored.ends());
-                ledger.acknowledged(original)
-                        .filter(write ->
-                                write.hasOffset() && restored.uploaded().contains(write.key()))
-                        .forEach(write -> ends.merge(
-                                new TopicPartition(original, write.partition()), write.offset() + 1, Math::max));
-                copies.add(new FinalState.Copy(restored.name(), records, ends));
+                ledger.placed()
+                        .filter(write -> write.topic().equals(original)
+                                && restored.uploaded().contains(write.key()))
+                        .forEach(write -> ends.merge(write.topicPartition(), write.offset() + 1, Math::max));
+                reader.note(LogContent.Role.RESTORED, _ -> original, ends);
             }
         }
     }
@@ -206,7 +200,8 @@ final class FinalReader {
     }
 
     /** Compares the standby. A deletion or an expiry may leave its topic with a problem that only the operator can judge. */
-    private void readStandby(LogReader primary) throws InterruptedException, ExecutionException {
+    private void readStandby(LogReader primary, Map<TopicPartition, Long> primaryEnds)
+            throws InterruptedException, ExecutionException {
         if (clusters.standby().isEmpty()) {
             return;
         }
@@ -227,16 +222,16 @@ final class FinalReader {
             return;
         }
         Predicate<String> compared = topic -> names.contains(topic) && (isCurrent || !doubtful.contains(topic));
-        Set<String> expected = keysWithoutExcuse(
-                write -> compared.test(write.topic()) && primary.records().containsKey(write.key()));
-        try (LogReader reader = new LogReader(standby.follower(), ledger, true)) {
-            failures.addAll(reader.read(compared, expected, STANDBY_TIMEOUT));
-            Map<TopicPartition, Long> ends = new HashMap<>(primary.ends());
-            // A link that lacks records after that time must have stopped calling itself current.
-            if (!isCurrent || (!reader.records().keySet().containsAll(expected) && !standby.isCurrent())) {
+        List<Write> expected = withoutExcuse(write -> compared.test(write.topic()) && primary.has(write));
+        try (LogReader reader = standby.follower().reader(ledger, true)) {
+            failures.addAll(reader.read(reader.ends(compared), expected, STANDBY_TIMEOUT));
+            Map<TopicPartition, Long> ends = new HashMap<>(primaryEnds);
+            // A link that lacks records or tombstones after that time must have stopped calling itself current.
+            if (!doubtful.isEmpty() && !(isCurrent && standby.isCurrent())) {
                 ends.keySet().removeIf(partition -> doubtful.contains(partition.topic()));
+                reader.forget(doubtful);
             }
-            copies.add(new FinalState.Copy("the standby", reader.records(), ends));
+            reader.note(LogContent.Role.STANDBY, topic -> topic, ends);
         }
     }
 }

@@ -1,10 +1,10 @@
 package io.barnabas.chaos.run.everything;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.barnabas.chaos.rules.check.Success;
-import io.barnabas.chaos.rules.everything.Excuse;
+import io.barnabas.chaos.rules.check.Inspection;
 import io.barnabas.chaos.rules.everything.PlanStep;
 import io.barnabas.chaos.rules.everything.RandomPlan;
+import io.barnabas.chaos.rules.history.Excuse;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
@@ -107,8 +107,8 @@ final class Healing {
                                     .runAt(node, "status", Terminal.Wait.USUAL)
                                     .exit()
                             == 0) {
-                ledger.successes.add(
-                        new Success("status at node " + node + ", with the separate clusters " + views, false));
+                ledger.note(
+                        Inspection.success("status at node " + node + ", with the separate clusters " + views, false));
                 return;
             }
         }
@@ -154,7 +154,7 @@ final class Healing {
                 unreported.keySet().retainAll(aborts);
                 aborts.forEach(abort -> unreported.putIfAbsent(abort, nowMs()));
                 if (nowMs() - Collections.min(unreported.values()) > HANGING_REPORTED_MS) {
-                    ledger.successes.add(new Success("status, although a transaction hangs", false));
+                    ledger.note(Inspection.success("status, although a transaction hangs", false));
                     site.recoveries().abortTransactions();
                     return true;
                 }

@@ -1,12 +1,13 @@
 package io.barnabas.chaos.run.everything;
 
 import io.barnabas.chaos.rules.check.Findings;
+import io.barnabas.chaos.rules.check.Inspection;
 import io.barnabas.chaos.rules.check.NewClientsServed;
 import io.barnabas.chaos.rules.check.Place;
-import io.barnabas.chaos.rules.check.Success;
 import io.barnabas.chaos.rules.everything.Action;
 import io.barnabas.chaos.rules.everything.PlanStep;
 import io.barnabas.chaos.rules.everything.PlanText;
+import io.barnabas.chaos.run.load.LogReader;
 import io.barnabas.chaos.run.load.ProbeRounds;
 import java.time.Duration;
 import java.util.Set;
@@ -34,14 +35,14 @@ record LastingFault(Clusters clusters, PlanStep step) {
                 probe(probes, findings);
             }
             if (step.action() != Action.SLOW_DISK && isReportedHealthy()) {
-                clusters.ledger().successes.add(new Success("status, after " + PlanText.line(step), false));
+                clusters.ledger().note(Inspection.success("status, after " + PlanText.line(step), false));
             }
         } else {
             clusters.commentary().say("  the cluster has further problems, so new clients are not probed");
             failDisks();
             Thread.sleep(FAILOVER);
         }
-        clusters.ledger().judgements.add(findings.judgement());
+        clusters.ledger().note(findings.judgement().fact());
     }
 
     private void probe(ProbeRounds probes, Findings findings) throws InterruptedException {

@@ -2,9 +2,10 @@ package io.barnabas.chaos.run.everything;
 
 import io.barnabas.chaos.cluster.ChaosCluster;
 import io.barnabas.chaos.cluster.ChaosNode;
+import io.barnabas.chaos.rules.check.Inspection;
 import io.barnabas.chaos.rules.everything.Action;
-import io.barnabas.chaos.rules.everything.Observations;
 import io.barnabas.chaos.rules.everything.RandomPlan;
+import io.barnabas.chaos.rules.history.Fact;
 import io.barnabas.chaos.rules.plan.Link;
 import io.barnabas.chaos.rules.plan.LinkCondition;
 import io.barnabas.chaos.run.Commentary;
@@ -291,13 +292,14 @@ final class Machines {
         }
     }
 
-    Observations.Processes observed() {
+    List<Long> crashesMs() {
+        return crashesMs;
+    }
+
+    /** Returns the ends that the plan does not explain. */
+    Fact.Checked unexplainedEnds() {
         noteEnds();
-        List<String> all = new ArrayList<>(failures);
-        installed.stream()
-                .filter(node -> log(node, 0).contains("java.lang.OutOfMemoryError"))
-                .forEach(node -> all.add("node " + node + " ran out of memory"));
-        return new Observations.Processes(starts, crashesMs, all);
+        return Inspection.PROCESSES.found(starts, failures);
     }
 
     private String log(int node, long from) {

@@ -1,12 +1,11 @@
 package io.barnabas.chaos.run.everything;
 
 import io.barnabas.chaos.rules.everything.Action;
-import io.barnabas.chaos.rules.everything.Answers;
-import io.barnabas.chaos.rules.everything.FinalState;
 import io.barnabas.chaos.rules.everything.PlanStep;
 import io.barnabas.chaos.rules.everything.PlanTopic;
 import io.barnabas.chaos.rules.everything.RandomPlan;
-import io.barnabas.chaos.rules.everything.Write;
+import io.barnabas.chaos.rules.history.Fact;
+import io.barnabas.chaos.rules.history.Write;
 import io.barnabas.net.Causes;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,7 +31,7 @@ final class Operations {
     /** A balanced cluster has no empty node beside one with this many replicas. */
     private static final int SEVERAL_REPLICAS = 4;
 
-    private static final Pattern FOUND = Pattern.compile("(?m)^at:(\\d+):(\\d+)");
+    private static final Pattern FOUND = Pattern.compile("(?m)^at:(\\d+:\\d+)");
 
     private final RandomPlan plan;
     private final Clusters clusters;
@@ -191,7 +190,7 @@ final class Operations {
      */
     void get(String topic, boolean isQuiet) throws InterruptedException {
         Optional<Write> newest =
-                ledger.acknowledged(topic).filter(Write::hasOffset).reduce((_, last) -> last);
+                ledger.placed().filter(write -> write.topic().equals(topic)).reduce((_, last) -> last);
         if (newest.isEmpty()) {
             return;
         }
@@ -201,16 +200,16 @@ final class Operations {
                         "get --timeout 10s --format at:%p:%o\\n -- " + topic + " "
                                 + newest.get().key(),
                         Terminal.Wait.USUAL);
-        Optional<FinalState.Position> found = FOUND.matcher(result.output())
+        String found = FOUND.matcher(result.output())
                 .results()
                 .findFirst()
-                .map(place -> new FinalState.Position(
-                        new TopicPartition(topic, Integer.parseInt(place.group(1))), Long.parseLong(place.group(2))));
+                .map(place -> place.group(1))
+                .orElse("");
         // A search ends at the first open transaction, and a commit is acknowledged before its markers are written.
         boolean mayBeHidden = !isQuiet
                 && (plan.topic(topic).has(PlanTopic.Feature.TRANSACTIONS) || plan.has(Action.HANG_TRANSACTION));
         if (result.exit() == 0 || (result.exit() == 1 && !mayBeHidden)) {
-            ledger.lookups.add(new Answers.Lookup(newest.get(), found));
+            ledger.note(new Fact.Lookup(newest.get(), found));
         }
     }
 

@@ -2,10 +2,10 @@ package io.barnabas.chaos.run.everything;
 
 import io.barnabas.chaos.cluster.ChaosCluster;
 import io.barnabas.chaos.rules.everything.Action;
-import io.barnabas.chaos.rules.everything.Excuse;
 import io.barnabas.chaos.rules.everything.PlanStep;
 import io.barnabas.chaos.rules.everything.PlanText;
 import io.barnabas.chaos.rules.everything.RandomPlan;
+import io.barnabas.chaos.rules.history.Excuse;
 import io.barnabas.chaos.rules.plan.Link;
 import io.barnabas.chaos.rules.plan.LinkCondition;
 import java.time.Duration;
@@ -49,7 +49,9 @@ final class Operator {
         boolean mustBeAvailable = !plan.has(RandomPlan.Feature.UPGRADE);
         for (PlanStep step : plan.steps()) {
             clusters.commentary().say(PlanText.line(step));
+            long number = clusters.ledger().recorder().faultBegins("step", List.of(PlanText.line(step)));
             carryOut(step);
+            clusters.ledger().recorder().faultEnds(number);
             Thread.sleep(Duration.ofSeconds(step.pauseSeconds()));
             mustBeAvailable &= step.action().keepsTopicsAvailable();
             if (mustBeAvailable) {

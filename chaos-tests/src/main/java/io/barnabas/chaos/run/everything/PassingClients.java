@@ -1,25 +1,24 @@
 package io.barnabas.chaos.run.everything;
 
-import io.barnabas.chaos.rules.everything.Attempt;
 import io.barnabas.chaos.rules.everything.PlanTopic;
 import io.barnabas.chaos.rules.everything.RandomPlan;
-import io.barnabas.chaos.rules.everything.Write;
+import io.barnabas.chaos.rules.history.Write;
+import io.barnabas.chaos.run.load.KeyedProducer;
+import io.barnabas.chaos.run.load.LogReader;
 import io.barnabas.net.Causes;
 import java.time.Duration;
-import java.util.Collection;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
-import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 
@@ -60,7 +59,7 @@ record PassingClients(RandomPlan plan, Clusters clusters) {
                 case "producers" -> {
                     long deadlineMs = ledger.nowMs() + LONGEST_MS;
                     for (int i = 0; i < PRODUCERS && ledger.nowMs() < deadlineMs; i++) {
-                        ledger.acknowledge(write(clusters.primary(), topic));
+                        write(clusters.primary(), topic, ledger.nextNumber());
                     }
                 }
                 default -> throw new IllegalArgumentException("there is no burst of " + kind);
@@ -75,75 +74,73 @@ record PassingClients(RandomPlan plan, Clusters clusters) {
         if (clusters.hasFailedOver()) {
             return;
         }
+        Ledger ledger = clusters.ledger();
         try {
-            write(clusters.all().getLast(), NEW_TOPIC);
-            clusters.ledger().acknowledge(write(clusters.first(), NEW_TOPIC));
+            long misdirected = ledger.nextNumber();
+            write(clusters.all().getLast(), NEW_TOPIC, misdirected);
+            ledger.update(misdirected, write -> write.with(Write.Outcome.UNKNOWN, ledger.nowMs()));
+            write(clusters.first(), NEW_TOPIC, ledger.nextNumber());
         } catch (ExecutionException | KafkaException e) {
             tell(e);
         }
     }
 
-    private Write write(Site site, String topic) throws InterruptedException, ExecutionException {
-        Ledger ledger = clusters.ledger();
-        try (KafkaProducer<String, byte[]> producer =
-                TopicWriter.producer(site.cluster().bootstrap(), "", plan.codec())) {
-            String key = ledger.newKey(ledger.newSession(""), topic);
-            long sentMs = ledger.nowMs();
-            RecordMetadata stored =
-                    producer.send(new ProducerRecord<>(topic, key, new byte[1])).get();
-            return new Write(key, topic, stored.partition(), stored.offset(), sentMs, false);
+    private void write(Site site, String topic, long number) throws InterruptedException, ExecutionException {
+        try (KeyedProducer producer = producer(site, Map.of())) {
+            send(producer, number, topic, Write.UNKNOWN_PARTITION).get();
         }
     }
 
     /** Writes a record to each partition of the selected topics, and returns a sentence for each failure. */
     List<String> writeToAll(Predicate<String> topics) throws InterruptedException {
-        Ledger ledger = clusters.ledger();
-        Collection<String> errors = new ConcurrentLinkedQueue<>();
-        Attempt.Origin sender = ledger.newSession("");
-        try (LogReader reader = new LogReader(clusters.primary(), ledger, false);
-                KafkaProducer<String, byte[]> producer =
-                        TopicWriter.producer(clusters.primary().cluster().bootstrap(), "", plan.codec())) {
+        List<String> errors = new ArrayList<>();
+        try (LogReader reader = clusters.primary().reader(clusters.ledger(), false);
+                KeyedProducer producer = producer(clusters.primary(), Map.of())) {
+            Map<TopicPartition, Future<?>> sends = new HashMap<>();
             for (TopicPartition partition : reader.inSync(topics).keySet()) {
-                String key = ledger.newKey(sender, partition.topic());
-                long sentMs = ledger.nowMs();
-                var _ = producer.send(
-                        new ProducerRecord<>(partition.topic(), partition.partition(), key, new byte[1]),
-                        (stored, error) -> {
-                            if (error == null) {
-                                ledger.acknowledge(new Write(
-                                        key, partition.topic(), partition.partition(), stored.offset(), sentMs, false));
-                            } else {
-                                errors.add("a write to " + partition + " fails: " + error);
-                            }
-                        });
+                sends.put(
+                        partition,
+                        send(producer, clusters.ledger().nextNumber(), partition.topic(), partition.partition()));
+            }
+            for (var send : sends.entrySet()) {
+                try {
+                    send.getValue().get();
+                } catch (ExecutionException e) {
+                    errors.add("a write to " + send.getKey() + " fails: " + e.getCause());
+                }
             }
         } catch (ExecutionException | KafkaException e) {
             errors.add("a request fails: " + Causes.message(e));
         }
-        return List.copyOf(errors);
+        return errors;
     }
 
     /** Leaves a transaction open until its timeout. */
     void hangTransaction() throws InterruptedException {
         Ledger ledger = clusters.ledger();
-        String id = "hanging-" + ledger.nowMs();
-        KafkaProducer<String, byte[]> producer =
-                TopicWriter.producer(clusters.primary().cluster().bootstrap(), id, plan.codec(), HANGING);
-        try {
-            producer.initTransactions();
-            producer.beginTransaction();
+        Map<String, Object> settings = Map.of(
+                "transactional.id", "hanging-" + ledger.nowMs(), "transaction.timeout.ms", (int) HANGING.toMillis());
+        try (KeyedProducer producer = producer(clusters.primary(), settings)) {
+            producer.begin();
             for (PlanTopic topic : plan.topics()) {
                 String name = topic.has(PlanTopic.Feature.APPLICATION) ? topic.copies() : topic.name();
-                String key = ledger.newKey(ledger.newSession(id), name);
-                ledger.writes.add(new Write(key, name, -1, -1, ledger.nowMs(), true));
-                producer.send(new ProducerRecord<>(name, key, new byte[1])).get();
+                send(producer, ledger.nextNumber(), name, Write.UNKNOWN_PARTITION)
+                        .get();
             }
         } catch (ExecutionException | KafkaException e) {
             tell(e);
-        } finally {
-            // With more time, the producer would abort its transaction.
-            producer.close(Duration.ZERO);
         }
+    }
+
+    private KeyedProducer producer(Site site, Map<String, Object> more) {
+        Map<String, Object> settings = TopicWriter.settings(site.cluster().bootstrap(), "", plan.codec());
+        settings.putAll(more);
+        return new KeyedProducer(clusters.ledger(), settings, _ -> {});
+    }
+
+    private static Future<?> send(KeyedProducer producer, long number, String topic, int partition) {
+        return producer.send(
+                number, new Write.Content(Write.Kind.PLAIN, topic, Ledger.key(number)), partition, new byte[1]);
     }
 
     private void tell(Exception error) {

@@ -3,19 +3,20 @@ package io.barnabas.chaos.run.everything;
 import io.barnabas.chaos.cluster.ChaosCluster;
 import io.barnabas.chaos.cluster.ClusterPair;
 import io.barnabas.chaos.cluster.NodeClock;
-import io.barnabas.chaos.cluster.NodeLogs;
+import io.barnabas.chaos.rules.Promises;
 import io.barnabas.chaos.rules.check.Judgement;
 import io.barnabas.chaos.rules.everything.Action;
-import io.barnabas.chaos.rules.everything.Excuse;
-import io.barnabas.chaos.rules.everything.FinalState;
-import io.barnabas.chaos.rules.everything.GeneralChecks;
-import io.barnabas.chaos.rules.everything.Observations;
 import io.barnabas.chaos.rules.everything.RandomPlan;
+import io.barnabas.chaos.rules.history.Excuse;
+import io.barnabas.chaos.rules.history.Fact;
+import io.barnabas.chaos.run.ChaosRun;
+import io.barnabas.chaos.run.load.Inspections;
+import io.barnabas.chaos.run.load.Journal;
+import io.barnabas.chaos.run.load.Recorder;
 import io.barnabas.net.Causes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -62,7 +63,7 @@ public final class PlanRun {
      *
      * @param home the distribution whose nodes and commands are tested
      * @param earlier the distribution from which a plan may upgrade
-     * @param directory a new directory for the logs of nodes and commands
+     * @param directory a new directory for the journal, and the logs of nodes and commands
      * @throws IllegalStateException when the host cannot run the plan, or the cluster does not work before the first step
      */
     public static List<Judgement> run(
@@ -80,11 +81,23 @@ public final class PlanRun {
             throw new IllegalStateException("the plan has the feature 'upgrade', so it needs --upgrade-from");
         }
         PlanRun run = new PlanRun(plan, home, earlier, settings);
-        ChaosCluster.Options first = run.firstCluster(directory);
+        Path file = ChaosRun.journal(directory);
+        try (Journal journal = new Journal(file)) {
+            Recorder recorder = new Recorder(System::nanoTime, journal);
+            recorder.started("everything", plan.seed(), RandomPlan.FIRST_NODES, System.currentTimeMillis());
+            run.start(directory, recorder, tell);
+        }
+        return Promises.examine(Journal.of(file)).tried();
+    }
+
+    private void start(Path directory, Recorder recorder, Consumer<String> tell)
+            throws IOException, InterruptedException {
+        ChaosCluster.Options first = firstCluster(directory);
         if (!plan.has(RandomPlan.Feature.STANDBY)) {
             try (ChaosCluster cluster = ChaosCluster.start(first, _ -> {})) {
-                run.grow(cluster);
-                return run.judge(Clusters.of(cluster, directory, tell));
+                grow(cluster);
+                runOn(Clusters.of(cluster, directory, recorder, tell));
+                return;
             }
         }
         ChaosCluster.Options second = new ChaosCluster.Options(
@@ -94,12 +107,12 @@ public final class PlanRun {
                 0,
                 true,
                 STANDBY_DISK_MB,
-                run.settings,
+                settings,
                 Optional.empty(),
                 _ -> QUICK_START);
         try (ClusterPair pair = ClusterPair.start(first, second, Duration.ZERO, _ -> {})) {
-            run.grow(pair.first());
-            return run.judge(Clusters.of(pair, directory, tell));
+            grow(pair.first());
+            runOn(Clusters.of(pair, directory, recorder, tell));
         }
     }
 
@@ -141,9 +154,9 @@ public final class PlanRun {
         }
     }
 
-    private List<Judgement> judge(Clusters clusters) throws IOException, InterruptedException {
+    private void runOn(Clusters clusters) throws IOException, InterruptedException {
         Ledger ledger = clusters.ledger();
-        Optional<FinalState> state = Optional.empty();
+
         try (Clients clients = new Clients(plan, clusters)) {
             Topics topics = new Topics(plan, clusters, clients);
             topics.prepare();
@@ -154,7 +167,7 @@ public final class PlanRun {
                 }
                 ledger.endExcuses(Excuse.Kind.FAILOVER, Excuse.Kind.CHOSEN_RECOVERY, Excuse.Kind.ADVISED_RECOVERY);
                 topics.resolveDeletions();
-                state = Optional.of(new FinalReader(plan, clusters, topics).read(clients));
+                new FinalReader(plan, clusters, topics).read(clients);
             }
             clients.stop(Clients.Role.values());
             topics.noteExpiry();
@@ -163,18 +176,10 @@ public final class PlanRun {
                 .filter(excuse -> excuse.kind() != Excuse.Kind.EXPIRED)
                 .forEach(excuse ->
                         clusters.commentary().say("the checks allow for " + excuse.kind() + " in " + excuse.topic()));
-        Observations.Copies copies = clusters.countCopies();
-        List<Judgement> judgements = new ArrayList<>(GeneralChecks.of(new Observations(
-                List.copyOf(ledger.writes),
-                ledger.answers(clusters.producerIds()),
-                List.copyOf(ledger.excuses),
-                copies,
-                state,
-                List.copyOf(ledger.unresolved),
-                clusters.processes())));
-        judgements.addAll(ledger.judgements);
-        judgements.add(NodeLogs.internalErrors(
-                clusters.all().stream().map(Site::cluster).toList()));
-        return judgements;
+        ledger.excuses.forEach(ledger::note);
+        ledger.note(clusters.countCopies());
+        ledger.note(new Fact.Checkpoint());
+        clusters.all().forEach(site -> ledger.note(site.machines().unexplainedEnds()));
+        Inspections.finish(clusters.all().stream().map(Site::cluster).toList(), ledger.unresolved, ledger.recorder());
     }
 }

@@ -4,7 +4,6 @@ import io.barnabas.chaos.rules.everything.PlanTopic;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
@@ -15,20 +14,22 @@ final class QueueWorker implements Clients.Client {
     private static final Duration POLL = Duration.ofMillis(500);
 
     private final KafkaShareConsumer<String, byte[]> consumer;
-    private final Set<String> taken;
+    private final String group;
+    private final Ledger ledger;
 
-    QueueWorker(PlanTopic topic, String bootstrap, Set<String> taken) {
+    QueueWorker(PlanTopic topic, String bootstrap, Ledger ledger) {
         this.consumer = new KafkaShareConsumer<>(
                 Clients.settings(bootstrap, Map.of("group.id", topic.queue())),
                 new StringDeserializer(),
                 new ByteArrayDeserializer());
-        this.taken = taken;
+        this.group = topic.queue();
+        this.ledger = ledger;
         consumer.subscribe(List.of(topic.name()));
     }
 
     @Override
     public void step() throws InterruptedException {
-        consumer.poll(POLL).forEach(record -> taken.add(record.key()));
+        ledger.received(group, consumer.poll(POLL));
         Thread.sleep(POLL);
     }
 

@@ -1,8 +1,8 @@
 package io.barnabas.chaos.run.everything;
 
 import io.barnabas.chaos.cluster.ChaosCluster;
-import io.barnabas.chaos.rules.everything.Excuse;
 import io.barnabas.chaos.rules.everything.PlanStep;
+import io.barnabas.chaos.rules.history.Excuse;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package io.barnabas.chaos.run.everything;
 
 import io.barnabas.chaos.cluster.ChaosCluster;
-import io.barnabas.chaos.rules.everything.Answers;
+import io.barnabas.chaos.rules.history.Fact;
 import java.io.IOException;
 import java.util.SplittableRandom;
 
@@ -27,7 +27,7 @@ final class SchemaWriter implements Clients.Client {
         long sentMs = ledger.nowMs();
         String name = "Schema" + sentMs;
         try {
-            ledger.registrations.add(new Answers.Registration(name, registry.register(name), sentMs));
+            ledger.note(new Fact.Registration(name, registry.register(name), sentMs));
             ledger.progressMs.put(NAME, sentMs);
         } catch (IOException e) {
             // No answer is no wrong answer.

@@ -2,6 +2,7 @@ package io.barnabas.chaos.run.everything;
 
 import io.barnabas.chaos.cluster.ChaosCluster;
 import io.barnabas.chaos.run.Commentary;
+import io.barnabas.chaos.run.load.LogReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,5 +38,13 @@ record Site(
     /** Returns a client that gives up soon, which the caller closes. */
     Admin admin() {
         return Admin.create(Clients.settings(cluster.bootstrap(), Map.of("default.api.timeout.ms", ADMIN_TIMEOUT_MS)));
+    }
+
+    /** Returns a new reader, which the caller closes. */
+    LogReader reader(Ledger ledger, boolean isCommitted) {
+        return new LogReader(
+                ledger,
+                Clients.settings(cluster.bootstrap(), Map.of("default.api.timeout.ms", Clients.CONSUMER_TIMEOUT_MS)),
+                isCommitted);
     }
 }

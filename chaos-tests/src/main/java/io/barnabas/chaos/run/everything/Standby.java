@@ -2,9 +2,9 @@ package io.barnabas.chaos.run.everything;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.barnabas.chaos.cluster.ClusterPair;
-import io.barnabas.chaos.rules.everything.Excuse;
 import io.barnabas.chaos.rules.everything.PlanStep;
-import io.barnabas.chaos.rules.everything.Write;
+import io.barnabas.chaos.rules.history.Excuse;
+import io.barnabas.chaos.rules.history.Write;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -113,8 +113,9 @@ final class Standby {
                 .filter(loss -> !loss.startsWith("Up to") && !loss.contains("min.insync.replicas"))
                 .flatMap(loss -> Stream.of(loss.split("[^\\w-]+")))
                 .collect(Collectors.toSet());
-        return ledger.acknowledgedBefore(begunMs - Math.max(records.asLong(), topics.asLong()) - MARKER_MS)
-                .filter(write -> write.hasOffset() && !named.contains(write.topic()))
+        long mirroredMs = begunMs - Math.max(records.asLong(), topics.asLong()) - MARKER_MS;
+        return ledger.placed()
+                .filter(write -> write.changedMs() < mirroredMs && !named.contains(write.topic()))
                 .map(Write::key)
                 .collect(Collectors.toSet());
     }

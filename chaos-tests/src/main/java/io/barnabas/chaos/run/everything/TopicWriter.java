@@ -1,26 +1,17 @@
 package io.barnabas.chaos.run.everything;
 
-import io.barnabas.chaos.rules.everything.Attempt;
 import io.barnabas.chaos.rules.everything.PlanTopic;
 import io.barnabas.chaos.rules.everything.RandomPlan;
-import io.barnabas.chaos.rules.everything.RowChange;
-import io.barnabas.chaos.rules.everything.Write;
-import java.nio.charset.StandardCharsets;
+import io.barnabas.chaos.rules.history.Write;
+import io.barnabas.chaos.run.load.KeyedProducer;
 import java.time.Duration;
-import java.util.Arrays;
-import java.util.Collection;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.SplittableRandom;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.function.Consumer;
-import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.serialization.ByteArraySerializer;
-import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
  * The idempotent or transactional producer of a topic. Each record has its own key, so compaction must keep it. A compacted topic
- * also gets {@link Rows}.
+ * also gets rows that are updated and deleted.
  */
 final class TopicWriter implements Clients.Client {
 
@@ -29,16 +20,14 @@ final class TopicWriter implements Clients.Client {
     private static final int RECORDS_PER_TRANSACTION = 4;
     private static final int ROW_CHANGES = 2;
     private static final int AGING_ROW_CHANGES = 20;
+    private static final int LIVE_ROWS = 60;
 
     private final RandomPlan plan;
     private final PlanTopic topic;
     private final Ledger ledger;
     private final SplittableRandom random;
-    private final KafkaProducer<String, byte[]> producer;
-
-    private final Rows rows;
-    private Attempt.Origin origin;
-    private boolean isInitialized;
+    private final KeyedProducer producer;
+    private final Map<Integer, String> rowKeys = new HashMap<>();
 
     /** The end of the pause that limits the bytes per second. It is taken between transactions, which would otherwise time out. */
     private long nextMs;
@@ -49,9 +38,11 @@ final class TopicWriter implements Clients.Client {
         this.ledger = ledger;
         this.random = random;
         String transactionalId = topic.has(PlanTopic.Feature.TRANSACTIONS) ? topic.name() : "";
-        this.origin = ledger.newSession(transactionalId);
-        this.producer = producer(bootstrap, transactionalId, plan.codec());
-        this.rows = new Rows(topic, producer, ledger, random);
+        this.producer = new KeyedProducer(ledger, settings(bootstrap, transactionalId, plan.codec()), write -> {
+            if (!write.isRow()) {
+                ledger.progressMs.put(name(topic), write.sentMs());
+            }
+        });
     }
 
     static String name(PlanTopic topic) {
@@ -59,19 +50,13 @@ final class TopicWriter implements Clients.Client {
     }
 
     /** @param transactionalId empty for a producer without transactions */
-    static KafkaProducer<String, byte[]> producer(String bootstrap, String transactionalId, String codec) {
-        return producer(bootstrap, transactionalId, codec, Duration.ofSeconds(10));
-    }
-
-    static KafkaProducer<String, byte[]> producer(
-            String bootstrap, String transactionalId, String codec, Duration transactionTimeout) {
+    static Map<String, Object> settings(String bootstrap, String transactionalId, String codec) {
         Map<String, Object> settings = Clients.settings(
                 bootstrap, Map.of("compression.type", codec, "max.block.ms", 10_000, "delivery.timeout.ms", 20_000));
         if (!transactionalId.isEmpty()) {
-            settings.putAll(Map.of("transactional.id", transactionalId, "transaction.timeout.ms", (int)
-                    transactionTimeout.toMillis()));
+            settings.putAll(Map.of("transactional.id", transactionalId, "transaction.timeout.ms", 10_000));
         }
-        return new KafkaProducer<>(settings, new StringSerializer(), new ByteArraySerializer());
+        return settings;
     }
 
     @Override
@@ -81,72 +66,60 @@ final class TopicWriter implements Clients.Client {
             return;
         }
         if (!topic.has(PlanTopic.Feature.TRANSACTIONS)) {
-            send(this::acknowledge);
+            send();
             changeRowsAndPause();
             return;
         }
-        if (!isInitialized) {
-            producer.initTransactions();
-            isInitialized = true;
-        }
-        Collection<Write> writes = new ConcurrentLinkedQueue<>();
         // Compaction removes a commit marker only after all records of its transaction.
         boolean hasOnlyRows = topic.has(PlanTopic.Feature.COMPACTION) && random.nextBoolean();
-        producer.beginTransaction();
-        origin = origin.nextTransaction();
+        producer.begin();
         for (int i = 0; i < RECORDS_PER_TRANSACTION; i++) {
             if (!hasOnlyRows) {
-                send(writes::add);
+                send();
             }
             changeRowsAndPause();
         }
         if (random.nextInt(5) > 0) {
-            producer.commitTransaction();
-            rows.endTransaction(RowChange.Outcome.COMMITTED);
-            writes.forEach(this::acknowledge);
+            producer.commit();
         } else {
-            writes.forEach(
-                    write -> ledger.writes.add(new Write(write.key(), topic.name(), -1, -1, write.sentMs(), true)));
-            rows.endTransaction(RowChange.Outcome.ABORTED);
-            producer.abortTransaction();
+            producer.abort();
         }
     }
 
-    private void acknowledge(Write write) {
-        ledger.acknowledge(write);
-        ledger.progressMs.put(name(topic), write.sentMs());
-    }
-
-    private void send(Consumer<Write> acknowledged) {
-        boolean isScheduled = topic.has(PlanTopic.Feature.DELAY) && random.nextBoolean();
-        // A scheduled record arrives later than its neighbors, and apart from its transaction.
-        String key = ledger.newKey(isScheduled ? ledger.newSession("") : origin, topic.name());
+    private void send() {
+        Write.Kind kind =
+                topic.has(PlanTopic.Feature.DELAY) && random.nextBoolean() ? Write.Kind.SCHEDULED : Write.Kind.PLAIN;
         byte[] value = new byte[random.nextInt(8) == 0 ? 0 : random.nextInt(plan.maxValueBytes() + 1)];
         random.nextBytes(value);
-        ledger.valueHashes.put(key, Arrays.hashCode(value));
-        ProducerRecord<String, byte[]> record =
-                new ProducerRecord<>((isScheduled ? "later." : "") + topic.name(), key, value);
-        if (isScheduled) {
-            record.headers().add("barnabas.deliver.after", "2s".getBytes(StandardCharsets.UTF_8));
-        }
-        long sentMs = ledger.nowMs();
-        var _ = producer.send(record, (stored, error) -> {
-            if (error == null) {
-                acknowledged.accept(new Write(
-                        key,
-                        topic.name(),
-                        isScheduled ? -1 : stored.partition(),
-                        isScheduled ? -1 : stored.offset(),
-                        sentMs,
-                        false));
+        nextMs = Math.max(nextMs, ledger.nowMs()) + value.length / BYTES_PER_MS;
+        long number = ledger.nextNumber();
+        var _ = producer.send(
+                number, new Write.Content(kind, topic.name(), Ledger.key(number)), Write.UNKNOWN_PARTITION, value);
+    }
+
+    /**
+     * A deleted key is never used again, so no later write hides a lost tombstone. All rows are in partition 0, where they
+     * stay when partitions are added.
+     */
+    private void changeRows(int count) {
+        for (int i = 0; i < count; i++) {
+            int slot = random.nextInt(LIVE_ROWS);
+            String key = rowKeys.computeIfAbsent(slot, _ -> "row-r" + ledger.nextNumber());
+            Write.Kind kind = random.nextInt(4) == 0 ? Write.Kind.TOMBSTONE : Write.Kind.ROW;
+            // Some rows keep their value for good.
+            if (kind == Write.Kind.TOMBSTONE || random.nextInt(50) == 0) {
+                rowKeys.remove(slot);
             }
-        });
-        nextMs = Math.max(nextMs, sentMs) + value.length / BYTES_PER_MS;
+            // After a change that has ended at once, each further one would wait for missing metadata again.
+            if (producer.send(new Write.Content(kind, topic.name(), key), 0).isDone()) {
+                return;
+            }
+        }
     }
 
     private void changeRowsAndPause() throws InterruptedException {
         if (topic.has(PlanTopic.Feature.COMPACTION)) {
-            rows.change(plan.aging().isScaled() ? AGING_ROW_CHANGES : ROW_CHANGES);
+            changeRows(plan.aging().isScaled() ? AGING_ROW_CHANGES : ROW_CHANGES);
         }
         Thread.sleep(PAUSE_MS);
     }

@@ -1,10 +1,10 @@
 package io.barnabas.chaos.run.everything;
 
 import io.barnabas.chaos.rules.everything.Aging;
-import io.barnabas.chaos.rules.everything.Excuse;
 import io.barnabas.chaos.rules.everything.PlanStep;
 import io.barnabas.chaos.rules.everything.PlanTopic;
 import io.barnabas.chaos.rules.everything.RandomPlan;
+import io.barnabas.chaos.rules.history.Excuse;
 import io.barnabas.net.Causes;
 import java.time.Duration;
 import java.util.Collection;

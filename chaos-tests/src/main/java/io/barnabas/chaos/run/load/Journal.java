@@ -22,6 +22,7 @@ public final class Journal implements AutoCloseable {
     /** Creates a journal; fails when the file exists. */
     public Journal(Path file) throws IOException {
         this.file = file;
+        Files.createDirectories(file.toAbsolutePath().getParent());
         this.writer = new JournalWriter(Files.newBufferedWriter(file, StandardOpenOption.CREATE_NEW));
     }
 

@@ -2,6 +2,7 @@ package io.barnabas.chaos.run.load;
 
 import io.barnabas.chaos.rules.history.Call;
 import io.barnabas.chaos.rules.history.Event;
+import io.barnabas.chaos.rules.history.Fact;
 import io.barnabas.chaos.rules.history.History;
 import io.barnabas.chaos.rules.history.RecordedHistory;
 import io.barnabas.chaos.rules.history.Result;
@@ -106,6 +107,11 @@ public final class Recorder {
     /** Records the end of a fault. */
     public synchronized void faultEnds(long fault) {
         events.accept(new Event.FaultEnd(nanoTime.getAsLong(), fault));
+    }
+
+    /** Records an observation. */
+    public synchronized void note(Fact fact) {
+        events.accept(new Event.Noted(nanoTime.getAsLong(), fact));
     }
 
     /** Returns all recorded events. Valid after all recording has stopped. */

@@ -2,9 +2,10 @@ package io.barnabas.chaos.run.load;
 
 import io.barnabas.chaos.cluster.ChaosCluster;
 import io.barnabas.chaos.rules.check.Findings;
-import io.barnabas.chaos.rules.check.Judgement;
+import io.barnabas.chaos.rules.check.Inspection;
 import io.barnabas.chaos.rules.check.Place;
 import io.barnabas.chaos.rules.check.ReplicaContent;
+import io.barnabas.chaos.rules.history.Fact;
 import io.barnabas.net.Causes;
 import java.io.IOException;
 import java.time.Duration;
@@ -32,7 +33,7 @@ import org.apache.kafka.common.internals.Topic;
  * Compares the in-sync replicas of all partitions, after the clients have stopped. A difference counts only if it lasts, since a
  * follower may lag, a transaction may time out, and compaction may overtake the reader.
  */
-public final class ReplicaComparison {
+final class ReplicaComparison {
 
     private static final Duration SETTLING = Duration.ofSeconds(20);
     private static final Duration PAUSE = Duration.ofSeconds(1);
@@ -47,14 +48,12 @@ public final class ReplicaComparison {
         this.findings = findings;
     }
 
-    public static Judgement of(List<ChaosCluster> clusters) throws InterruptedException {
-        Findings findings = new Findings("all in-sync replicas of a partition give a consumer the same result");
-        for (ChaosCluster cluster : clusters) {
-            try (Admin admin = cluster.admin()) {
-                new ReplicaComparison(admin, findings).run();
-            }
+    static Fact.Checked of(ChaosCluster cluster) throws InterruptedException {
+        Findings findings = new Findings(Inspection.REPLICAS.promise());
+        try (Admin admin = cluster.admin()) {
+            new ReplicaComparison(admin, findings).run();
         }
-        return findings.judgement();
+        return findings.judgement().fact();
     }
 
     private void run() throws InterruptedException {

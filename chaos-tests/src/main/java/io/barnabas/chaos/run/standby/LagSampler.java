@@ -1,12 +1,13 @@
 package io.barnabas.chaos.run.standby;
 
-import io.barnabas.chaos.rules.standby.LagSample;
-import io.barnabas.chaos.rules.standby.LagSample.Series;
+import io.barnabas.chaos.rules.history.LagSample;
+import io.barnabas.chaos.rules.history.LagSample.Series;
 import io.barnabas.chaos.run.load.Workers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 
@@ -20,11 +21,11 @@ final class LagSampler {
     private volatile boolean inFault;
 
     /** Starts to take samples. */
-    LagSampler(Site standby, LinkCommands commands) {
+    LagSampler(Site standby, LinkCommands commands, LongSupplier clockMs) {
         workers.start(() -> {
             while (!workers.stopped()) {
                 try {
-                    sample(standby, commands);
+                    sample(standby, commands, clockMs.getAsLong());
                 } catch (IllegalStateException e) {
                     // A standby that has lost a node may not answer. The log of the commands has the failure.
                 }
@@ -33,8 +34,7 @@ final class LagSampler {
         });
     }
 
-    private void sample(Site standby, LinkCommands commands) {
-        long askedNs = System.nanoTime();
+    private void sample(Site standby, LinkCommands commands, long askedMs) {
         LinkCommands.Status status = commands.status(standby);
         Map<TopicPartition, Long> ends = standby.ends(StandbyTopics.allPartitions());
         String idle = StandbyTopics.IDLE.topic();
@@ -42,9 +42,16 @@ final class LagSampler {
                 .filter(end -> end.getKey().topic().equals(idle))
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
         boolean troubled = inFault;
-        samples.add(new LagSample(troubled ? Series.LINK_IN_FAULT : Series.LINK, askedNs, status.lagMs(), ends));
-        samples.add(
-                new LagSample(troubled ? Series.IDLE_IN_FAULT : Series.IDLE, askedNs, status.lagMs(idle), idleEnds));
+        samples.add(new LagSample(
+                troubled ? Series.LINK_IN_FAULT : Series.LINK,
+                askedMs,
+                status.lagMs().orElse(-1),
+                ends));
+        samples.add(new LagSample(
+                troubled ? Series.IDLE_IN_FAULT : Series.IDLE,
+                askedMs,
+                status.lagMs(idle).orElse(-1),
+                idleEnds));
     }
 
     void noteFault() {

@@ -2,21 +2,18 @@ package io.barnabas.chaos.run.standby;
 
 import io.barnabas.chaos.cluster.ChaosCluster;
 import io.barnabas.chaos.cluster.ClusterPair;
-import io.barnabas.chaos.rules.standby.LagSample;
-import io.barnabas.chaos.rules.standby.Logs;
-import io.barnabas.chaos.rules.standby.RecordId;
-import io.barnabas.chaos.rules.standby.Round;
-import io.barnabas.chaos.rules.standby.RoundPlan;
-import io.barnabas.chaos.rules.standby.Write;
+import io.barnabas.chaos.rules.history.LagSample;
+import io.barnabas.chaos.rules.history.LogContent;
+import io.barnabas.chaos.rules.history.Round;
+import io.barnabas.chaos.rules.plan.RoundPlan;
 import io.barnabas.chaos.run.Commentary;
+import io.barnabas.chaos.run.load.FactRecorder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
@@ -30,21 +27,26 @@ final class Rounds {
     private final LinkCommands commands;
     private final Commentary commentary;
     private final long seed;
-    private final Map<String, Set<RecordId>> read = new ConcurrentHashMap<>();
+    private final FactRecorder recorder;
     private Site source;
     private Site standby;
     private @Nullable Clients clients;
     private @Nullable LagSampler sampler;
-
-    /** The standby's records at the end of the previous round. */
-    private Logs mirrored = Logs.EMPTY;
 
     /** The offsets of each group that the standby is known to have. */
     private Map<String, Map<TopicPartition, Long>> floors = Map.of();
 
     private Duration lastFailover = Duration.ZERO;
 
-    Rounds(ClusterPair pair, Site source, Site standby, LinkCommands commands, Commentary commentary, long seed) {
+    Rounds(
+            ClusterPair pair,
+            Site source,
+            Site standby,
+            LinkCommands commands,
+            Commentary commentary,
+            long seed,
+            FactRecorder recorder) {
+        this.recorder = recorder;
         this.pair = pair;
         this.source = source;
         this.standby = standby;
@@ -57,18 +59,21 @@ final class Rounds {
     void prepare() throws InterruptedException {
         source.createTopics();
         commands.create(standby, source);
-        clients = new Clients(source, 1, seed, read);
+        clients = new Clients(source, 1, seed, recorder);
         clients.awaitProgress();
         floors = offsets(source);
         awaitRecords();
         awaitFloors();
     }
 
-    Round run(RoundPlan plan) throws InterruptedException {
+    /** Runs a round, and records its logs. */
+    Round run(RoundPlan plan, long lagToleranceMs) throws InterruptedException {
         boolean drained = plan.kind() == RoundPlan.Kind.DRAIN;
         commentary.say("round " + plan.number() + ", from " + source.name() + " to " + standby.name() + ": "
                 + plan.kind().text()
                 + (plan.kind().cutsLine() && !pair.hasLine() ? " (the network cannot be cut here)" : ""));
+        long fault =
+                recorder.recorder().faultBegins("round", List.of(plan.kind().text()));
         List<LagSample> lag = endSource(plan);
 
         long begun = System.nanoTime();
@@ -76,7 +81,7 @@ final class Rounds {
         lastFailover = Duration.ofNanos(System.nanoTime() - begun);
         commentary.say("    the failover took " + lastFailover.toMillis() + " ms");
         clients().abandon();
-        List<Write> writes = clients().writes();
+        long lastWrite = recorder.nextNumber();
         Site old = source;
         source = standby;
         standby = old;
@@ -85,21 +90,23 @@ final class Rounds {
 
         Map<TopicPartition, Long> ends = source.ends(Clients.CONSUMED);
         Map<String, Map<TopicPartition, Long>> starts = offsets(source);
-        clients = new Clients(source, plan.number() + 1, seed, read);
+        clients = new Clients(source, plan.number() + 1, seed, recorder);
         source.cluster().startMembers(commentary::say);
         old.cluster().startMembers(commentary::say);
         commentary.say("    " + old.name() + " serves");
         commands.reverse(source);
+        recorder.recorder().faultEnds(fault);
         commentary.say("    " + old.name() + " follows " + source.name());
 
         clients.awaitProgress();
         List<Round.Group> groups = groups(starts, ends);
         floors = offsets(source);
         Map<TopicPartition, Long> common = awaitRecords();
-        Round.Readings readings = new Round.Readings(mirrored, source.read(common), old.read(common), old.readLost());
-        mirrored = readings.follower();
+        source.read(LogContent.Role.PRIMARY, common, recorder);
+        old.read(LogContent.Role.STANDBY, common, recorder);
+        old.readSaved(recorder);
         awaitFloors();
-        return new Round(plan.number(), drained, writes, forks, readings, groups, lag);
+        return new Round(plan.number(), drained, lastWrite, forks, groups, lag, lagToleranceMs);
     }
 
     /** Injects the faults. Returns the lag meanwhile. */
@@ -168,8 +175,7 @@ final class Rounds {
                         floors.getOrDefault(group, Map.of()).getOrDefault(partition, 0L),
                         starts.getOrDefault(group, Map.of()).getOrDefault(partition, -1L),
                         ends.getOrDefault(partition, 0L),
-                        clients().reached(group, partition),
-                        read.getOrDefault(group, Set.of())));
+                        clients().reached(group, partition)));
             }
         }
         return groups;
@@ -182,7 +188,7 @@ final class Rounds {
     /** Returns the sampler of the present standby, and starts it if necessary. */
     private LagSampler sampler() {
         if (sampler == null) {
-            sampler = new LagSampler(standby, commands);
+            sampler = new LagSampler(standby, commands, recorder::nowMs);
         }
         return sampler;
     }

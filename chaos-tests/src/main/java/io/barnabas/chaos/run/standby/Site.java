@@ -1,17 +1,14 @@
 package io.barnabas.chaos.run.standby;
 
 import io.barnabas.chaos.cluster.ChaosCluster;
-import io.barnabas.chaos.rules.standby.Logs;
-import io.barnabas.chaos.rules.standby.RecordId;
+import io.barnabas.chaos.rules.history.LogContent;
+import io.barnabas.chaos.run.load.FactRecorder;
+import io.barnabas.chaos.run.load.LogReader;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -21,21 +18,16 @@ import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
-import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.StringDeserializer;
 
 /** One of the two clusters, as a Kafka client sees it. A request that fails throws {@link IllegalStateException}. */
 final class Site implements AutoCloseable {
 
-    private static final String LOST = "lost.";
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(30);
-    private static final Duration POLL = Duration.ofMillis(20);
 
     private final String name;
     private final ChaosCluster cluster;
@@ -75,15 +67,11 @@ final class Site implements AutoCloseable {
     }
 
     /** Returns a {@code read_committed} consumer, which the caller closes. */
-    KafkaConsumer<String, String> consumer(Map<String, String> more) {
+    KafkaConsumer<String, byte[]> consumer(Map<String, String> more) {
         Map<String, Object> settings = clientSettings();
-        settings.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed");
-        settings.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, "false");
-        settings.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
-        settings.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, "false");
         settings.put(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, "100");
         settings.putAll(more);
-        return new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer());
+        return LogReader.consumer(settings, true);
     }
 
     void createTopics() {
@@ -91,10 +79,6 @@ final class Site implements AutoCloseable {
                         .map(StandbyTopics::definition)
                         .toList())
                 .all());
-    }
-
-    Set<String> topics() {
-        return get(admin.listTopics().names());
     }
 
     /** Returns the last stable offsets. */
@@ -116,59 +100,26 @@ final class Site implements AutoCloseable {
                         Map.Entry::getKey, entry -> entry.getValue().offset()));
     }
 
-    /** Reads the partitions from their beginning up to these offsets. */
-    Logs read(Map<TopicPartition, Long> ends) {
-        Map<TopicPartition, List<Logs.Entry>> entries = new HashMap<>();
-        Set<TopicPartition> unfinished = new HashSet<>(ends.keySet());
-        long deadline = System.nanoTime() + Await.TIMEOUT.toNanos();
-        KafkaConsumer<String, String> consumer = consumer(Map.of(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, "100000"));
-        try {
-            consumer.assign(unfinished);
-            while (!unfinished.isEmpty()) {
-                if (System.nanoTime() > deadline) {
-                    throw new IllegalStateException(name + " does not serve " + unfinished + " up to " + ends);
-                }
-                for (ConsumerRecord<String, String> record : consumer.poll(POLL)) {
-                    TopicPartition partition = new TopicPartition(record.topic(), record.partition());
-                    if (record.offset() < ends.getOrDefault(partition, 0L)) {
-                        entries.computeIfAbsent(partition, _ -> new ArrayList<>())
-                                .add(entry(record));
-                    }
-                }
-                unfinished.removeIf(partition -> consumer.position(partition) >= ends.getOrDefault(partition, 0L));
-            }
-        } finally {
-            consumer.close(CloseOptions.timeout(Duration.ZERO));
+    /** Reads and records the partitions from their beginning, at least up to these offsets. */
+    void read(LogContent.Role role, Map<TopicPartition, Long> ends, FactRecorder recorder) {
+        try (LogReader reader = new LogReader(recorder, clientSettings(), true)) {
+            requireNone(reader.read(ends, List.of(), Await.TIMEOUT));
+            reader.note(role, topic -> topic, ends);
         }
-        return new Logs(entries, Set.of(StandbyTopics.PRICES.topic()));
     }
 
-    private static Logs.Entry entry(ConsumerRecord<String, String> record) {
-        return new Logs.Entry(
-                record.offset(),
-                RecordId.parse(Objects.toString(record.value())),
-                Objects.toString(record.key()),
-                record.timestamp());
+    void readSaved(FactRecorder recorder) throws InterruptedException {
+        try (LogReader reader = new LogReader(recorder, clientSettings(), true)) {
+            requireNone(reader.readSaved());
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("a request to " + name + " failed: " + e, e);
+        }
     }
 
-    /** Reads all topics {@code lost.TOPIC}, and returns their records under the name {@code TOPIC}. */
-    Logs readLost() {
-        List<String> names =
-                topics().stream().filter(topic -> topic.startsWith(LOST)).toList();
-        if (names.isEmpty()) {
-            return Logs.EMPTY;
+    private void requireNone(List<String> failures) {
+        if (!failures.isEmpty()) {
+            throw new IllegalStateException("in " + name + ", " + String.join("; ", failures));
         }
-        List<TopicPartition> partitions = get(admin.describeTopics(names).allTopicNames()).values().stream()
-                .flatMap(topic ->
-                        topic.partitions().stream().map(one -> new TopicPartition(topic.name(), one.partition())))
-                .toList();
-        Map<TopicPartition, List<Logs.Entry>> renamed = new HashMap<>();
-        read(ends(partitions))
-                .partitions()
-                .forEach((partition, entries) -> renamed.put(
-                        new TopicPartition(partition.topic().substring(LOST.length()), partition.partition()),
-                        entries));
-        return new Logs(renamed, Set.of());
     }
 
     private <T> T get(KafkaFuture<T> response) {

@@ -2,16 +2,23 @@ package io.barnabas.chaos.run.standby;
 
 import io.barnabas.chaos.cluster.ChaosCluster;
 import io.barnabas.chaos.cluster.ClusterPair;
-import io.barnabas.chaos.cluster.NodeLogs;
+import io.barnabas.chaos.rules.Promises;
 import io.barnabas.chaos.rules.check.Judgement;
-import io.barnabas.chaos.rules.standby.LagFigures;
-import io.barnabas.chaos.rules.standby.Round;
-import io.barnabas.chaos.rules.standby.RoundPlan;
-import io.barnabas.chaos.rules.standby.StandbyPromises;
+import io.barnabas.chaos.rules.checkpoint.LagFigures;
+import io.barnabas.chaos.rules.checkpoint.LagNotUnderstated;
+import io.barnabas.chaos.rules.history.Fact;
+import io.barnabas.chaos.rules.history.Round;
+import io.barnabas.chaos.rules.history.Write;
+import io.barnabas.chaos.rules.plan.RoundPlan;
+import io.barnabas.chaos.run.ChaosRun;
 import io.barnabas.chaos.run.Commentary;
-import io.barnabas.chaos.run.load.ReplicaComparison;
+import io.barnabas.chaos.run.load.FactRecorder;
+import io.barnabas.chaos.run.load.Inspections;
+import io.barnabas.chaos.run.load.Journal;
+import io.barnabas.chaos.run.load.Recorder;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.net.Causes;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,7 +29,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.apache.kafka.common.KafkaException;
 
-/** A whole run: it starts two clusters, executes the rounds of a seed, and checks each one as it ends. */
+/** A whole run: it starts two clusters, executes the rounds of a seed, and checks the journal. */
 public final class StandbyRun {
 
     /** Added to the line's delay: a fetch reports the source's end as it was when the response left. */
@@ -40,7 +47,7 @@ public final class StandbyRun {
      * The options of a run.
      *
      * @param home the unpacked distribution
-     * @param directory the directory for the clusters and the log of the commands
+     * @param directory the directory for the journal, the clusters and the log of the commands
      */
     public record Options(Path home, Path directory, long seed, int rounds, Clusters clusters) {}
 
@@ -96,13 +103,15 @@ public final class StandbyRun {
      *
      * @throws CommandFailedException when the clusters do not start
      */
-    public Outcome run() throws InterruptedException {
+    public Outcome run() throws IOException, InterruptedException {
         Clusters clusters = options.clusters();
-        StandbyPromises promises =
-                new StandbyPromises(clusters.delay().plus(LAG_TOLERANCE).toMillis());
+        LagNotUnderstated lag = new LagNotUnderstated();
+        Path file = ChaosRun.journal(options.directory());
+        String network;
         List<String> troubles = new ArrayList<>();
         List<RoundFigures> figures = new ArrayList<>();
-        try (ClusterPair pair = ClusterPair.start(
+        try (Journal journal = new Journal(file);
+                ClusterPair pair = ClusterPair.start(
                         cluster("east", clusters.firstNodes()),
                         cluster("west", clusters.secondNodes()),
                         clusters.delay(),
@@ -113,37 +122,46 @@ public final class StandbyRun {
                     + pair.description());
             Commentary commentary = new Commentary(tell, troubles, System.nanoTime());
             LinkCommands commands = new LinkCommands(options.directory().resolve("commands.log"));
-            Rounds rounds = new Rounds(pair, east, west, commands, commentary, options.seed());
+            Recorder recorder = new Recorder(System::nanoTime, journal);
+            recorder.started(
+                    "standby",
+                    options.seed(),
+                    clusters.firstNodes() + clusters.secondNodes(),
+                    System.currentTimeMillis());
+            FactRecorder facts = new FactRecorder(recorder);
+            Rounds rounds = new Rounds(pair, east, west, commands, commentary, options.seed(), facts);
             try {
                 rounds.prepare();
                 for (RoundPlan plan : RoundPlan.of(options.seed(), options.rounds())) {
-                    Round round = rounds.run(plan);
-                    promises.check(round);
+                    Round round = rounds.run(
+                            plan, clusters.delay().plus(LAG_TOLERANCE).toMillis());
+                    facts.note(round);
+                    lag.check(facts.facts());
+                    List<Write> committed = facts.facts().committed(round);
+                    facts.note(new Fact.Checkpoint());
                     RoundFigures done = new RoundFigures(
                             round.number(),
                             round.drained(),
-                            round.committed().size(),
-                            round.beyondFork().size(),
+                            committed.size(),
+                            (int) committed.stream().filter(round::isBeyondFork).count(),
                             rounds.lastFailover().toMillis());
                     figures.add(done);
-                    long broken = promises.judgements().stream()
-                            .mapToLong(Judgement::broken)
-                            .sum();
                     commentary.say("    " + done.acknowledged() + " records were acknowledged, " + done.beyondFork()
-                            + " beyond the reported ends; " + broken + " violations so far");
+                            + " beyond the reported ends");
                 }
             } catch (IllegalStateException | CommandFailedException | KafkaException e) {
                 commentary.note(List.of("round " + (figures.size() + 1) + " did not end: " + Causes.message(e)));
             } finally {
                 rounds.stop();
             }
-            List<Judgement> judgements = new ArrayList<>(promises.judgements());
             if (troubles.isEmpty()) {
-                judgements.add(ReplicaComparison.of(List.of(pair.first(), pair.second())));
+                Inspections.compareReplicas(pair.first(), recorder);
+                Inspections.compareReplicas(pair.second(), recorder);
             }
-            judgements.add(NodeLogs.internalErrors(List.of(pair.first(), pair.second())));
-            return new Outcome(pair.description(), figures, judgements, promises.lag(), troubles);
+            Inspections.finish(List.of(pair.first(), pair.second()), troubles, recorder);
+            network = pair.description();
         }
+        return new Outcome(network, figures, Promises.examine(Journal.of(file)).tried(), lag.figures(), troubles);
     }
 
     private ChaosCluster.Options cluster(String name, int nodes) {

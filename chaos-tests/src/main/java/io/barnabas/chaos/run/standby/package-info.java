@@ -1,6 +1,6 @@
 /**
  * A run with two clusters that take turns as source and standby. {@link io.barnabas.chaos.run.standby.StandbyRun}
- * executes the rounds and collects their facts; the checkers are in {@code rules.standby}.
+ * executes the rounds and records their facts.
  */
 @NullMarked
 package io.barnabas.chaos.run.standby;

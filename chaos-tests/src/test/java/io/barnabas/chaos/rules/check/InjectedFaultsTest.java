@@ -4,10 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.chaos.rules.plan.Fault;
 import io.barnabas.chaos.rules.plan.Plan;
+import io.barnabas.chaos.rules.plan.Powers;
+import io.barnabas.chaos.rules.plan.Scenario;
+import io.barnabas.chaos.rules.plan.Scenarios;
+import io.barnabas.chaos.rules.plan.Schedule;
 import io.barnabas.chaos.rules.plan.Step;
 import io.barnabas.chaos.rules.plan.Victim;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class InjectedFaultsTest {
@@ -29,9 +35,9 @@ class InjectedFaultsTest {
     void aRunWithoutAnInjectedFaultIsUndecidedAndSaysWhy() {
         faults.missed(FIRST, "the command timed out");
 
-        assertThat(faults.judgement().passed()).isFalse();
-        assertThat(faults.judgement().broken()).isZero();
-        assertThat(faults.judgement().undecided())
+        assertThat(faults.judgement(List.of()).passed()).isFalse();
+        assertThat(faults.judgement(List.of()).broken()).isZero();
+        assertThat(faults.judgement(List.of()).undecided())
                 .singleElement()
                 .asString()
                 .contains(
@@ -43,14 +49,14 @@ class InjectedFaultsTest {
         faults.missed(FIRST, "the command timed out");
         faults.injected(SECOND);
 
-        assertThat(faults.judgement().undecided())
+        assertThat(faults.judgement(List.of()).undecided())
                 .singleElement()
                 .asString()
                 .contains("reassign (the command timed out)")
                 .doesNotContain("kill-each");
 
         faults.injected(FIRST);
-        assertThat(faults.judgement().passed()).isTrue();
+        assertThat(faults.judgement(List.of()).passed()).isTrue();
     }
 
     @Test
@@ -71,6 +77,22 @@ class InjectedFaultsTest {
     void aPlanWithoutFaultsDoesNotPass() {
         InjectedFaults none = new InjectedFaults(new Plan(List.of(), LENGTH, List.of("freeze"), List.of()));
 
-        assertThat(none.judgement().passed()).isFalse();
+        assertThat(none.judgement(List.of()).passed()).isFalse();
+    }
+
+    @Test
+    void aScenarioThatIsLeftOutFailsTheRunOnlyIfItWasNamed() {
+        List<Scenario> requested = Stream.of("freeze", "bridge")
+                .map(name -> Scenarios.named(name).orElseThrow())
+                .toList();
+        Plan plan = Schedule.of(requested, new Powers(3, Set.of()), LENGTH, 1);
+        InjectedFaults some = new InjectedFaults(plan);
+        some.injected((Step.Begin) plan.steps().getFirst());
+
+        assertThat(some.judgement(List.of("freeze")).passed()).isTrue();
+        assertThat(some.judgement(List.of("freeze", "bridge")).undecided())
+                .singleElement()
+                .asString()
+                .contains("bridge (needs network namespaces");
     }
 }
