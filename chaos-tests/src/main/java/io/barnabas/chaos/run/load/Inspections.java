@@ -6,6 +6,7 @@ import io.barnabas.chaos.rules.check.Findings;
 import io.barnabas.chaos.rules.check.Inspection;
 import io.barnabas.chaos.rules.check.Place;
 import io.barnabas.chaos.rules.history.Fact;
+import io.barnabas.net.feature.verify.rules.Verification;
 import io.barnabas.tasks.InternalErrors;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -23,7 +24,7 @@ public final class Inspections {
     private static final Pattern OUT_OF_MEMORY = Pattern.compile("java.lang.OutOfMemoryError", Pattern.LITERAL);
 
     /** A node logs this when it stores the finding {@code replicas_differ}, which may be gone by the end of the run. */
-    private static final Pattern DIFFERENCE = Pattern.compile("the replicas of \\S+ differ: ");
+    private static final Pattern DIFFERENCE = Pattern.compile(Verification.DIFFERENCE_LOG.replace("{}", "\\S+"));
 
     private Inspections() {}
 

@@ -69,7 +69,7 @@ final class PartitionVerifier {
             throw AdminException.unavailable("replicas were moved or replaced during the comparison");
         }
         if (differs) {
-            LOG.warn("the replicas of {} differ: {}", name(image, partitionId), result.summary());
+            LOG.warn(Verification.DIFFERENCE_LOG, name(image, partitionId), result.summary());
             propose(DifferingReplicas.store(image, partitionId, String.join("; ", result.differences())));
         } else if (known.equals(DifferingReplicas.of(image, partitionId))) {
             propose(DifferingReplicas.resolve(partitionId));

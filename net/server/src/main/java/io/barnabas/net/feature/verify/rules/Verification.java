@@ -26,6 +26,9 @@ public record Verification(
         long unexplainedGaps,
         List<Example> examples) {
 
+    /** The log line for a stored difference, with the partition and the summary. Chaos runs search for it. */
+    public static final String DIFFERENCE_LOG = "the replicas of {} differ: {}";
+
     /** The summary of a result. */
     public enum Outcome {
         EQUAL,
