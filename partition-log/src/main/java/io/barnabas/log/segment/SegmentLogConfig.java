@@ -43,8 +43,8 @@ public record SegmentLogConfig(
     }
 
     /**
-     * Whether records without a timestamp need a new segment. After an upload they would expire by the timestamps
-     * beside them. A hundredth of the retention time is tolerated, which limits the number of segments.
+     * Whether records without a timestamp need a new segment. They would keep the older records
+     * beside them from expiring. A hundredth of the retention time is tolerated, which limits the number of segments.
      *
      * @param maxTimestamp the largest timestamp in the segment, -1 when it has none
      */

@@ -13,7 +13,6 @@ import io.barnabas.log.segment.CorruptLogException;
 import io.barnabas.log.segment.DiskFault;
 import io.barnabas.log.store.ObjectStore;
 import io.barnabas.log.tier.rules.Manifest;
-import io.barnabas.log.tier.rules.TieredRetention;
 import io.barnabas.tasks.InternalErrors;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -49,6 +48,7 @@ final class Archiver {
     private final ObjectChecks checks;
     private final Sweeper sweeper;
     private final LocalRetention localRetention;
+    private final RemoteRetention remoteRetention;
     private final LogRepair repair;
     private final CompactionFailures compactionFailures = new CompactionFailures();
     private final AtomicBoolean isScheduled = new AtomicBoolean();
@@ -73,6 +73,7 @@ final class Archiver {
         this.checks = new ObjectChecks(stored);
         this.sweeper = new Sweeper(stored, local, writer, uploader, checks, node::expiryMs);
         this.localRetention = new LocalRetention(stored, local, checks, replicated);
+        this.remoteRetention = new RemoteRetention(stored);
         this.repair = new LogRepair(
                 stored,
                 local,
@@ -131,9 +132,14 @@ final class Archiver {
             local.trimTo(start);
         }
         guard(written, offsets, config, nowMs);
-        pendingBytes = tail.pending(writer.current().map(Manifest::endOffset).orElse(0L)).stream()
-                .mapToLong(SegmentFacts::sizeInBytes)
-                .sum();
+        pendingBytes =
+                tail
+                        .pending(
+                                local.segments().facts(),
+                                writer.current().map(Manifest::endOffset).orElse(0L))
+                        .stream()
+                        .mapToLong(SegmentFacts::sizeInBytes)
+                        .sum();
         if (storedTo >= local.maxCommittedOffset()) {
             caughtUpMs = nowMs;
         }
@@ -367,23 +373,27 @@ final class Archiver {
         // Local segments that leave the whole log need no check of their objects.
         if (TieredStorage.hasPassed(node.retentionCheckMs(), retainedMs, nowMs)
                 || localRetention.isDue(writer.claimed(), nowMs)) {
-            deleteExpired(writer.claimed(), config);
-            retainedMs = nowMs;
+            retainedMs = deleteExpired(writer.claimed(), config) ? nowMs : 0;
         }
     }
 
-    private void deleteExpired(Manifest manifest, RemoteStorageConfig config) throws IOException {
+    /** Returns false if the next step has to continue. */
+    private boolean deleteExpired(Manifest manifest, RemoteStorageConfig config) throws IOException {
         LogConfig settings = local.config();
         LogConfig.Retention retention = settings.retention();
         if (!retention.enabled() || settings.holdsDeletions()) {
-            return;
+            return true;
         }
-        long start = TieredRetention.logStart(
+        long nowMs = node.expiryMs();
+        List<SegmentFacts> segments =
+                retention.ms() < 0 ? local.segments().facts() : local.segments().factsForExpiry(nowMs - retention.ms());
+        RemoteRetention.Start next = remoteRetention.logStart(
                 new RetentionRule(retention.ms(), retention.bytes()),
                 manifest,
-                tail.pending(manifest.endOffset()),
+                tail.pending(segments, manifest.endOffset()),
                 local.offsets().highWatermark(),
-                node.expiryMs());
+                nowMs);
+        long start = next.offset();
         if (start > manifest.startOffset()) {
             LOG.info(
                     "{}: retention moves the log start from offset {} to {}",
@@ -397,6 +407,7 @@ final class Archiver {
             }
             writer.startAt(start);
         }
+        return next.isComplete();
     }
 
     /** The uploaded segments as the cleaner sees them; empty when they cannot be compacted now. */

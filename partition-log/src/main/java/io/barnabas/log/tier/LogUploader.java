@@ -10,7 +10,6 @@ import io.barnabas.log.rules.SegmentFacts;
 import io.barnabas.log.segment.BatchRegion;
 import io.barnabas.log.segment.Pending;
 import io.barnabas.log.segment.ScratchSegment;
-import io.barnabas.log.segment.SegmentLog;
 import io.barnabas.log.tier.rules.Manifest;
 import io.barnabas.log.tier.rules.RemoteSegment;
 import io.barnabas.log.tier.rules.SweepRule;
@@ -51,13 +50,11 @@ final class LogUploader {
     }
 
     /** Returns the local segments from an offset on, the first one without its records below; at least the open one. */
-    List<SegmentFacts> pending(long offset) throws IOException {
-        SegmentLog segments = local.segments();
-        List<SegmentFacts> all = segments.facts();
+    List<SegmentFacts> pending(List<SegmentFacts> all, long offset) throws IOException {
         List<SegmentFacts> pending = new ArrayList<>(all.subList(indexOf(all, offset), all.size()));
         SegmentFacts first = pending.getFirst();
         if (first.baseOffset() < offset) {
-            long bytes = offset < first.nextOffset() ? segments.bytesToSegmentEnd(offset) : 0;
+            long bytes = offset < first.nextOffset() ? local.segments().bytesToSegmentEnd(offset) : 0;
             pending.set(
                     0, new SegmentFacts(offset, first.nextOffset(), bytes, first.newestMs(), first.firstAppendMs()));
         }
