@@ -12,10 +12,10 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.SequencedSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -36,13 +36,14 @@ import org.slf4j.LoggerFactory;
 public final class LogCleaner {
 
     private static final Logger LOG = LoggerFactory.getLogger(LogCleaner.class);
+    private static final int MAX_WARNED = 1_000;
 
     private final LongSupplier keyMapBytes;
     private final DecompressionBudget decompression;
     private final IoThrottle throttle;
     private final BooleanSupplier stopping;
-    /** Names of logs with an unreadable batch for which a warning was logged. */
-    private final Set<String> told = new HashSet<>();
+    /** The names of the last logs for whose unreadable batches a warning was logged. */
+    private final SequencedSet<String> warned = new LinkedHashSet<>();
 
     /**
      * @param keyMapBytes most memory for keys
@@ -186,7 +187,10 @@ public final class LogCleaner {
     }
 
     private void unreadable(CleanableLog log, BatchHeader header, UnreadableRecordsException e) {
-        if (told.add(log.name())) {
+        if (warned.add(log.name())) {
+            if (warned.size() > MAX_WARNED) {
+                warned.removeFirst();
+            }
             LOG.warn(
                     "{}: compaction skips the batch at offset {} and similar batches: {}",
                     log.name(),
