@@ -41,7 +41,6 @@ final class MessageCodec {
     private static final int BEAT_BYTES = 1 + 16;
     private static final int COMMON = 1 + 16 + 8 + 8 + 4 + 8;
     private static final int START = 4 + 8;
-    private static final int MOST_STARTS = 100_000;
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0).asReadOnlyBuffer();
 
     private MessageCodec() {}
@@ -280,7 +279,7 @@ final class MessageCodec {
 
     private static LeaderHistory history(ByteBuffer in) {
         int count = in.getInt();
-        if (count < 1 || count > MOST_STARTS) {
+        if (count < 1 || count > in.remaining() / START) {
             throw new IllegalArgumentException("a history of " + count + " epochs");
         }
         List<LeaderHistory.Start> starts = new ArrayList<>();

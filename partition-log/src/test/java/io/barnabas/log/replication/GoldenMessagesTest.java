@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Nodes of neighbouring releases run side by side, so what replicas tell each other stays as it was released. */
@@ -108,5 +109,17 @@ class GoldenMessagesTest {
         ProducerSnapshot snapshot = new ProducerSnapshot(90, 90, ProducerLedger.of(List.of(entry)));
         assertThat(ProducerSnapshot.decode(snapshot.encode()).producers().entries())
                 .containsExactly(entry);
+    }
+
+    @Test
+    void aFollowerAcceptsAHistoryOfAnyLengthThatAFrameHolds() {
+        LeaderHistory history = new LeaderHistory(IntStream.range(0, 200_000)
+                .mapToObj(epoch -> new LeaderHistory.Start(epoch, epoch))
+                .toList());
+        Message sent = new Message.BeginEpoch(history.lastEpoch(), 1, history, 0, false);
+
+        assertThat(MessageCodec.decode(1, 2, MessageCodec.encode(new UUID(1, 2), FROM, TO, sent))
+                        .message())
+                .isEqualTo(sent);
     }
 }

@@ -3,6 +3,7 @@ package io.barnabas.log.replication.rules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 
 /**
  * The leader epochs of a log, each with the offset at which it began, oldest first (KIP-101). Epochs in which nothing was
@@ -103,12 +104,14 @@ public record LeaderHistory(List<Start> starts) {
 
     /** The epoch of the record at an offset; -1 when the history does not have it any more. */
     public int epochOf(long offset) {
-        for (int i = starts.size() - 1; i >= 0; i--) {
-            if (starts.get(i).offset() <= offset) {
-                return starts.get(i).epoch();
-            }
-        }
-        return -1;
+        int begun = countUpTo(Start::offset, offset);
+        return begun == 0 ? -1 : starts.get(begun - 1).epoch();
+    }
+
+    /** Returns the epochs that begin after one offset, and at or before another. */
+    List<Start> between(long afterOffset, long toOffset) {
+        int first = countUpTo(Start::offset, afterOffset);
+        return starts.subList(first, Math.max(first, countUpTo(Start::offset, toOffset)));
     }
 
     /**
@@ -134,11 +137,22 @@ public record LeaderHistory(List<Start> starts) {
     }
 
     private int indexOf(int epoch) {
-        for (int i = starts.size() - 1; i >= 0; i--) {
-            if (starts.get(i).epoch() == epoch) {
-                return i;
+        int index = countUpTo(Start::epoch, epoch) - 1;
+        return index >= 0 && starts.get(index).epoch() == epoch ? index : -1;
+    }
+
+    /** A binary search, since a log whose start never moves keeps all its epochs. */
+    private int countUpTo(ToLongFunction<Start> key, long limit) {
+        int low = 0;
+        int high = starts.size();
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (key.applyAsLong(starts.get(middle)) <= limit) {
+                low = middle + 1;
+            } else {
+                high = middle;
             }
         }
-        return -1;
+        return low;
     }
 }

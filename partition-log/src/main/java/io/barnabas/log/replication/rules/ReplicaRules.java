@@ -527,8 +527,8 @@ public final class ReplicaRules {
             return;
         }
         LeaderHistory leader = follower.history().get();
-        for (Start start : leader.starts()) {
-            if (start.offset() > log.endOffset() && start.offset() <= records.to()) {
+        for (Start start : leader.between(log.endOffset(), records.to())) {
+            if (start.offset() > log.endOffset()) {
                 write(start.offset());
                 storeHistory(leader);
             }
