@@ -16,6 +16,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 
 /** An object store in memory, whose calls a test can count, fail, hold up, or let take effect without an answer. */
 public final class MemoryStore implements ObjectStore {
@@ -133,16 +134,18 @@ public final class MemoryStore implements ObjectStore {
 
     @Override
     public List<Listed> list(String directory) throws IOException {
-        return listAfter(directory, "", () -> {});
+        return listAfter(directory, "", _ -> true, () -> {});
     }
 
     @Override
-    public List<Listed> listAfter(String directory, String name, Runnable onProgress) throws IOException {
+    public List<Listed> listAfter(String directory, String name, Predicate<Listed> filter, Runnable onProgress)
+            throws IOException {
         begin("list", directory);
         return served.entrySet().stream()
                 .filter(object ->
                         object.getKey().startsWith(directory) && object.getKey().compareTo(directory + name) > 0)
                 .map(object -> new Listed(object.getKey().substring(directory.length()), object.getValue().length))
+                .filter(filter)
                 .toList();
     }
 

@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * A store of named objects, for any number of threads. A key is a path of names with {@code /} between them. An object
@@ -68,10 +69,12 @@ public interface ObjectStore {
     /**
      * As {@link #list}, but the store may save the work for names that do not sort after a given one, which may be empty.
      *
+     * @param filter selects the entries to return. It gets each as it arrives, so that the others take no heap.
      * @param onProgress is called as entries arrive: a large directory takes longer than the deadline of one request
      */
-    default List<Listed> listAfter(String directory, String name, Runnable onProgress) throws IOException {
-        return list(directory);
+    default List<Listed> listAfter(String directory, String name, Predicate<Listed> filter, Runnable onProgress)
+            throws IOException {
+        return list(directory).stream().filter(filter).toList();
     }
 
     /**

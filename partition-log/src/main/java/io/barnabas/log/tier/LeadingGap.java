@@ -31,7 +31,8 @@ record LeadingGap(StoredPartition stored, LocalLog local, ManifestWriter writer,
         if (end > local.offsets().localStartOffset()) {
             Manifest manifest = writer.verified();
             long uploadedEnd = SweepRule.uploadedEnd(
-                    manifest, stored.objectsBesideManifest(0).segments().keySet());
+                    manifest,
+                    stored.objectsBesideManifest(manifest, 0).segments().others());
             trimTo(Math.min(end, uploadedEnd));
         }
     }

@@ -148,7 +148,7 @@ final class LocalRetention {
         long begunNs = System.nanoTime();
         try {
             Set<SegmentName> missing = SweepRule.missing(
-                    needed, stored.objectsBesideManifest(first).segments());
+                    needed, stored.objectsBesideManifest(manifest, first).segments());
             if (!missing.isEmpty()) {
                 throw new IOException(
                         stored.directory() + missing.iterator().next() + " is missing, or has a wrong size");

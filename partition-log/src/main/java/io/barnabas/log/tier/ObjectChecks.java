@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -119,8 +120,8 @@ final class ObjectChecks {
      * @param present the objects that are in the store
      * @param needed the objects on which a deletion still depends
      */
-    void retain(Set<SegmentName> present, Set<SegmentName> needed) {
-        damaged.keySet().retainAll(present);
+    void retain(Predicate<SegmentName> present, Set<SegmentName> needed) {
+        damaged.keySet().removeIf(present.negate());
         intact.retainAll(needed);
     }
 }

@@ -2,6 +2,7 @@ package io.barnabas.log.tier;
 
 import io.barnabas.log.segment.BatchRegion;
 import io.barnabas.log.store.ObjectStore;
+import io.barnabas.log.tier.rules.ListedSegments;
 import io.barnabas.log.tier.rules.Manifest;
 import io.barnabas.log.tier.rules.PageName;
 import io.barnabas.log.tier.rules.PagedSegments;
@@ -25,6 +26,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
@@ -48,7 +50,7 @@ public record StoredPartition(ObjectStore store, String directory) {
     public record Current(Manifest manifest, List<PageName> lost) {}
 
     /** The sizes of the objects in the directory. */
-    record Listing(Map<SegmentName, Long> segments, Map<PageName, Long> pages) {}
+    record Listing(ListedSegments segments, Map<PageName, Long> pages) {}
 
     /** A segment that is in the store, with its index. */
     public record Indexed(RemoteSegment segment, RemoteIndex index) {}
@@ -105,15 +107,24 @@ public record StoredPartition(ObjectStore store, String directory) {
      *
      * @param fromOffset objects whose names begin with a lower offset may be left out
      */
-    Listing objectsBesideManifest(long fromOffset) throws IOException {
+    Listing objectsBesideManifest(Manifest manifest, long fromOffset) throws IOException {
+        ListedSegments segments = new ListedSegments(manifest);
+        Predicate<ObjectStore.Listed> takingSegments = listed -> {
+            Optional<SegmentName> name = SegmentName.parse(listed.name());
+            name.ifPresent(segment -> segments.add(segment, listed.size()));
+            return name.isEmpty();
+        };
         ObjectStore.requireMarker(store);
         List<ObjectStore.Listed> listing = store.listAfter(
-                directory, fromOffset == 0 ? "" : String.format(Locale.ROOT, "%020d", fromOffset), () -> {});
+                directory,
+                fromOffset == 0 ? "" : String.format(Locale.ROOT, "%020d", fromOffset),
+                takingSegments,
+                () -> {});
         ObjectStore.requireMarker(store);
         if (listing.stream().noneMatch(listed -> listed.name().equals(MANIFEST))) {
             throw new IOException(directory + MANIFEST + " is missing");
         }
-        return new Listing(sizesOf(listing, SegmentName::parse), sizesOf(listing, PageName::parse));
+        return new Listing(segments, sizesOf(listing, PageName::parse));
     }
 
     private static <N> Map<N, Long> sizesOf(List<ObjectStore.Listed> listing, Function<String, Optional<N>> parser) {

@@ -2,6 +2,7 @@ package io.barnabas.log.tier;
 
 import io.barnabas.log.RemoteStorageConfig;
 import io.barnabas.log.rules.OffsetRange;
+import io.barnabas.log.tier.rules.ListedSegments;
 import io.barnabas.log.tier.rules.Manifest;
 import io.barnabas.log.tier.rules.PageName;
 import io.barnabas.log.tier.rules.RemoteSegment;
@@ -11,7 +12,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
@@ -135,7 +135,7 @@ final class Sweeper {
      */
     record Compared(
             Manifest manifest,
-            Set<SegmentName> objects,
+            ListedSegments objects,
             Set<SegmentName> uploading,
             Set<PageName> unusedPages,
             boolean isComplete) {}
@@ -146,15 +146,15 @@ final class Sweeper {
         sweptLosses = writer.losses();
         Manifest before = writer.verified();
         sweptLosses = writer.losses();
-        StoredPartition.Listing listing = stored.objectsBesideManifest(0);
-        Map<SegmentName, Long> sizes = listing.segments();
+        StoredPartition.Listing listing = stored.objectsBesideManifest(before, 0);
+        ListedSegments objects = listing.segments();
         Set<SegmentName> uploading = uploader.unlisted();
         Set<PageName> unusedPages = writer.comparePages(listing.pages());
-        Set<SegmentName> missing = SweepRule.missing(before.live(), sizes);
-        Set<SegmentName> usable = new HashSet<>(sizes.keySet());
+        Set<SegmentName> missing = SweepRule.missing(before.live(), objects);
+        Set<SegmentName> usable = new HashSet<>(objects.others());
         usable.removeIf(name -> missing.contains(name) || checks.isDamaged(name));
         Manifest reduced = withoutLost(before, missing, usable);
-        List<StoredPartition.Indexed> found = fillings(reduced, usable, sizes);
+        List<StoredPartition.Indexed> found = fillings(reduced, usable, objects);
         boolean isRepaired = !reduced.equals(before) || !found.isEmpty();
         long expiredMs = expiredMs(config);
         // The write proves that no later leader has taken over, and settles earlier writes whose outcome was unknown.
@@ -175,7 +175,7 @@ final class Sweeper {
         // An operator may have put a good copy in its place.
         checks.damagedIn(after).forEach(checks::queue);
         sweptRevision = after.stamp().revision();
-        return new Compared(after, sizes.keySet(), uploading, unusedPages, found.size() < MOST_FILLED);
+        return new Compared(after, objects, uploading, unusedPages, found.size() < MOST_FILLED);
     }
 
     private Manifest withoutLost(Manifest manifest, Set<SegmentName> missing, Set<SegmentName> usable) {
@@ -187,8 +187,8 @@ final class Sweeper {
     }
 
     /** Reads the indexes of the objects that fill holes. An object with a damaged index makes way for older ones. */
-    private List<StoredPartition.Indexed> fillings(
-            Manifest manifest, Set<SegmentName> usable, Map<SegmentName, Long> sizes) throws IOException {
+    private List<StoredPartition.Indexed> fillings(Manifest manifest, Set<SegmentName> usable, ListedSegments objects)
+            throws IOException {
         List<StoredPartition.Indexed> found = new ArrayList<>();
         Set<SegmentName> candidates = new HashSet<>(usable);
         Manifest rest = manifest;
@@ -199,7 +199,7 @@ final class Sweeper {
                     return found;
                 }
                 Optional<StoredPartition.Indexed> whole =
-                        stored.describe(filling.name(), sizes.getOrDefault(filling.name(), 0L));
+                        stored.describe(filling.name(), objects.sizeOf(filling.name()));
                 if (whole.isEmpty()) {
                     candidates.remove(filling.name());
                 } else {
@@ -236,7 +236,8 @@ final class Sweeper {
 
     private void removeGarbage(Compared compared, RemoteStorageConfig config, long nowMs) throws IOException {
         Manifest manifest = compared.manifest();
-        Set<SegmentName> garbage = new HashSet<>(SweepRule.garbage(manifest, compared.objects()));
+        Set<SegmentName> garbage = new HashSet<>(SweepRule.garbage(
+                manifest, compared.objects().notSharedWith(manifest).toList()));
         garbage.removeAll(compared.uploading());
         if (!local.config().holdsDeletions() && expiryMs.getAsLong() - condemnedMs >= graceMs(config)) {
             List<SegmentName> due = garbage.stream()
@@ -258,7 +259,8 @@ final class Sweeper {
                 .collect(Collectors.toSet());
         needed.stream().filter(one -> !checks.isIntact(one.name())).forEach(checks::queue);
         checks.retain(
-                compared.objects(), needed.stream().map(RemoteSegment::name).collect(Collectors.toSet()));
+                compared.objects()::contains,
+                needed.stream().map(RemoteSegment::name).collect(Collectors.toSet()));
         isUnfinished = !garbage.isEmpty() || !compared.unusedPages().isEmpty();
     }
 

@@ -139,6 +139,12 @@ public record Manifest(
         return from(offset).stream().findFirst().filter(segment -> segment.fromOffset() <= offset);
     }
 
+    /** Whether an object is among the {@link #segments}. */
+    boolean hasSegment(SegmentName name) {
+        return between(name.baseOffset(), name.nextOffset()).stream()
+                .anyMatch(one -> one.name().equals(name));
+    }
+
     /** The offsets between start and end that no segment holds, since objects were lost. */
     public List<OffsetRange> holes() {
         return holesFrom(startOffset());

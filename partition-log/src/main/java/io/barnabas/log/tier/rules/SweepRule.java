@@ -4,10 +4,10 @@ import io.barnabas.log.rules.OffsetRange;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,11 +23,11 @@ public final class SweepRule {
      * @param manifest as this leader has written it after the objects were listed
      */
     public static Set<SegmentName> garbage(Manifest manifest, Collection<SegmentName> objects) {
-        Set<SegmentName> listed = listed(manifest);
+        Predicate<SegmentName> listed = listed(manifest);
         List<OffsetRange> holes =
                 manifest.without(RemoteSegment::isPlaceholder).holesFrom(manifest.oldestStartOffset());
         return objects.stream()
-                .filter(name -> !listed.contains(name)
+                .filter(name -> !listed.test(name)
                         && name.leaderEpoch() <= manifest.stamp().leaderEpoch()
                         && name.nextOffset() <= manifest.endOffset()
                         && holes.stream()
@@ -35,10 +35,10 @@ public final class SweepRule {
                 .collect(Collectors.toSet());
     }
 
-    private static Set<SegmentName> listed(Manifest manifest) {
-        return Stream.concat(manifest.segments().stream(), manifest.abandoned().stream())
-                .map(RemoteSegment::name)
-                .collect(Collectors.toSet());
+    private static Predicate<SegmentName> listed(Manifest manifest) {
+        Set<SegmentName> abandoned =
+                manifest.abandoned().stream().map(RemoteSegment::name).collect(Collectors.toSet());
+        return name -> abandoned.contains(name) || manifest.hasSegment(name);
     }
 
     /** Returns the segments that stand for an unlisted object, and must be intact before it is deleted. */
@@ -47,9 +47,9 @@ public final class SweepRule {
     }
 
     /** Returns the segments whose objects are missing, or have another size than was uploaded. */
-    public static Set<SegmentName> missing(List<RemoteSegment> segments, Map<SegmentName, Long> sizes) {
+    public static Set<SegmentName> missing(List<RemoteSegment> segments, ListedSegments objects) {
         return segments.stream()
-                .filter(segment -> sizes.getOrDefault(segment.name(), -1L) != segment.objectBytes())
+                .filter(segment -> objects.sizeOf(segment.name()) != segment.objectBytes())
                 .map(RemoteSegment::name)
                 .collect(Collectors.toSet());
     }
@@ -106,8 +106,8 @@ public final class SweepRule {
     }
 
     private static Stream<SegmentName> unlisted(Manifest manifest, Collection<SegmentName> objects) {
-        Set<SegmentName> listed = listed(manifest);
-        return objects.stream().filter(name -> !name.isPlaceholder() && !listed.contains(name));
+        Predicate<SegmentName> listed = listed(manifest);
+        return objects.stream().filter(name -> !name.isPlaceholder() && !listed.test(name));
     }
 
     /** An object, and the offsets that are to be read from it. */

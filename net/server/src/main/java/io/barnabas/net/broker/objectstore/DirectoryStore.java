@@ -36,6 +36,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -172,11 +173,12 @@ public final class DirectoryStore implements ObjectStore {
 
     @Override
     public List<Listed> list(String directory) throws IOException {
-        return listAfter(directory, "", () -> {});
+        return listAfter(directory, "", _ -> true, () -> {});
     }
 
     @Override
-    public List<Listed> listAfter(String directory, String name, Runnable onProgress) throws IOException {
+    public List<Listed> listAfter(String directory, String name, Predicate<Listed> filter, Runnable onProgress)
+            throws IOException {
         Path path = directory.isEmpty() ? root : fileOf(directory.replaceFirst("/$", ""));
         return explaining(() -> {
             List<Listed> listed = new ArrayList<>();
@@ -187,7 +189,7 @@ public final class DirectoryStore implements ObjectStore {
                         deleteIfStale(entry);
                     } else if (nameOf(entry).compareTo(name) > 0
                             && !NFS_DELETED.matcher(nameOf(entry)).matches()) {
-                        describe(entry).ifPresent(listed::add);
+                        describe(entry).filter(filter).ifPresent(listed::add);
                     }
                 }
             } catch (NoSuchFileException | NotDirectoryException e) {

@@ -22,6 +22,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /**
@@ -105,17 +106,18 @@ public final class GuardedStore implements ObjectStore {
 
     @Override
     public List<Listed> list(String directory) throws IOException {
-        return listAfter(directory, "", () -> {});
+        return listAfter(directory, "", _ -> true, () -> {});
     }
 
     @Override
-    public List<Listed> listAfter(String directory, String name, Runnable onProgress) throws IOException {
+    public List<Listed> listAfter(String directory, String name, Predicate<Listed> filter, Runnable onProgress)
+            throws IOException {
         return call(
                 Call.LIST,
                 1,
                 deadline,
                 _ -> 0,
-                gate -> store.listAfter(directory, name, () -> {
+                gate -> store.listAfter(directory, name, filter, () -> {
                     gate.noteProgress();
                     onProgress.run();
                 }));

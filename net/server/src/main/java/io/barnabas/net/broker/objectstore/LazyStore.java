@@ -6,6 +6,7 @@ import java.io.OutputStream;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** A store that is made by its first call, on that call's thread. After a failure the next call tries again. */
@@ -50,12 +51,13 @@ final class LazyStore implements ObjectStore {
 
     @Override
     public List<Listed> list(String directory) throws IOException {
-        return listAfter(directory, "", () -> {});
+        return listAfter(directory, "", _ -> true, () -> {});
     }
 
     @Override
-    public List<Listed> listAfter(String directory, String name, Runnable onProgress) throws IOException {
-        return store().listAfter(directory, name, onProgress);
+    public List<Listed> listAfter(String directory, String name, Predicate<Listed> filter, Runnable onProgress)
+            throws IOException {
+        return store().listAfter(directory, name, filter, onProgress);
     }
 
     @Override

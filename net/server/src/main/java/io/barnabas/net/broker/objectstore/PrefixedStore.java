@@ -6,6 +6,7 @@ import java.io.OutputStream;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** A view of one directory of a store as a store of its own. */
 public final class PrefixedStore implements ObjectStore {
@@ -44,12 +45,13 @@ public final class PrefixedStore implements ObjectStore {
 
     @Override
     public List<Listed> list(String directory) throws IOException {
-        return listAfter(directory, "", () -> {});
+        return listAfter(directory, "", _ -> true, () -> {});
     }
 
     @Override
-    public List<Listed> listAfter(String directory, String name, Runnable onProgress) throws IOException {
-        return store.listAfter(prefix + directory, name, onProgress);
+    public List<Listed> listAfter(String directory, String name, Predicate<Listed> filter, Runnable onProgress)
+            throws IOException {
+        return store.listAfter(prefix + directory, name, filter, onProgress);
     }
 
     @Override

@@ -19,6 +19,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.sync.RequestBody;
@@ -38,6 +39,9 @@ import software.amazon.awssdk.services.s3.model.S3Object;
 final class S3Store implements ObjectStore {
     /** The most entries of one directory that are held in the heap. */
     private static final int MAX_LISTED = 1_000_000;
+
+    /** The most entries that a listing passes to its filter: twice as many as a manifest can list. */
+    private static final int MAX_SEEN = 4_000_000;
 
     /** The storage classes whose objects can always be read. Other servers have archive classes with names of their own. */
     private static final Set<String> ONLINE_CLASSES = Set.of(
@@ -197,11 +201,12 @@ final class S3Store implements ObjectStore {
 
     @Override
     public List<Listed> list(String directory) throws IOException {
-        return listAfter(directory, "", () -> {});
+        return listAfter(directory, "", _ -> true, () -> {});
     }
 
     @Override
-    public List<Listed> listAfter(String directory, String name, Runnable onProgress) throws IOException {
+    public List<Listed> listAfter(String directory, String name, Predicate<Listed> filter, Runnable onProgress)
+            throws IOException {
         return explaining(() -> {
             List<Listed> listed = new ArrayList<>();
             ListObjectsV2Request.Builder request = ListObjectsV2Request.builder()
@@ -209,25 +214,28 @@ final class S3Store implements ObjectStore {
                     .prefix(directory)
                     .startAfter(name.isEmpty() ? null : directory + name)
                     .delimiter("/");
-            while (listed.size() <= MAX_LISTED) {
+            // Consoles show an empty folder by an object with the folder's name.
+            Predicate<Listed> wanted = entry -> !entry.name().isEmpty() && filter.test(entry);
+            for (int seen = 0; listed.size() <= MAX_LISTED && seen <= MAX_SEEN; ) {
                 ListObjectsV2Response page = client.listObjectsV2(request.build());
                 if (page.isTruncated() == null || (page.isTruncated() && page.nextContinuationToken() == null)) {
                     throw new IOException("the server's list of objects is incomplete");
                 }
+                List<Listed> entries = new ArrayList<>();
                 for (S3Object object : page.contents()) {
                     onProgress.run();
                     String storageClass = object.storageClassAsString();
-                    listed.add(new Listed(
+                    entries.add(new Listed(
                             object.key().substring(directory.length()),
                             object.size(),
                             storageClass != null && !ONLINE_CLASSES.contains(storageClass)));
                 }
                 for (CommonPrefix prefix : page.commonPrefixes()) {
-                    listed.add(new Listed(prefix.prefix().substring(directory.length()), 0));
+                    entries.add(new Listed(prefix.prefix().substring(directory.length()), 0));
                 }
+                seen += entries.size();
+                entries.stream().filter(wanted).forEach(listed::add);
                 if (!page.isTruncated()) {
-                    // Consoles show an empty folder by an object with the folder's name.
-                    listed.removeIf(entry -> entry.name().isEmpty());
                     return listed;
                 }
                 request.continuationToken(page.nextContinuationToken());

@@ -67,8 +67,9 @@ class GuardedStoreTest {
                 .completeOnTimeout(true, 100, TimeUnit.MILLISECONDS)
                 .join();
 
-        assertThat(store.listAfter("", "", slowly)).hasSize(25);
-        assertThatThrownBy(() -> store.listAfter("", "", mounted::join)).hasMessageContaining("did not respond");
+        assertThat(store.listAfter("", "", _ -> true, slowly)).hasSize(25);
+        assertThatThrownBy(() -> store.listAfter("", "", _ -> true, mounted::join))
+                .hasMessageContaining("did not respond");
     }
 
     @Test

@@ -138,11 +138,12 @@ abstract class ObjectStoreContract {
     }
 
     @Test
-    void aListCanBeginAfterAName() throws IOException {
-        put("a/b/01-x", "a/b/02-x", "a/b/manifest", "a/c");
+    void aListCanBeginAfterANameAndBeFiltered() throws IOException {
+        put("a/b/01-x", "a/b/02-x", "a/b/03-x", "a/b/manifest", "a/c");
         AtomicInteger entries = new AtomicInteger();
 
-        assertThat(PrefixedStore.under(store, "a").listAfter("b/", "02", entries::incrementAndGet))
+        assertThat(PrefixedStore.under(store, "a")
+                        .listAfter("b/", "02", entry -> !entry.name().equals("03-x"), entries::incrementAndGet))
                 .map(Listed::name)
                 .containsExactlyInAnyOrder("02-x", "manifest");
         assertThat(entries).hasPositiveValue();

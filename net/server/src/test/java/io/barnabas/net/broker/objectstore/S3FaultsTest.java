@@ -179,7 +179,7 @@ class S3FaultsTest {
     void theServerSkipsTheNamesThatAListDoesNotNeed() throws IOException {
         answer(xml(200, "<ListBucketResult><IsTruncated>false</IsTruncated></ListBucketResult>"));
 
-        store.listAfter("d/", "07", () -> {});
+        store.listAfter("d/", "07", _ -> true, () -> {});
 
         assertThat(requests.getLast()).contains("start-after=prefix%2Fd%2F07");
     }
