@@ -8,6 +8,7 @@ import io.barnabas.cli.shared.Durations;
 import io.barnabas.cli.shared.Output;
 import io.barnabas.cli.shared.Pause;
 import io.barnabas.cli.shared.Program;
+import io.barnabas.cli.shared.TrailingMarkers;
 import io.barnabas.net.common.text.Words;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -149,11 +150,13 @@ final class GroupLagCommand implements Runnable {
     private SortedMap<TopicPartition, Position> look(GroupOffsetsClient group, TrailingMarkers markers) {
         SortedMap<TopicPartition, Position> positions = group.positions();
         long nowMs = System.currentTimeMillis();
-        markers.check(positions);
+        markers.check(positions.entrySet().stream()
+                .map(one -> one.getValue().unread(one.getKey()))
+                .collect(Collectors.toSet()));
         windows.keySet().retainAll(positions.keySet());
         positions.forEach(
                 (partition, position) -> windows.computeIfAbsent(partition, added -> new LagWindow(window.toMillis()))
-                        .add(position.sample(nowMs, markers.areAllThatIsLeft(partition))));
+                        .add(position.sample(nowMs, markers.areAllOf(position.unread(partition)))));
         return positions;
     }
 

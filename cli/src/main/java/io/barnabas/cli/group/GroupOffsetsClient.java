@@ -5,6 +5,7 @@ import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.LogStarts;
 import io.barnabas.cli.shared.PartitionRef;
+import io.barnabas.cli.shared.TrailingMarkers;
 import io.barnabas.cli.shared.UnknownNames;
 import java.util.Collection;
 import java.util.HashMap;
@@ -55,6 +56,10 @@ final class GroupOffsetsClient {
         /** The number of offsets that follow the position, whether they are records or transaction markers. */
         long offsetsLeft() {
             return sample(0, false).lag();
+        }
+
+        TrailingMarkers.Unread unread(TopicPartition partition) {
+            return new TrailingMarkers.Unread(partition, end - offsetsLeft(), end);
         }
 
         LagWindow.Sample sample(long timeMs, boolean onlyMarkersLeft) {

@@ -2,6 +2,8 @@ package io.barnabas.cli.top;
 
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.LogStarts;
+import io.barnabas.cli.shared.TrailingMarkers;
+import io.barnabas.cli.shared.TrailingMarkers.Unread;
 import io.barnabas.cli.shared.Verdicts;
 import io.barnabas.net.broker.health.rules.Verdict;
 import java.util.Collection;
@@ -41,7 +43,7 @@ record ClusterSnapshot(
 
     private static final int GROUPS_AT_ONCE = 1_000;
 
-    static ClusterSnapshot at(ClusterClient cluster, Admin admin) {
+    static ClusterSnapshot at(ClusterClient cluster, Admin admin, TrailingMarkers markers) {
         Collection<Node> nodes = Verdicts.nodes(cluster, admin);
         Verdict verdict = Verdicts.ask(cluster, admin);
         Map<TopicPartition, Integer> leaders = new HashMap<>();
@@ -55,11 +57,25 @@ record ClusterSnapshot(
         Map<TopicPartition, Long> ends = new HashMap<>();
         cluster.offsetsOfLed(admin, leaders.keySet(), OffsetSpec.latest(), IsolationLevel.READ_UNCOMMITTED)
                 .forEach((partition, end) -> ends.put(partition, end.offset()));
-        return new ClusterSnapshot(System.nanoTime(), nodes, verdict, leaders, ends, lags(cluster, admin, ends));
+        return new ClusterSnapshot(
+                System.nanoTime(), nodes, verdict, leaders, ends, lags(unread(cluster, admin, ends), markers));
     }
 
-    private static Map<String, Long> lags(ClusterClient cluster, Admin admin, Map<TopicPartition, Long> ends) {
+    private static Map<String, Long> lags(Map<String, List<Unread>> unread, TrailingMarkers markers) {
+        markers.check(unread.values().stream().flatMap(List::stream).collect(Collectors.toSet()));
         Map<String, Long> lags = new TreeMap<>();
+        unread.forEach((group, all) -> lags.put(
+                group,
+                all.stream()
+                        .filter(one -> !markers.areAllOf(one))
+                        .mapToLong(one -> one.end() - one.from())
+                        .sum()));
+        return lags;
+    }
+
+    private static Map<String, List<Unread>> unread(
+            ClusterClient cluster, Admin admin, Map<TopicPartition, Long> ends) {
+        Map<String, List<Unread>> unread = new HashMap<>();
         for (List<String> page : cluster.get(admin.listGroups().valid()).stream()
                 .map(GroupListing::groupId)
                 .gather(Gatherers.windowFixed(GROUPS_AT_ONCE))
@@ -75,22 +91,23 @@ record ClusterSnapshot(
                             .flatMap(offsets -> offsets.keySet().stream())
                             .filter(ends::containsKey)
                             .collect(Collectors.toSet()));
-            committed.forEach((group, offsets) -> lags.put(group, lag(offsets, starts, ends)));
+            committed.forEach((group, offsets) -> unread.put(group, unread(offsets, starts, ends)));
         }
-        return lags;
+        return unread;
     }
 
-    private static long lag(
+    private static List<Unread> unread(
             Map<TopicPartition, OffsetAndMetadata> offsets,
             Map<TopicPartition, Long> starts,
             Map<TopicPartition, Long> ends) {
         return offsets.entrySet().stream()
                 .filter(offset -> offset.getValue() != null && ends.containsKey(offset.getKey()))
-                .mapToLong(offset -> Math.max(
-                        0,
-                        Objects.requireNonNull(ends.get(offset.getKey()))
-                                - Math.max(offset.getValue().offset(), starts.getOrDefault(offset.getKey(), 0L))))
-                .sum();
+                .map(offset -> new Unread(
+                        offset.getKey(),
+                        Math.max(offset.getValue().offset(), starts.getOrDefault(offset.getKey(), 0L)),
+                        Objects.requireNonNull(ends.get(offset.getKey()))))
+                .filter(one -> one.from() < one.end())
+                .toList();
     }
 
     /** Returns the records written to each topic in a second since an earlier snapshot. */

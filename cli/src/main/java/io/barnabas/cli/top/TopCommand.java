@@ -4,6 +4,7 @@ import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.Output;
 import io.barnabas.cli.shared.Pause;
 import io.barnabas.cli.shared.StandardOutput;
+import io.barnabas.cli.shared.TrailingMarkers;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.Comparator;
@@ -44,11 +45,12 @@ public final class TopCommand implements Runnable {
     @Override
     public void run() {
         PrintWriter out = spec.commandLine().getOut();
-        try (Admin admin = cluster.admin()) {
-            ClusterSnapshot before = ClusterSnapshot.at(cluster, admin);
+        try (Admin admin = cluster.admin();
+                TrailingMarkers markers = new TrailingMarkers(cluster)) {
+            ClusterSnapshot before = ClusterSnapshot.at(cluster, admin, markers);
             do {
                 Pause.ofMillis(PAUSE_MS);
-                ClusterSnapshot now = ClusterSnapshot.at(cluster, admin);
+                ClusterSnapshot now = ClusterSnapshot.at(cluster, admin, markers);
                 if (output.isJson()) {
                     Output.jsonLine(out, TopJson.of(Instant.now(), now, now.rates(before)));
                 } else {

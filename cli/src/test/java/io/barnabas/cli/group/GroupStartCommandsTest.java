@@ -10,6 +10,9 @@ import io.barnabas.cli.InProcessNode;
 import io.barnabas.cli.Run;
 import io.barnabas.cli.shared.ClusterClient;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -92,6 +95,21 @@ class GroupStartCommandsTest {
 
         assertThat(lag("done").toString()).contains("\"lag\":0,\"verdict\":\"ok\"");
         assertThat(lag("behind").get("verdict").asText()).isEqualTo("stalled");
+        assertThat(succeed("top --once --output json").out())
+                .contains("{\"group\":\"done\",\"lag\":0}", "{\"group\":\"behind\",\"lag\":3}");
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(metrics())
+                        .contains(
+                                "lag_sum{consumergroup=\"done\",topic=\"paid\"} 0.0",
+                                "lag_sum{consumergroup=\"behind\",topic=\"paid\"} 3.0"));
+    }
+
+    private static String metrics() throws IOException {
+        int port = URI.create("//" + CLUSTER.bootstrapServers()).getPort() - 2;
+        try (InputStream in =
+                URI.create("http://127.0.0.1:" + port + "/metrics").toURL().openStream()) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        }
     }
 
     private static JsonNode lag(String group) throws IOException {

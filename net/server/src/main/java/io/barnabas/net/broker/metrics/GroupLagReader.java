@@ -6,6 +6,7 @@ import io.barnabas.metadata.rules.group.GroupSummary;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.PartitionEnds;
+import io.barnabas.net.common.rules.MarkerLag;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,6 +39,7 @@ public final class GroupLagReader {
 
     private final Broker broker;
     private final PartitionEnds ends;
+    private final MarkerSearch markers;
     private final int maxGroups;
     private final int maxOffsets;
 
@@ -47,6 +50,7 @@ public final class GroupLagReader {
     GroupLagReader(Broker broker, int maxGroups, int maxOffsets) {
         this.broker = broker;
         this.ends = new PartitionEnds(broker);
+        this.markers = new MarkerSearch(broker);
         this.maxGroups = maxGroups;
         this.maxOffsets = maxOffsets;
     }
@@ -55,9 +59,14 @@ public final class GroupLagReader {
      * The result of a pass.
      *
      * @param ends the end offsets of the partitions whose leader has answered
+     * @param markersFrom the offsets from which partitions have only transaction markers
      * @param isComplete whether the pass has read all groups
      */
-    public record Lags(List<Group> groups, Map<TopicPartition, Long> ends, boolean isComplete) {
+    public record Lags(
+            List<Group> groups,
+            Map<TopicPartition, Long> ends,
+            Map<TopicPartition, Long> markersFrom,
+            boolean isComplete) {
 
         /** The number of records that a group has yet to read, in all partitions whose end is known. */
         public long lag(Group group) {
@@ -68,15 +77,23 @@ public final class GroupLagReader {
 
         OptionalLong lag(Position position) {
             Long end = ends.get(position.partition());
-            return end == null ? OptionalLong.empty() : OptionalLong.of(Math.max(0, end - position.committed()));
+            if (end == null) {
+                return OptionalLong.empty();
+            }
+            long recordsEnd = position.isOffset() ? markersFrom.getOrDefault(position.partition(), end) : end;
+            return OptionalLong.of(position.committed() >= recordsEnd ? 0 : end - position.committed());
         }
     }
 
     /** @param members the number of members */
     public record Group(String name, int members, List<Position> positions) {}
 
-    /** The position of a group in one partition. */
-    public record Position(TopicPartition partition, long committed) {}
+    /**
+     * The position of a group in one partition.
+     *
+     * @param isOffset false for a share group, whose unfinished records may be anywhere
+     */
+    public record Position(TopicPartition partition, long committed, boolean isOffset) {}
 
     /** Reads the groups, and blocks for some seconds at most. Groups that cannot be read in that time are left out. */
     public Lags read() throws InterruptedException {
@@ -87,7 +104,13 @@ public final class GroupLagReader {
         } catch (ExecutionException | TimeoutException | UncheckedIOException e) {
             LOG.warn("the lag of some groups could not be read: {}", e.toString());
         }
-        return new Lags(pass.groups, ends.of(pass.partitions.keySet()).join(), isComplete);
+        Map<TopicPartition, Long> known = ends.of(pass.partitions.keySet()).join();
+        Map<TopicPartition, Long> lowest = pass.groups.stream()
+                .flatMap(group -> group.positions().stream())
+                .filter(one -> one.isOffset()
+                        && MarkerLag.isPossible(one.committed(), known.getOrDefault(one.partition(), 0L)))
+                .collect(Collectors.toMap(Position::partition, Position::committed, Math::min));
+        return new Lags(pass.groups, known, markers.find(lowest, known), isComplete);
     }
 
     /** The pending answers of the coordinator about a group. */
@@ -127,19 +150,20 @@ public final class GroupLagReader {
                 throws InterruptedException, ExecutionException, TimeoutException {
             if (await(asked.shares()) instanceof GroupResponse.SharesRead read) {
                 return read.progress().stream()
-                        .map(one -> position(one.topic(), one.partition(), one.finished()))
+                        .map(one -> position(one.topic(), one.partition(), one.finished(), false))
                         .toList();
             }
             // Read on this thread, since the coordinator serves no client while it reads.
             MetadataImage image = broker.quorum().image();
             return broker.groups().committedOffsets(asked.group().group()).stream()
                     .filter(offset -> offset.isOfLivingTopic(image))
-                    .map(offset -> position(offset.topic(), offset.partition(), offset.offset()))
+                    .map(offset -> position(offset.topic(), offset.partition(), offset.offset(), true))
                     .toList();
         }
 
-        private Position position(String topic, int partition, long offset) {
-            return new Position(partitions.computeIfAbsent(new TopicPartition(topic, partition), id -> id), offset);
+        private Position position(String topic, int partition, long offset, boolean isOffset) {
+            return new Position(
+                    partitions.computeIfAbsent(new TopicPartition(topic, partition), id -> id), offset, isOffset);
         }
 
         private <T> T await(CompletableFuture<T> answer)

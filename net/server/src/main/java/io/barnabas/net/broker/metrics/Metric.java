@@ -289,7 +289,7 @@ public enum Metric {
             Subject.GROUPS,
             Type.GAUGE,
             "kafka_consumergroup_lag",
-            "Lag of the group in the partition, in offsets. As in Kafka, these include transaction markers.",
+            "Lag of the group in the partition, in offsets. It is 0 if only transaction markers are left.",
             "consumergroup",
             "topic",
             "partition"),

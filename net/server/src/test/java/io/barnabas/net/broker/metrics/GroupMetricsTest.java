@@ -90,8 +90,11 @@ class GroupMetricsTest {
     @Test
     void aTopicWithAnUnknownEndHasNoSumOfLags() throws IOException, InterruptedException {
         commit("g", 1);
-        Lags lags =
-                new Lags(new GroupLagReader(broker).read().groups(), Map.of(new TopicPartition("orders", 0), 5L), true);
+        Lags lags = new Lags(
+                new GroupLagReader(broker).read().groups(),
+                Map.of(new TopicPartition("orders", 0), 5L),
+                Map.of(),
+                true);
 
         StringWriter text = new StringWriter();
         new GroupMetrics(lags, true).write(text);

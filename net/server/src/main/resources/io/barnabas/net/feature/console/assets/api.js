@@ -148,16 +148,18 @@ async function withLags(all) {
   const read = positions.flatMap((of, i) => of && !isQueue(all[i])
     ? of.map(one => ({ name: one.topic, partitions: [{ partitionIndex: one.partition }] })) : [])
   const remote = read.length > 0 ? await storage().catch(() => undefined) : undefined
-  const [starts, ends] = await Promise.all([logStarts(described, read, remote), offsets(described, read, -1)])
-  return all.map((one, i) => {
-    const partitions = (positions[i] || []).map(each => {
+  const [starts, ends, stable] = await Promise.all([logStarts(described, read, remote), offsets(described, read, -1), offsets(described, read, -1, 1)])
+  const onlyMarkers = markerSearch(stable)
+  return Promise.all(all.map(async (one, i) => {
+    const partitions = await Promise.all((positions[i] || []).map(async each => {
       if (isQueue(one)) return each
       const end = ends.get(`${each.topic}-${each.partition}`)
       if (end === undefined || each.committed === undefined) return { ...each, end }
       // Records that were deleted before the group read them are not lag.
       const deleted = Math.max(0, (starts.get(`${each.topic}-${each.partition}`) ?? 0) - each.committed)
-      return { ...each, end, deleted, lag: Math.max(0, end - each.committed - deleted) }
-    })
+      const from = each.committed + deleted
+      return { ...each, end, deleted, lag: from >= end || await onlyMarkers(each, from, end) ? 0 : end - from }
+    }))
     const counted = partitions.filter(each => each.lag >= 0)
     return {
       ...one,
@@ -166,7 +168,32 @@ async function withLags(all) {
       lag: counted.length ? counted.reduce((sum, each) => sum + each.lag, 0) : undefined,
       uncounted: partitions.length - counted.length
     }
-  })
+  }))
+}
+
+/** As in the class MarkerLag. */
+const MAX_MARKERS = 1000
+/** Each position takes a request. Further ones count as lag until a later refresh has read them. */
+const MAX_MARKER_READS = 48
+const MARKER_WAIT_MS = 2000
+const MARKERS_KEPT_MS = 60000
+const searched = new Map()
+
+/** Returns a function that resolves to whether only transaction markers follow a position, and to false if that cannot be read. */
+function markerSearch(stableOffsets) {
+  let reads = 0
+  return ({ topic, partition }, from, end) => {
+    // The records of an open transaction are lag, but a read does not return them.
+    if (end - from > MAX_MARKERS || !(stableOffsets.get(`${topic}-${partition}`) >= end)) return false
+    const key = JSON.stringify([topic, partition, from, end])
+    if (!searched.has(key) && reads++ < MAX_MARKER_READS) {
+      const lines = []
+      searched.set(key, records({ topic, partition, from, limit: 1 }, AbortSignal.timeout(MARKER_WAIT_MS), more => lines.push(...more))
+        .then(() => !lines.some(line => line.offset < end || 'unread' in line || 'error' in line), () => false))
+      setTimeout(() => searched.delete(key), MARKERS_KEPT_MS)
+    }
+    return searched.get(key) ?? false
+  }
 }
 
 /** How far a share group is, and who has which records. */
@@ -201,7 +228,7 @@ function logStarts(described, topics, remote) {
  *
  * @param described the metadata of the topics, which names the leaders
  */
-export async function offsets(described, topics, timestamp) {
+export async function offsets(described, topics, timestamp, isolationLevel = 0) {
   const leaders = new Map()
   described.forEach(topic => topic.partitions.forEach(partition =>
     leaders.set(`${topic.name}-${partition.partitionIndex}`, partition.leaderId)))
@@ -219,7 +246,7 @@ export async function offsets(described, topics, timestamp) {
   const ends = new Map()
   await Promise.all([...byLeader].map(([node, ofLeader]) => kafka(
     'LIST_OFFSETS',
-    { replicaId: -1, isolationLevel: 0, topics: [...ofLeader].map(([name, partitions]) => ({ name, partitions })) },
+    { replicaId: -1, isolationLevel, topics: [...ofLeader].map(([name, partitions]) => ({ name, partitions })) },
     { node, version: 7 }
   ).then(answer => answer.topics.forEach(topic => topic.partitions.forEach(partition => {
     if (partition.errorCode === 0) ends.set(`${topic.name}-${partition.partitionIndex}`, partition.offset)

@@ -1,12 +1,12 @@
-package io.barnabas.cli.group;
+package io.barnabas.cli.shared;
 
-import io.barnabas.cli.group.GroupOffsetsClient.Position;
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.net.common.rules.MarkerLag;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
@@ -15,40 +15,37 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the partitions in which only transaction markers follow a group's position, by reading from there. */
-final class TrailingMarkers implements AutoCloseable {
-
-    /** A larger lag is taken for records: markers in a row are those of transactions that were open at the same time. */
-    private static final long MAX_MARKERS = 1_000;
-
+/** Finds the positions of groups that only transaction markers follow, for {@link MarkerLag}, by reading from there. */
+public final class TrailingMarkers implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final Duration POLL = Duration.ofMillis(50);
 
     private final ClusterClient cluster;
-    private final Map<TopicPartition, Checked> checked = new HashMap<>();
+    private final Map<Unread, Boolean> onlyMarkers = new HashMap<>();
     private final Set<String> forbiddenTopics = new HashSet<>();
     private @Nullable Consumer<byte[], byte[]> consumer;
 
-    private record Checked(Position position, boolean onlyMarkers) {}
+    /** The offsets of a partition that a group has yet to read. */
+    public record Unread(TopicPartition partition, long from, long end) {}
 
-    TrailingMarkers(ClusterClient cluster) {
+    public TrailingMarkers(ClusterClient cluster) {
         this.cluster = cluster;
     }
 
     /** Reads at the positions that have changed since the last call. */
-    void check(Map<TopicPartition, Position> positions) {
-        checked.entrySet().removeIf(old -> !old.getValue().position().equals(positions.get(old.getKey())));
-        Map<TopicPartition, Position> open = new HashMap<>(positions);
-        open.values().removeIf(position -> position.offsetsLeft() == 0 || position.offsetsLeft() > MAX_MARKERS);
-        open.keySet()
-                .removeIf(partition -> checked.containsKey(partition) || forbiddenTopics.contains(partition.topic()));
+    public void check(Set<Unread> all) {
+        onlyMarkers.keySet().retainAll(all);
+        Set<Unread> open = new HashSet<>(all);
+        open.removeIf(one -> !MarkerLag.isPossible(one.from(), one.end())
+                || onlyMarkers.containsKey(one)
+                || forbiddenTopics.contains(one.partition().topic()));
         try {
             if (!open.isEmpty()) {
                 read(open);
             }
         } catch (TopicAuthorizationException e) {
             if (forbiddenTopics.addAll(e.unauthorizedTopics())) {
-                check(positions);
+                check(all);
             }
         } catch (KafkaException _) {
             // The remaining offsets count as records, and the next call tries again.
@@ -56,29 +53,39 @@ final class TrailingMarkers implements AutoCloseable {
     }
 
     /** False also for a partition that could not be read. */
-    boolean areAllThatIsLeft(TopicPartition partition) {
-        Checked found = checked.get(partition);
-        return found != null && found.onlyMarkers();
+    public boolean areAllOf(Unread unread) {
+        return onlyMarkers.getOrDefault(unread, false);
     }
 
-    private void read(Map<TopicPartition, Position> open) {
+    private void read(Set<Unread> open) {
         Consumer<byte[], byte[]> reader = consumer();
-        reader.assign(open.keySet());
-        open.forEach((partition, position) -> reader.seek(partition, position.end() - position.offsetsLeft()));
+        Map<TopicPartition, Long> lowest = lowest(open);
+        reader.assign(lowest.keySet());
+        lowest.forEach(reader::seek);
         long deadlineNs = System.nanoTime() + TIMEOUT.toNanos();
         while (!open.isEmpty() && System.nanoTime() - deadlineNs < 0) {
             ConsumerRecords<byte[], byte[]> records = reader.poll(POLL);
-            open.forEach((partition, position) -> {
-                boolean hasRecord =
-                        records.records(partition).stream().anyMatch(record -> record.offset() < position.end());
-                if (hasRecord || reader.position(partition, TIMEOUT) >= position.end()) {
-                    checked.put(partition, new Checked(position, !hasRecord));
+            for (Unread one : open) {
+                boolean hasRecord = records.records(one.partition()).stream()
+                        .anyMatch(record -> record.offset() >= one.from() && record.offset() < one.end());
+                if (hasRecord || reader.position(one.partition(), TIMEOUT) >= one.end()) {
+                    onlyMarkers.put(one, !hasRecord);
                 }
-            });
-            if (open.keySet().removeAll(checked.keySet())) {
-                reader.assign(open.keySet());
+            }
+            if (open.removeAll(onlyMarkers.keySet())) {
+                lowest = lowest(open);
+                reader.assign(lowest.keySet());
+                lowest.forEach((partition, from) -> {
+                    if (from > reader.position(partition, TIMEOUT)) {
+                        reader.seek(partition, from);
+                    }
+                });
             }
         }
+    }
+
+    private static Map<TopicPartition, Long> lowest(Set<Unread> open) {
+        return open.stream().collect(Collectors.toMap(Unread::partition, Unread::from, Math::min));
     }
 
     private Consumer<byte[], byte[]> consumer() {

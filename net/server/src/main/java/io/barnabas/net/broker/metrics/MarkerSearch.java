@@ -1,0 +1,106 @@
+package io.barnabas.net.broker.metrics;
+
+import io.barnabas.log.rules.BatchHeader;
+import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.recordio.PartitionReader;
+import io.barnabas.net.common.rules.MarkerLag;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the transaction markers at the ends of partitions, for {@link MarkerLag}, by reading backwards at their leaders. */
+final class MarkerSearch {
+    /** A longer search continues in the background, for the next call. */
+    private static final Duration WAIT = Duration.ofSeconds(1);
+
+    private final Broker broker;
+    private final Map<TopicPartition, Tail> tails = new ConcurrentHashMap<>();
+    private Map<TopicPartition, Long> previousEnds = Map.of();
+    private @Nullable Thread search;
+
+    /**
+     * Offsets without records, which may be none.
+     *
+     * @param before the batch of records before them, if it was read
+     */
+    private record Tail(long from, long end, Optional<BatchHeader> before) {}
+
+    MarkerSearch(Broker broker) {
+        this.broker = broker;
+    }
+
+    /**
+     * Returns the offsets from which partitions are known to have only markers.
+     *
+     * @param lowest the lowest offset of interest in each partition
+     */
+    Map<TopicPartition, Long> find(Map<TopicPartition, Long> lowest, Map<TopicPartition, Long> ends)
+            throws InterruptedException {
+        begin(lowest, ends).join(WAIT);
+        Map<TopicPartition, Long> found = new HashMap<>();
+        tails.forEach((partition, tail) -> {
+            if (tail.end() == ends.getOrDefault(partition, -1L)) {
+                found.put(partition, tail.from());
+            }
+        });
+        return found;
+    }
+
+    private synchronized Thread begin(Map<TopicPartition, Long> lowest, Map<TopicPartition, Long> ends) {
+        if (search == null || !search.isAlive()) {
+            Map<TopicPartition, Long> previous = previousEnds;
+            previousEnds = ends;
+            tails.keySet().retainAll(ends.keySet());
+            search = Thread.ofVirtual()
+                    .name("marker-search")
+                    .start(() -> ends.forEach((partition, end) -> {
+                        // A busy partition without transactions would cost a batch at each call.
+                        if (end.equals(previous.get(partition)) || !endedWithPlainRecords(partition)) {
+                            broker.quorum()
+                                    .image()
+                                    .topic(partition.topic())
+                                    .ifPresent(topic ->
+                                            extend(topic, partition, lowest.getOrDefault(partition, end), end));
+                        }
+                    }));
+        }
+        return search;
+    }
+
+    private boolean endedWithPlainRecords(TopicPartition partition) {
+        Tail tail = tails.get(partition);
+        return tail != null
+                && tail.from() == tail.end()
+                && tail.before().filter(batch -> !batch.isTransactional()).isPresent();
+    }
+
+    private void extend(TopicInfo topic, TopicPartition partition, long lowest, long end) {
+        Tail known = tails.get(partition);
+        Tail tail = known != null && known.end() == end ? known : new Tail(end, end, Optional.empty());
+        PartitionReader reader =
+                PartitionReader.atLeader(broker, topic, partition.partition(), IsolationLevel.READ_UNCOMMITTED);
+        try {
+            while (tail.from() > lowest && tail.before().isEmpty()) {
+                ByteBuffer bytes = reader.read(tail.from() - 1, 1, _ -> {}).bytes();
+                if (!bytes.hasRemaining()) {
+                    return;
+                }
+                BatchHeader batch = BatchHeader.parse(bytes, bytes.position());
+                tail = batch.isControl() || batch.recordCount() == 0
+                        ? new Tail(tail.from() - 1, end, Optional.empty())
+                        : new Tail(tail.from(), end, Optional.of(batch));
+                tails.put(partition, tail);
+            }
+        } catch (IOException _) {
+            // The remaining offsets count as records, and the next call tries again.
+        }
+    }
+}
