@@ -24,13 +24,15 @@ import org.jspecify.annotations.Nullable;
  * Records which replica is in which log directory. The record tells a new replica from one whose disk is offline, and its
  * change is the moment at which a move takes place.
  *
- * <p>A text file of lines that end in their CRC-32C, appended to and synced at each change, rewritten at each start. A torn
- * or damaged line is ignored: for a log directory that is online, the replicas' files or stored states tell the same.
+ * <p>A text file of lines that end in their CRC-32C, appended to and synced at each change, rewritten at each start and
+ * when most lines are outdated. A torn or damaged line is ignored: for a log directory that is online, the replicas'
+ * files or stored states tell the same.
  */
 final class ReplicaPlaces implements Closeable {
 
     private static final String AT = "at";
     private static final String GONE = "gone";
+    private static final int SPARE_LINES = 100;
 
     private final Path file;
     private final Map<UUID, Place> places = new ConcurrentHashMap<>();
@@ -40,6 +42,8 @@ final class ReplicaPlaces implements Closeable {
     private final GroupCommit<Change> changes = new GroupCommit<>("replica-places", this::append);
     /** Open from {@link #rewrite} to {@link #close}. */
     private volatile @Nullable FileChannel channel;
+
+    private int lines;
 
     /** @param place null when the replica is gone */
     private record Change(UUID partitionId, @Nullable Place place) {}
@@ -87,7 +91,7 @@ final class ReplicaPlaces implements Closeable {
         }
     }
 
-    /** Replaces the file by the places in memory, and opens it for changes. Called once. */
+    /** Replaces the file by the places in memory, and opens it for changes. */
     void rewrite() throws IOException {
         StringBuilder text = new StringBuilder();
         places.forEach((partitionId, place) -> text.append(line(partitionId, place)));
@@ -97,9 +101,24 @@ final class ReplicaPlaces implements Closeable {
             write(drafted, text.toString());
             drafted.force(true);
         }
+        closeChannel();
         Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
         LogDirectory.sync(LogDirectory.parentOf(file));
         channel = FileChannel.open(file, StandardOpenOption.WRITE, StandardOpenOption.APPEND);
+        lines = places.size();
+    }
+
+    private void rewriteIfOutdated() throws IOException {
+        try {
+            if (lines > 2 * places.size() + SPARE_LINES) {
+                rewrite();
+            }
+        } catch (IOException e) {
+            // A disk without room for the draft must still record deletions. The next change tries again.
+            if (channel == null) {
+                throw e;
+            }
+        }
     }
 
     /** Sets a place in memory, as found among the replicas' files; {@link #rewrite} makes it durable. */
@@ -130,6 +149,7 @@ final class ReplicaPlaces implements Closeable {
     }
 
     private void append(List<Change> together) throws IOException {
+        rewriteIfOutdated();
         FileChannel open = channel;
         if (open == null) {
             throw new NotAvailableException(file + " is not open");
@@ -140,6 +160,7 @@ final class ReplicaPlaces implements Closeable {
             text.append(place == null ? line(GONE + " " + change.partitionId()) : line(change.partitionId(), place));
         }
         write(open, text.toString());
+        lines += together.size();
         // Also when the sync fails, the next start may read these lines.
         together.forEach(change -> set(change.partitionId(), change.place()));
         open.force(false);
@@ -184,7 +205,12 @@ final class ReplicaPlaces implements Closeable {
     @Override
     public void close() throws IOException {
         changes.close();
+        closeChannel();
+    }
+
+    private void closeChannel() throws IOException {
         FileChannel open = channel;
+        channel = null;
         if (open != null) {
             open.close();
         }
