@@ -105,6 +105,11 @@ public final class ChaosCluster implements AutoCloseable {
      * @throws CommandFailedException when the nodes do not start; the message has the ends of their logs
      */
     public static ChaosCluster start(Options options, Consumer<String> tell) {
+        return start(options, _ -> {}, tell);
+    }
+
+    /** As {@link #start(Options, Consumer)}, with an action on each member before its first start. */
+    public static ChaosCluster start(Options options, Consumer<ChaosNode> beforeStart, Consumer<String> tell) {
         Network network = network(options);
         List<ChaosNode> nodes = new ArrayList<>();
         boolean ownDisks = options.diskMb() > 0 && (options.namespaces() ? network.hasLinks() : HostRights.isRoot());
@@ -113,6 +118,7 @@ public final class ChaosCluster implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(cluster.atExit);
         try {
             cluster.prepare();
+            cluster.members.forEach(id -> beforeStart.accept(cluster.node(id)));
             cluster.startMembers(tell);
             return cluster;
         } catch (RuntimeException e) {
