@@ -1,10 +1,10 @@
 package io.barnabas.metadata;
 
-/** The condition of the disk on which a node stores the metadata log. */
+/** The condition of the disk on which a node stores the metadata log, and of the state machine that applies it. */
 public enum MetadataDisk {
     WORKING,
-    /** It has not responded for ten seconds, but the other voters cannot take over. */
+    /** The disk has not responded for ten seconds, or the state machine has stalled, but the other voters cannot take over. */
     HUNG,
-    /** It hangs or is very slow while the other voters form a working majority, so the node must withdraw. */
+    /** Either hangs or is very slow while the other voters form a working majority, so the node must withdraw. */
     LEFT_BEHIND
 }

@@ -1,5 +1,6 @@
 package io.barnabas.metadata;
 
+import io.barnabas.metadata.rules.ApplyProgress;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.WithdrawalRule;
 import io.barnabas.metadata.rules.WithdrawalRule.Check;
@@ -11,6 +12,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.OptionalLong;
@@ -22,6 +24,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import org.apache.ratis.protocol.GroupInfoReply;
+import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.slf4j.Logger;
@@ -30,6 +34,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Checks the metadata disk for the {@link WithdrawalRule}, since heartbeats need no disk. One thread probes the disk, also while the
  * cluster is idle, and another waits for it. After a slow probe, an empty command shows whether the other voters are faster.
+ * Each check also samples the {@link ApplyProgress}.
  */
 final class MetadataDiskWatch implements AutoCloseable {
 
@@ -43,19 +48,29 @@ final class MetadataDiskWatch implements AutoCloseable {
     private static final int PROBE_BYTES = 4096;
 
     private final RatisMetadataQuorum quorum;
+    private final MetadataStateMachine stateMachine;
+    private final VoterPolls polls;
     private final int nodeId;
     private final Path file;
     private final Set<StandardOpenOption> options = EnumSet.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     private final WithdrawalRule rule = new WithdrawalRule();
+    private final ApplyProgress progress = new ApplyProgress();
     private final ScheduledExecutorService threads = TaskRunner.newThreads("metadata-disk-watch", 2);
 
     private volatile Future<?> probe = CompletableFuture.completedFuture(null);
     private volatile long probedNs;
     private volatile boolean isWithdrawn;
+    private volatile boolean isApplyHung;
     private Check last = Check.FAST;
     private boolean isProbeFailing;
 
-    MetadataDiskWatch(RatisMetadataQuorum quorum, MetadataQuorumConfig config) {
+    MetadataDiskWatch(
+            RatisMetadataQuorum quorum,
+            MetadataStateMachine stateMachine,
+            VoterPolls polls,
+            MetadataQuorumConfig config) {
+        this.stateMachine = stateMachine;
+        this.polls = polls;
         this.quorum = quorum;
         this.nodeId = config.nodeId();
         this.file = config.storage().resolveSibling(".probe");
@@ -74,7 +89,9 @@ final class MetadataDiskWatch implements AutoCloseable {
         if (isWithdrawn) {
             return MetadataDisk.LEFT_BEHIND;
         }
-        return !probe.isDone() && msSince(probedNs) > HUNG_MS ? MetadataDisk.HUNG : MetadataDisk.WORKING;
+        return isApplyHung || (!probe.isDone() && msSince(probedNs) > HUNG_MS)
+                ? MetadataDisk.HUNG
+                : MetadataDisk.WORKING;
     }
 
     private void run() throws IOException, InterruptedException, ExecutionException {
@@ -83,8 +100,49 @@ final class MetadataDiskWatch implements AutoCloseable {
             last = Check.SLOW;
             return;
         }
-        last = check(quorum.division());
+        RaftServer.Division division = quorum.division();
+        sampleProgress(division);
+        if (!progress.isBehind()) {
+            last = check(division);
+        } else if (isWithdrawn) {
+            last = Check.SLOW;
+        } else {
+            last = othersHaveApplied(division) ? Check.BEHIND : Check.OTHERS_SLOW;
+            if (last == Check.BEHIND) {
+                LOG.warn(
+                        "this node does not apply the metadata after entry {}, although the other voters do",
+                        applied());
+            }
+        }
         isWithdrawn = rule.next(last, quorum.status().leader() >= 0 && !quorum.isLeaderSilent());
+    }
+
+    private void sampleProgress(RaftServer.Division division) {
+        RaftLog log = division.getRaftLog();
+        long ready = division.getInfo().isAlive()
+                ? Math.min(log.getLastCommittedIndex(), log.getFlushIndex())
+                : RaftLog.INVALID_LOG_INDEX;
+        progress.sample(applied(), ready, stateMachine.isInSnapshot(), () -> othersHaveApplied(division));
+        isApplyHung = progress.isHung();
+    }
+
+    private long applied() {
+        return stateMachine.getLastAppliedTermIndex().getIndex();
+    }
+
+    /** Asks the other voters whether a majority has applied more than this node. */
+    private boolean othersHaveApplied(RaftServer.Division division) {
+        Collection<RaftPeer> voters = division.getRaftConf().getCurrentPeers();
+        long ahead = polls
+                .ask(voters.stream()
+                        .filter(voter -> !voter.getId().equals(division.getId()))
+                        .toList())
+                .values()
+                .stream()
+                .filter(answer -> answer instanceof VoterPolls.Answer.Holds(GroupInfoReply info)
+                        && info.getLogInfoProto().getApplied().getIndex() > applied())
+                .count();
+        return 2 * ahead > voters.size();
     }
 
     private Check check(RaftServer.Division division) throws InterruptedException, ExecutionException {

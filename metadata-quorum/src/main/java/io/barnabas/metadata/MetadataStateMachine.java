@@ -68,6 +68,8 @@ final class MetadataStateMachine extends BaseStateMachine {
     /** The size of the entries since the last snapshot was taken or requested. For the thread that applies entries. */
     private long bytesSinceSnapshot;
 
+    private volatile boolean isTakingSnapshot;
+
     /** Callbacks to the quorum; called on Ratis' threads, must not block. */
     interface Events {
         /** All entries up to the Raft index are applied, with this image as the result. */
@@ -191,6 +193,11 @@ final class MetadataStateMachine extends BaseStateMachine {
         events.storageFailed(cause.toString());
     }
 
+    /** Whether a snapshot is being written or loaded. No entry is applied meanwhile. */
+    boolean isInSnapshot() {
+        return isTakingSnapshot || getLifeCycleState() != LifeCycle.State.RUNNING;
+    }
+
     MetadataImage image() {
         return image;
     }
@@ -304,11 +311,14 @@ final class MetadataStateMachine extends BaseStateMachine {
             return -1;
         }
         long begunNs = System.nanoTime();
+        isTakingSnapshot = true;
         try {
             storage.save(applied, ImageCodec.encode(image), groups::checkpoint);
         } catch (RuntimeException | Error e) {
             InternalErrors.reportIfUnexpected("a metadata snapshot", e);
             throw e;
+        } finally {
+            isTakingSnapshot = false;
         }
         bytesSinceSnapshot = 0;
         long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begunNs);

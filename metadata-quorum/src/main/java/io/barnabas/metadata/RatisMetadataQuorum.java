@@ -144,7 +144,7 @@ public final class RatisMetadataQuorum implements MetadataQuorum {
                 client,
                 RaftPeers.voters(config).stream().map(RaftPeer::getId).toList());
         this.local = new LocalDivision(server, client.getId(), requests);
-        this.diskWatch = new MetadataDiskWatch(this, config);
+        this.diskWatch = new MetadataDiskWatch(this, stateMachine, new VoterPolls(client, requests), config);
         this.voterChanges = new VoterChanges(local, requests, this::image);
         this.admission = new Admission(
                 config,

@@ -1,7 +1,8 @@
 package io.barnabas.metadata.rules;
 
 /**
- * Decides whether a node withdraws because of its metadata disk. A slow disk is not enough: the other voters must have shown that
+ * Decides whether a node withdraws because of its metadata disk or {@linkplain ApplyProgress state machine}.
+ * A slow disk is not enough: the other voters must have shown that
  * they are much faster without it. So a single voter never withdraws, and no node does when all disks are slow.
  */
 public final class WithdrawalRule {

@@ -295,7 +295,7 @@ final class Membership {
             LOG.warn(
                     "this node fences itself: {}",
                     quorum.disk() == MetadataDisk.LEFT_BEHIND
-                            ? "its metadata disk hangs or is very slow"
+                            ? "its metadata disk hangs or is very slow, or the node has stopped applying metadata"
                             : "its connections with a majority of the voters do not work");
             // Afterwards the node has to learn what has changed, however short the time was.
             heardNs = System.nanoTime() - sessionTimeout.toNanos();

@@ -75,7 +75,8 @@ final class Readiness {
     /** Returns why the node is not ready; empty when it is. From any thread. */
     Optional<String> obstacle() {
         if (broker.quorum().disk() != MetadataDisk.WORKING) {
-            return Optional.of("the metadata disk of node " + broker.nodeId() + " hangs or is very slow");
+            return Optional.of("the metadata disk of node " + broker.nodeId()
+                    + " hangs or is very slow, or the node has stopped applying metadata");
         }
         if (broker.isCutOff()) {
             return Optional.of("this node does not know a leader of the metadata quorum");

@@ -92,6 +92,10 @@ final class LocalNodes implements AutoCloseable {
         return clusterId;
     }
 
+    Node node(int id) {
+        return running.get(id);
+    }
+
     NodeConfig config(int id) {
         return configs.get(id);
     }

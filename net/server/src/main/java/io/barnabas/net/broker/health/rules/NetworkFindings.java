@@ -60,7 +60,8 @@ public final class NetworkFindings {
         return new Finding(
                 isFenced ? Severity.DEGRADED : Severity.ERROR,
                 Finding.Kind.DISK_SLOW,
-                "The metadata disk of node " + node + " hangs or is very slow. "
+                "The metadata disk of node " + node
+                        + " hangs or is very slow, or the node has stopped applying metadata. "
                         + (isFenced
                                 ? "Other nodes have taken over its groups and transactions."
                                 : "Its groups and transactions cannot commit."),
