@@ -3,6 +3,7 @@ package io.barnabas.log.directory;
 import io.barnabas.log.compact.IoThrottle;
 import io.barnabas.log.filter.FilterFile;
 import io.barnabas.log.rules.SpaceStage;
+import io.barnabas.log.segment.FilePrefix;
 import io.barnabas.log.segment.SegmentFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -17,6 +18,7 @@ import java.nio.file.attribute.FileTime;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
@@ -25,7 +27,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.utils.Utils;
 
 /**
- * Copies a replica's files: segments that no longer change while the replica runs, and the rest once it is stopped. For one
+ * Copies a replica's files: the parts that no longer change while the replica runs, and the rest once it is stopped. For one
  * thread.
  */
 final class ReplicaCopy {
@@ -34,7 +36,7 @@ final class ReplicaCopy {
     private static final Pattern SEGMENT = Pattern.compile("\\d{20}\\.log");
 
     /** Other files than segments are left for the end unless they are larger than this, since some change in place. */
-    private static final long SMALL_FILE_BYTES = 1 << 20;
+    private static final long SMALL_FILE_BYTES = 256 << 10;
 
     private final Path from;
     private final Path to;
@@ -42,6 +44,7 @@ final class ReplicaCopy {
 
     private final Supplier<VolumeSpace> space;
     private final Map<Path, Version> copied = new HashMap<>();
+    private final Map<Path, FilePrefix> begun = new HashMap<>();
     private volatile long copiedBytes;
     private volatile long copiedOffset;
     private volatile boolean cancelled;
@@ -79,6 +82,7 @@ final class ReplicaCopy {
     void clear() throws IOException {
         Utils.delete(to.toFile());
         copied.clear();
+        begun.clear();
         copiedBytes = 0;
         copiedOffset = 0;
     }
@@ -86,9 +90,10 @@ final class ReplicaCopy {
     /**
      * Copies the closed segments, their filters and the log's other large files; the replica may run.
      *
+     * @param growing the files to which the log appends. Their copies are continued later
      * @return the number of bytes copied
      */
-    long copyClosed(IoThrottle throttle) throws IOException {
+    long copyClosed(List<FilePrefix> growing, IoThrottle throttle) throws IOException {
         failIfCancelled();
         long before = copiedBytes;
         List<Path> all = logFiles();
@@ -99,7 +104,12 @@ final class ReplicaCopy {
             copyIfPresent(FilterFile.of(segments.get(i)), throttle);
         }
         for (Path file : all) {
-            if (!isSegment(file) && file.toFile().length() > SMALL_FILE_BYTES) {
+            Optional<FilePrefix> prefix = growing.stream()
+                    .filter(one -> one.file().endsWith(file.getFileName()))
+                    .findAny();
+            if (prefix.isPresent()) {
+                copyPrefix(file, prefix.get(), throttle);
+            } else if (!isSegment(file) && file.toFile().length() > SMALL_FILE_BYTES) {
                 copyIfPresent(file, throttle);
             }
         }
@@ -107,13 +117,38 @@ final class ReplicaCopy {
         return copiedBytes - before;
     }
 
-    /** Returns the size of the segments that are new, or have changed since they were copied. */
-    long segmentBytesLeft() throws IOException {
+    private void copyPrefix(Path file, FilePrefix prefix, IoThrottle throttle) throws IOException {
+        try {
+            if (!Version.of(file).equals(copied.get(file))
+                    && transfer(file, prefix.bytes(), throttle) == prefix.bytes()) {
+                begun.put(file, prefix);
+            }
+        } catch (NoSuchFileException _) {
+            // It was trimmed or truncated away meanwhile.
+        }
+    }
+
+    /** Notes that the log is opened again, after which the earlier one cannot tell of changes. */
+    void forgetPrefixes() {
+        begun.clear();
+    }
+
+    private long bytesKept(Path file) {
+        FilePrefix prefix = begun.get(file);
+        return prefix != null && prefix.isUnchanged().getAsBoolean() ? prefix.bytes() : 0;
+    }
+
+    /**
+     * Returns the bytes that are left to copy. Each file counts as a small one at least, for its sync. Snapshots count no more: the
+     * stop writes a new one, whose size the memory for producers limits.
+     */
+    long bytesLeft() throws IOException {
         long left = 0;
         for (Path file : logFiles()) {
             try {
                 Version version = Version.of(file);
-                left += isSegment(file) && !version.equals(copied.get(file)) ? version.size() : 0;
+                long bytes = file.toString().endsWith(".snapshot") ? 0 : version.size() - bytesKept(file);
+                left += version.equals(copied.get(file)) ? 0 : Math.max(SMALL_FILE_BYTES, bytes);
             } catch (NoSuchFileException _) {
                 // It was trimmed or compacted away meanwhile.
             }
@@ -158,7 +193,7 @@ final class ReplicaCopy {
      * copy is durable on return. Of a replica without files there is no copy.
      */
     void copyRest() throws IOException {
-        if (copied.isEmpty() && Files.notExists(from)) {
+        if (Files.notExists(to) && Files.notExists(from)) {
             return;
         }
         Set<Path> directories = new TreeSet<>();
@@ -197,6 +232,7 @@ final class ReplicaCopy {
                 Path original = from.resolve(to.relativize(file));
                 if (Files.notExists(original)) {
                     copied.remove(original);
+                    begun.remove(original);
                     Files.delete(file);
                 }
             }
@@ -214,13 +250,22 @@ final class ReplicaCopy {
         if (version.equals(copied.get(file))) {
             return;
         }
+        transfer(file, Long.MAX_VALUE, throttle);
+        copied.put(file, version);
+    }
+
+    /** Copies a file up to a position or to its end, durably; returns the size of the copy. */
+    private long transfer(Path file, long end, IoThrottle throttle) throws IOException {
+        FileTime modified = Files.getLastModifiedTime(file);
+        long position = bytesKept(file);
+        copied.remove(file);
+        begun.remove(file);
         Path target = to.resolve(from.relativize(file));
         Files.createDirectories(target.getParent());
         try (FileChannel source = FileChannel.open(file, StandardOpenOption.READ);
                 FileChannel copy = files.open(target)) {
-            copy.truncate(0);
-            long size = source.size();
-            long position = 0;
+            copy.truncate(position).position(position);
+            long size = Math.min(end, source.size());
             while (position < size) {
                 failIfCancelled();
                 long chunk = Math.min(CHUNK_BYTES, size - position);
@@ -234,9 +279,9 @@ final class ReplicaCopy {
                 throttle.used(moved);
             }
             // Records without a timestamp age by this time.
-            Files.setLastModifiedTime(target, version.modified());
+            Files.setLastModifiedTime(target, modified);
             copy.force(true);
         }
-        copied.put(file, version);
+        return position;
     }
 }

@@ -2,6 +2,7 @@ package io.barnabas.log.directory;
 
 import io.barnabas.log.HangGuard;
 import io.barnabas.log.compact.IoThrottle;
+import io.barnabas.log.segment.FilePrefix;
 import io.barnabas.log.segment.SegmentFiles;
 import io.barnabas.tasks.InternalErrors;
 import java.io.IOException;
@@ -27,7 +28,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Moves replicas to other log directories of the node, one at a time, except for moves that wait for a hung disk.
  *
- * <p>While the replica runs, each pass rolls its log and copies the closed segments, until little is left. Then it is
+ * <p>While the replica runs, each pass rolls its log and copies what is written, until little is left. Then it is
  * stopped, the rest is copied without the throttle and synced, the record of
  * places is changed, which is the moment of the move, the copy gets its name, and the replica is started from it. Files that
  * a crash leaves behind are put in order at the next start by {@link io.barnabas.log.rules.PlaceRecovery}.
@@ -60,8 +61,12 @@ public final class ReplicaMoves implements AutoCloseable {
         /** Writes a running replica's buffered batches. After a failure it goes on running. */
         void writeBuffered(UUID partitionId) throws IOException;
 
-        /** Closes the newest segment. Returns false if the replica does not run, or its disk takes no new file. */
-        boolean roll(UUID partitionId);
+        /**
+         * Closes the newest segment if the disk takes a new file, since the target has no index of it at first.
+         *
+         * @return the files to which the log appends; none if the replica does not run
+         */
+        List<FilePrefix> roll(UUID partitionId);
 
         /** Stops a replica, after a transfer of its leadership; completes when none of its files is open. */
         CompletableFuture<Void> stop(UUID partitionId);
@@ -180,14 +185,14 @@ public final class ReplicaMoves implements AutoCloseable {
     private void copyAndSwitch(UUID partitionId, LogDirectory source, Move move) throws IOException {
         IoThrottle pace = throttle;
         for (int pass = 0; pass < MAX_PASSES; pass++) {
-            boolean isRolled = replicas.roll(partitionId);
-            long copied = move.copy().copyClosed(pace);
-            long left = move.copy().segmentBytesLeft();
+            List<FilePrefix> growing = replicas.roll(partitionId);
+            long copied = move.copy().copyClosed(growing, pace);
+            long left = move.copy().bytesLeft();
             boolean isGaining = left <= copied / 2;
-            // A replica has to be able to leave a full or failing disk, however long that stops it.
-            long maxBytes = isRolled ? MAX_PAUSE_BYTES : Long.MAX_VALUE;
+            // A replica that does not run has no pause to limit.
+            long maxBytes = growing.isEmpty() ? Long.MAX_VALUE : MAX_PAUSE_BYTES;
             // Fast producers write more than a little even during the shortest pass.
-            long smallEnough = pass < MAX_PASSES / 4 && isRolled ? LITTLE_BYTES : maxBytes;
+            long smallEnough = pass < MAX_PASSES / 4 && !growing.isEmpty() ? LITTLE_BYTES : maxBytes;
             if (left <= smallEnough && trySwitch(partitionId, source, move, maxBytes)) {
                 return;
             }
@@ -203,7 +208,7 @@ public final class ReplicaMoves implements AutoCloseable {
         CompletableFuture<?> copying = CompletableFuture.completedFuture(null);
         try {
             await(replicas.stop(partitionId));
-            if (move.copy().segmentBytesLeft() > maxBytes) {
+            if (move.copy().bytesLeft() > maxBytes) {
                 return false;
             }
             copying = guard.attempt(() -> copyRest(move), move.target()::isHung);
@@ -223,6 +228,7 @@ public final class ReplicaMoves implements AutoCloseable {
             await(replicas.start(partitionId));
             // The copy must not be deleted while it is written.
             copying.exceptionally(_ -> null).join();
+            move.copy().forgetPrefixes();
         }
     }
 

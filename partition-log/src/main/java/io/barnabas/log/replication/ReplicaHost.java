@@ -21,6 +21,7 @@ import io.barnabas.log.journal.DiskDelays;
 import io.barnabas.log.metrics.LogMetrics;
 import io.barnabas.log.replication.rules.ReplicaId;
 import io.barnabas.log.rules.ReplicationThrottle;
+import io.barnabas.log.segment.FilePrefix;
 import io.barnabas.log.segment.SegmentLog;
 import io.barnabas.log.tier.RemoteLog;
 import io.barnabas.log.tier.TieredStorage;
@@ -431,23 +432,28 @@ public final class ReplicaHost implements PartitionHost {
         }
 
         @Override
-        public boolean roll(UUID id) {
+        public List<FilePrefix> roll(UUID id) {
             LocalReplica replica = replicas.get(id);
             ReplicaLog log = replica == null ? null : replica.servedLog();
             if (log == null) {
-                return false;
+                return List.of();
             }
             // Appends go on during this sync, which leaves little for those of the roll and the stop.
             log.sync();
             try {
                 return log.exclusively(() -> {
-                            log.segments().roll();
-                            return true;
+                            try {
+                                log.segments().roll();
+                            } catch (IOException e) {
+                                LOG.warn("{}: cannot begin a new segment for its move: {}", replica, e.getMessage());
+                            }
+                            return List.of(
+                                    log.segments().newestPrefix(), log.aborted().prefix());
                         })
-                        .isPresent();
+                        .orElse(List.of());
             } catch (IOException e) {
-                LOG.warn("{}: cannot begin a new segment for its move: {}", replica, e.getMessage());
-                return false;
+                LOG.warn("{}: cannot be synced for its move: {}", replica, e.getMessage());
+                return List.of();
             }
         }
 

@@ -11,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +45,9 @@ public final class AbortedTransactions implements Closeable {
     private boolean isNamed = true;
     private boolean closed;
     private int count;
+
+    /** Changes when entries are removed. */
+    private final AtomicInteger version = new AtomicInteger();
     /** The number of the last entries that were added since the last sync, and a hash of them. */
     private int unsynced;
 
@@ -170,6 +174,12 @@ public final class AbortedTransactions implements Closeable {
         files.syncDirectory(directory);
     }
 
+    /** Returns the written part of the file. For the thread that writes. */
+    public FilePrefix prefix() {
+        int seen = version.get();
+        return new FilePrefix(file, (long) count * ENTRY, () -> version.get() == seen);
+    }
+
     /** Syncs the file. */
     public void force() throws IOException {
         SegmentFile present = entries;
@@ -244,6 +254,7 @@ public final class AbortedTransactions implements Closeable {
     }
 
     private synchronized void resize(int size) throws IOException {
+        version.incrementAndGet();
         count = size;
         newestMarker = size == 0 ? -1 : markerOf(size - 1);
     }

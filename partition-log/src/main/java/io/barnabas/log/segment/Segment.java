@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -54,6 +55,7 @@ final class Segment {
 
     private long firstTimestamp = -1;
     private boolean ragged;
+    private final AtomicInteger truncations = new AtomicInteger();
 
     /**
      * @param extent the whole batches in the file
@@ -321,8 +323,13 @@ final class Segment {
         }
     }
 
+    int truncations() {
+        return truncations.get();
+    }
+
     /** Truncates the segment to a shorter extent, for good when this returns. The caller truncates the index. */
     void truncateTo(Extent shorter) throws IOException {
+        truncations.incrementAndGet();
         extent = shorter;
         firstTimestamp = -1;
         tail.truncate(shorter.nextOffset());

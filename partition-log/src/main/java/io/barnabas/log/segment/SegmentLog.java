@@ -350,6 +350,16 @@ public final class SegmentLog implements Compactable, Closeable {
         return segments.all().getFirst().baseOffset();
     }
 
+    /** Returns the written part of the newest segment. For the thread that may append. */
+    public FilePrefix newestPrefix() {
+        Segment newest = segments.all().getLast();
+        int truncations = newest.truncations();
+        return new FilePrefix(
+                newest.file().path(),
+                Math.min(newest.extent().size(), newest.file().writtenEnd()),
+                () -> newest.truncations() == truncations && segments.all().contains(newest));
+    }
+
     /** The base offset of the newest segment. */
     public long newestBase() {
         return segments.all().getLast().baseOffset();

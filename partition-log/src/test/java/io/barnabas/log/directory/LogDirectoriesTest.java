@@ -175,7 +175,7 @@ class LogDirectoriesTest {
                 to = target.id();
                 ReplicaCopy copy = copy(files, target);
                 if (stop >= 1) {
-                    assertThat(copy.copyClosed(IoThrottle.NONE)).isEqualTo(5);
+                    assertThat(copy.copyClosed(List.of(), IoThrottle.NONE)).isEqualTo(5);
                     assertThat(copy.copiedOffset()).isEqualTo(7);
                 }
                 if (stop >= 2) {
@@ -216,12 +216,12 @@ class LogDirectoriesTest {
             Path files = run(directories);
             LogDirectory target = directories.at(home.resolve("c")).orElseThrow();
             ReplicaCopy copy = copy(files, target);
-            copy.copyClosed(IoThrottle.NONE);
+            copy.copyClosed(List.of(), IoThrottle.NONE);
             Path log = files.resolve("log");
             Files.delete(log.resolve("00000000000000000000.log"));
             Files.writeString(log.resolve("00000000000000000007.log"), "second and more");
             Files.writeString(log.resolve("00000000000000000020.log"), "third");
-            assertThat(copy.copyClosed(IoThrottle.NONE)).isEqualTo(15);
+            assertThat(copy.copyClosed(List.of(), IoThrottle.NONE)).isEqualTo(15);
             Files.writeString(files.resolve("scrubbed-at"), "yesterday");
             copy.copyRest();
             Path made = PlaceScan.beside(target.replica(group), PlaceScan.COPY);

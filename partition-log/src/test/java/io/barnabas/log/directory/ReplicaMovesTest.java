@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.log.index.IndexConfig;
+import io.barnabas.log.segment.FilePrefix;
 import io.barnabas.log.segment.SegmentFiles;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -128,11 +129,31 @@ class ReplicaMovesTest implements ReplicaMoves.Replicas {
     }
 
     @Test
-    void aReplicaThatCannotRollStillLeavesItsDisk() throws Exception {
+    void withoutARollThePauseHasOnlyTheEndsOfGrowingFiles() throws Exception {
         canRoll = false;
+        resize(aborted(), 2 << 20);
+        atStop = () -> {
+            resize(segment(0), LARGE + 100);
+            resize(aborted(), (2 << 20) + 32);
+        };
+
         move();
 
-        assertThat(segment(0)).hasSize(LARGE);
+        assertThat(pauses).hasSize(1).allMatch(bytes -> bytes < 1_000);
+        assertThat(segment(0)).hasSize(LARGE + 100);
+        assertThat(aborted()).hasSize((2 << 20) + 32);
+    }
+
+    @Test
+    void aLargeFileThatAppearsJustBeforeTheStopIsCopiedWhileTheReplicaRunsAgain() throws Exception {
+        atStop = () -> {
+            resize(segment(0).resolveSibling("producers"), LARGE);
+            atStop = () -> {};
+        };
+
+        move();
+
+        assertThat(pauses).hasSize(2).allMatch(bytes -> bytes < 1_000);
     }
 
     private void move() throws Exception {
@@ -141,6 +162,10 @@ class ReplicaMovesTest implements ReplicaMoves.Replicas {
                 .orElseThrow();
         moves.move(id, target).get(2, TimeUnit.MINUTES);
         assertThat(directories.of(id)).contains(target);
+    }
+
+    private Path aborted() {
+        return segment(0).resolveSibling("aborted-transactions");
     }
 
     private Path segment(int base) {
@@ -159,12 +184,14 @@ class ReplicaMovesTest implements ReplicaMoves.Replicas {
     public void writeBuffered(UUID partitionId) {}
 
     @Override
-    public boolean roll(UUID partitionId) {
+    public List<FilePrefix> roll(UUID partitionId) {
         if (canRoll) {
             rolls++;
             resize(segment(rolls), writtenInPass.applyAsLong(rolls));
         }
-        return canRoll;
+        return Stream.of(segment(rolls), aborted())
+                .map(file -> new FilePrefix(file, canRoll ? 0 : file.toFile().length(), () -> true))
+                .toList();
     }
 
     @Override
