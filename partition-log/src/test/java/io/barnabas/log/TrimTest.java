@@ -6,12 +6,17 @@ import static org.awaitility.Awaitility.await;
 import io.barnabas.log.PartitionReplica.Acks;
 import io.barnabas.log.PartitionReplica.OffsetQuery;
 import io.barnabas.log.rules.LogConfig;
+import io.barnabas.log.segment.ForwardingFiles;
+import io.barnabas.log.segment.SegmentFiles;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -51,6 +56,50 @@ class TrimTest {
                         .untilAsserted(
                                 () -> assertThat(segmentFiles(node, group)).hasSize(3));
             }
+        }
+    }
+
+    @Test
+    void aLongTrimLetsAppendsPass() throws Exception {
+        AtomicInteger deleted = new AtomicInteger();
+        AtomicInteger deletedBeforeAppend = new AtomicInteger();
+        CompletableFuture<Void> submitted = new CompletableFuture<>();
+        SegmentFiles files = new ForwardingFiles(SegmentFiles.direct()) {
+            @Override
+            public void delete(Path file) throws IOException {
+                if (file.toString().endsWith(".log")) {
+                    deleted.incrementAndGet();
+                    submitted.join();
+                }
+                super.delete(file);
+            }
+
+            @Override
+            public FileChannel open(Path file) throws IOException {
+                if (file.toString().endsWith("0300.log")) {
+                    deletedBeforeAppend.compareAndSet(0, deleted.get());
+                }
+                return super.open(file);
+            }
+        };
+        try (LocalHosts hosts = new LocalHosts(directory, 1, FlushMode.ASYNC, 1, _ -> files)) {
+            UUID group = hosts.create("t", ONE_BATCH_SEGMENTS);
+            PartitionReplica leader = hosts.leader(group);
+            append(leader, 0, 300);
+
+            CompletableFuture<TrimOutcome> trim = leader.trimTo(300);
+            await().atMost(Duration.ofMinutes(1)).until(() -> deleted.get() > 0);
+            CompletableFuture<AppendOutcome> append = leader.append(Batches.of("v300"), PartitionReplica.Acks.MAJORITY);
+            // Each call takes a turn on the lane, after the append.
+            leader.producers().join();
+            leader.producers().join();
+            submitted.complete(null);
+
+            assertThat(trim.get()).isEqualTo(new TrimOutcome.Trimmed(300));
+            assertThat(append.get()).isInstanceOf(AppendOutcome.Appended.class);
+            await().atMost(Duration.ofMinutes(1)).until(() -> deleted.get() == 300);
+            assertThat(deletedBeforeAppend).hasValueBetween(1, 299);
+            assertThat(Batches.readAll(leader)).containsExactly("300=v300");
         }
     }
 

@@ -5,6 +5,7 @@ import io.barnabas.log.journal.LogIdentity;
 import io.barnabas.log.producer.EvictedProducers;
 import io.barnabas.log.rules.BatchHeader;
 import io.barnabas.log.rules.ProducerLedger;
+import io.barnabas.log.rules.SegmentFacts;
 import io.barnabas.log.rules.SpaceLimits;
 import io.barnabas.log.segment.AbortedTransactions;
 import io.barnabas.log.segment.DiskFault;
@@ -32,6 +33,11 @@ final class LogFiles {
 
     private static final long NONE = -1;
 
+    /** Appends wait while segments are deleted, so a step of a trim ends after this many files or bytes. */
+    private static final int TRIM_STEP_FILES = 64;
+
+    private static final long TRIM_STEP_BYTES = 1L << 30;
+
     private final ReplicaLog.Setting setting;
     private final SegmentLog segments;
     private final StartOffsetFile startOffset;
@@ -46,6 +52,9 @@ final class LogFiles {
     private long journaledEnd = NONE;
 
     private volatile boolean hasLostRecords;
+
+    /** The offset below which an unfinished trim deletes segments; {@link #NONE} without one. */
+    private volatile long trimmingTo = NONE;
 
     /** A snapshot that is written once the segments are synced up to its offset. */
     private @Nullable ProducerSnapshot dueSnapshot;
@@ -193,7 +202,37 @@ final class LogFiles {
         if (beginning.isPresent()) {
             keep(beginning.get());
         }
-        deleteBelow(offset);
+        trimmingTo = offset;
+        continueTrim();
+    }
+
+    boolean isTrimming() {
+        return trimmingTo != NONE;
+    }
+
+    /** Deletes the next segments of an unfinished trim. */
+    void continueTrim() throws IOException {
+        long offset = trimmingTo;
+        if (offset == NONE) {
+            return;
+        }
+        syncJournaled();
+        // A log that begins anew beyond its end cannot take appends before that.
+        long stepEnd = offset > segments.logEndOffset() ? offset : Math.min(offset, trimStepEnd());
+        deleteBelow(stepEnd);
+        trimmingTo = stepEnd < offset ? offset : NONE;
+    }
+
+    private long trimStepEnd() {
+        int count = 0;
+        long bytes = 0;
+        for (SegmentFacts segment : segments.facts()) {
+            bytes += segment.sizeInBytes();
+            if (++count >= TRIM_STEP_FILES || bytes >= TRIM_STEP_BYTES) {
+                return segment.nextOffset();
+            }
+        }
+        return Long.MAX_VALUE;
     }
 
     /** Finishes a trim whose start offset is stored. On a full disk the segments stay, so that the log can still be read. */
@@ -231,6 +270,7 @@ final class LogFiles {
     private void resetTo(ProducerSnapshot beginning) throws IOException {
         long offset = beginning.offset();
         beginTruncation(0);
+        trimmingTo = NONE;
         ProducerSnapshot.deleteAbove(setting.files(), setting.directory(), -1);
         evicted.clear();
         if (offset >= startOffset.offset()) {

@@ -74,7 +74,7 @@ final class LogWriter implements DiskLog {
 
     @Override
     public boolean hasSmallWrite(int mostBytes) {
-        return queue.hasSmallWrite(mostBytes);
+        return !files.isTrimming() && queue.hasSmallWrite(mostBytes);
     }
 
     @Override
@@ -173,6 +173,7 @@ final class LogWriter implements DiskLog {
                 giveUp(operations);
                 return false;
             }
+            files.continueTrim();
             files.perform(operations);
             if (setting.flushMode() == FlushMode.SYNC) {
                 noted = files.synced(files.sync());
@@ -211,7 +212,7 @@ final class LogWriter implements DiskLog {
                 default -> {}
             }
         }
-        return queue.keepsWorker();
+        return files.isTrimming() || queue.keepsWorker();
     }
 
     private void fail(Throwable cause) {

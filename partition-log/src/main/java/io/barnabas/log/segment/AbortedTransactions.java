@@ -142,18 +142,20 @@ public final class AbortedTransactions implements Closeable {
     /** Removes the transactions that {@code stays} does not accept, for example because their markers are gone. */
     public void keepOnly(Predicate<AbortedTransaction> stays) throws IOException {
         forceAdded();
-        List<Entry> kept = new ArrayList<>();
+        ByteBuffer block = ByteBuffer.allocate(0);
+        ByteBuffer bytes = ByteBuffer.allocate(count * ENTRY);
         for (int i = 0; i < count; i++) {
-            Entry entry = read(i);
+            // Appends wait meanwhile, so one read serves many entries.
+            block = block.hasRemaining() ? block : read((long) i * ENTRY, Math.min(MANY, count - i) * ENTRY);
+            Entry entry = parse(block);
             if (stays.test(entry.transaction())) {
-                kept.add(entry);
+                write(bytes, entry);
             }
         }
-        if (kept.size() == count) {
+        int kept = bytes.position() / ENTRY;
+        if (kept == count) {
             return;
         }
-        ByteBuffer bytes = ByteBuffer.allocate(kept.size() * ENTRY);
-        kept.forEach(entry -> write(bytes, entry));
         Path draft = file.resolveSibling(NAME + ".new");
         SegmentFile old = opened();
         SegmentFile next = new SegmentFile(files, draft);
@@ -165,7 +167,7 @@ public final class AbortedTransactions implements Closeable {
             synchronized (this) {
                 next.rename(file);
                 entries = next;
-                resize(kept.size());
+                resize(kept);
             }
         } finally {
             (old.equals(entries) ? next : old).release();
@@ -279,7 +281,10 @@ public final class AbortedTransactions implements Closeable {
     }
 
     private Entry read(int entry) throws IOException {
-        ByteBuffer bytes = read((long) entry * ENTRY, ENTRY);
+        return parse(read((long) entry * ENTRY, ENTRY));
+    }
+
+    private static Entry parse(ByteBuffer bytes) {
         return new Entry(new AbortedTransaction(bytes.getLong(), bytes.getLong(), bytes.getLong()), bytes.getLong());
     }
 

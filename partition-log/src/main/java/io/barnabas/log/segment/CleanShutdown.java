@@ -6,11 +6,13 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.zip.CRC32C;
 
 /**
@@ -121,8 +123,9 @@ final class CleanShutdown {
      * @throws CorruptLogException when the file lists a segment that is missing
      */
     boolean isOf(Path directory, Collection<Long> bases) throws CorruptLogException {
+        Set<Long> present = new HashSet<>(bases);
         for (long base : parts.keySet()) {
-            if (!bases.contains(base)) {
+            if (!present.contains(base)) {
                 throw new CorruptLogException(
                         SegmentRecovery.fileOf(directory, base),
                         0,
