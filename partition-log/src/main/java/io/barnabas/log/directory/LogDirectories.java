@@ -5,7 +5,6 @@ import io.barnabas.log.directory.ReplicaStates.Item;
 import io.barnabas.log.index.IndexConfig;
 import io.barnabas.log.index.IndexResources;
 import io.barnabas.log.index.IndexSink;
-import io.barnabas.log.journal.JournaledWrite;
 import io.barnabas.log.rules.SpaceLimits;
 import io.barnabas.log.segment.SegmentFiles;
 import java.io.Closeable;
@@ -25,7 +24,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.rocksdb.Env;
 import org.rocksdb.Priority;
@@ -140,6 +138,14 @@ public final class LogDirectories implements Closeable {
         return setAside;
     }
 
+    public ReplicaCreation creation() {
+        return new ReplicaCreation(this, places, chooser, files);
+    }
+
+    public ReplicaDisposal disposal() {
+        return new ReplicaDisposal(this, places, setAside, lost);
+    }
+
     /** The replicas that can be run. */
     public Set<UUID> present() {
         Set<UUID> present = new HashSet<>(places.all().keySet());
@@ -192,7 +198,7 @@ public final class LogDirectories implements Closeable {
         GroupCommit.await(statesOf(partitionId).store(ReplicaStates.DIRECTORY, Item.NAME, null));
     }
 
-    private ReplicaStates statesOf(UUID partitionId) throws IOException {
+    ReplicaStates statesOf(UUID partitionId) throws IOException {
         return of(partitionId)
                 .flatMap(LogDirectory::states)
                 .orElseThrow(() -> new IOException("the log directory of replica " + partitionId + " is offline"));
@@ -279,60 +285,6 @@ public final class LogDirectories implements Closeable {
     }
 
     /**
-     * Creates a replica's directory in a log directory that is chosen here. A replica that has one keeps it.
-     *
-     * @param first the state that the replica stores beside its log at first
-     * @throws IOException when the replica's log directory is offline, or no log directory can take it
-     */
-    public void prepare(UUID partitionId, PartitionProperties name, long incarnation, FirstState first)
-            throws IOException {
-        if (places.get(partitionId).isPresent()) {
-            home(partitionId);
-            first.storeIn(statesOf(partitionId), partitionId);
-            return;
-        }
-        LogDirectory chosen = chooser.reserve(partitionId, online());
-        try {
-            make(partitionId, name, incarnation, first, chosen);
-        } catch (IOException e) {
-            check(chosen);
-            throw e;
-        } finally {
-            chooser.release(partitionId, chosen);
-        }
-    }
-
-    /**
-     * Creates a replica without files, in a log directory that is chosen here: stores its state, and then its place. The files
-     * are created by its first write, see {@link #home}.
-     *
-     * @param blocking runs what may wait for a disk, after a failure
-     * @return completes when the replica is durable, on a thread that must not be kept waiting
-     * @throws IOException when no log directory can take the replica
-     */
-    public CompletableFuture<Void> register(
-            UUID partitionId, PartitionProperties name, long incarnation, FirstState first, Executor blocking)
-            throws IOException {
-        LogDirectory chosen = chooser.reserve(partitionId, online());
-        Place place = new Place(chosen.id(), name.topic(), name.partition(), incarnation);
-        Map<Item, byte[]> items =
-                Map.of(Item.STATE, first.state(), Item.RECOVERY_POINT, first.recoveryPoint(), Item.NAME, name.encode());
-        return chosen.states()
-                .map(states -> states.store(partitionId, items))
-                .orElseGet(() -> CompletableFuture.failedFuture(new IOException(reason(chosen))))
-                .exceptionallyComposeAsync(
-                        failure -> {
-                            check(chosen);
-                            return CompletableFuture.failedFuture(failure);
-                        },
-                        blocking)
-                .thenCompose(stored -> places.put(partitionId, place)
-                        .exceptionallyComposeAsync(
-                                failure -> CompletableFuture.failedFuture(cannotRecord(failure)), blocking))
-                .whenComplete((done, failure) -> chooser.release(partitionId, chosen));
-    }
-
-    /**
      * The directory of a replica, and the file system for its log.
      *
      * @param root does not exist yet when {@code files} create it at the first write
@@ -375,7 +327,7 @@ public final class LogDirectories implements Closeable {
      */
     public record FirstState(byte[] state, byte[] recoveryPoint) {
 
-        private void storeIn(ReplicaStates states, UUID replica) {
+        void storeIn(ReplicaStates states, UUID replica) {
             states.store(replica, Item.RECOVERY_POINT, recoveryPoint);
             states.store(replica, Item.STATE, state).join();
         }
@@ -400,7 +352,7 @@ public final class LogDirectories implements Closeable {
         first.storeIn(statesOf(partitionId), partitionId);
         identify(partitionId, incarnation);
         lost.remove(partitionId);
-        setAsideStrays(partitionId);
+        disposal().setAsideStrays(partitionId);
     }
 
     /** Sets the log directory in which a replica is created the next time, instead of a chosen one. */
@@ -429,82 +381,6 @@ public final class LogDirectories implements Closeable {
         }
     }
 
-    private void make(
-            UUID partitionId, PartitionProperties name, long incarnation, FirstState first, LogDirectory chosen)
-            throws IOException {
-        Files.createDirectories(chosen.replica(partitionId));
-        name.write(chosen.replica(partitionId));
-        chosen.syncReplicas(chosen.replicaCreated(), files);
-        // Stored before the place is recorded: a replica with a place and no stored state counts as one that has lost
-        // its state.
-        first.storeIn(
-                chosen.states().orElseThrow(() -> new IOException("log directory " + chosen + " is offline")),
-                partitionId);
-        record(places.put(partitionId, new Place(chosen.id(), name.topic(), name.partition(), incarnation)));
-    }
-
-    /**
-     * Forgets a replica, and sets its files aside.
-     *
-     * @param journaled its batches that may be in the journal only
-     */
-    public void retire(UUID partitionId, List<JournaledWrite> journaled) throws IOException {
-        Optional<LogDirectory> home = of(partitionId).filter(LogDirectory::isOnline);
-        if (home.isPresent()) {
-            Path root = home.get().replica(partitionId);
-            RetiredReplicas.saveJournaled(root, journaled);
-            new RetiredReplicas(home.get(), setAside).setAside(partitionId, root, nameOf(partitionId));
-        }
-        forget(partitionId);
-    }
-
-    /** Sets aside the stray files of all replicas that are not lost; after the journals have added their batches. */
-    public void setAsideStrays() {
-        for (LogDirectory directory : online()) {
-            try {
-                for (UUID partitionId : PlaceScan.straysIn(directory)) {
-                    if (!lost.containsKey(partitionId)) {
-                        setAsideStray(directory, partitionId);
-                    }
-                }
-            } catch (IOException e) {
-                takeOffline(directory, e.toString());
-            }
-        }
-    }
-
-    private void setAsideStrays(UUID partitionId) throws IOException {
-        for (LogDirectory directory : online()) {
-            // The next start finds the files on a disk that hangs now.
-            if (!directory.isHung()) {
-                setAsideStray(directory, partitionId);
-            }
-        }
-    }
-
-    private void setAsideStray(LogDirectory directory, UUID partitionId) throws IOException {
-        Path stray = PlaceScan.beside(directory.replica(partitionId), PlaceScan.STRAY);
-        if (Files.exists(stray)) {
-            new RetiredReplicas(directory, setAside).setAside(partitionId, stray, nameOf(partitionId));
-            if (!of(partitionId).equals(Optional.of(directory))) {
-                directory.removeEntriesOf(partitionId);
-            }
-        }
-    }
-
-    /** Forgets a replica and erases its files, index entries and stored state. Only for a topic that was deleted. */
-    public void forget(UUID partitionId) throws IOException {
-        setAsideStrays(partitionId);
-        Optional<LogDirectory> home = of(partitionId);
-        record(places.remove(partitionId));
-        lost.remove(partitionId);
-        if (home.isEmpty() || !home.get().isOnline()) {
-            return;
-        }
-        PlaceScan.delete(home.get().replica(partitionId));
-        home.get().removeEntriesOf(partitionId);
-    }
-
     /** The directory of a replica's files; empty when there is none. */
     public Optional<Path> filesOf(UUID partitionId) throws IOException {
         Optional<LogDirectory> home = of(partitionId);
@@ -515,7 +391,7 @@ public final class LogDirectories implements Closeable {
     }
 
     /** Waits for a change of the record of places. */
-    private void record(CompletableFuture<Void> change) throws IOException {
+    void record(CompletableFuture<Void> change) throws IOException {
         try {
             GroupCommit.await(change);
         } catch (IOException e) {
@@ -523,7 +399,7 @@ public final class LogDirectories implements Closeable {
         }
     }
 
-    private IOException cannotRecord(Throwable failure) {
+    IOException cannotRecord(Throwable failure) {
         String reason = "cannot write " + placesFile + ": " + failure;
         if (!closed) {
             // The file is in the metadata directory.

@@ -200,7 +200,7 @@ public final class ReplicaHost implements PartitionHost {
         try {
             directories.onOffline(host::directoryFailed);
             host.disks.readJournals();
-            directories.setAsideStrays();
+            directories.disposal().setAsideStrays();
             host.openAll();
             host.disks.start();
             host.disks.watchDelays(host::diskStalled);
@@ -387,9 +387,9 @@ public final class ReplicaHost implements PartitionHost {
                         () -> {
                             try {
                                 if (erases) {
-                                    directories.forget(id);
+                                    directories.disposal().forget(id);
                                 } else {
-                                    directories.retire(id, disks.unreplayed(id));
+                                    directories.disposal().retire(id, disks.unreplayed(id));
                                 }
                                 replicas.remove(id);
                                 disks.removed(id);

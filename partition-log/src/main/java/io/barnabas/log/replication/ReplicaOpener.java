@@ -264,7 +264,7 @@ final class ReplicaOpener {
             return CompletableFuture.supplyAsync(
                     () -> {
                         try {
-                            directories.prepare(id, name, self.incarnation(), first);
+                            directories.creation().prepare(id, name, self.incarnation(), first);
                         } catch (IOException e) {
                             throw new CompletionException(e);
                         }
@@ -274,6 +274,7 @@ final class ReplicaOpener {
         }
         try {
             return directories
+                    .creation()
                     .register(
                             id,
                             name,

@@ -62,9 +62,11 @@ public final class ReplicaRetirement {
             replicas.addAll(directories.lost().keySet());
             for (UUID id : replicas) {
                 Optional<JournalRecovery> journal = directories.of(id).map(journals::get);
-                directories.retire(id, journal.isPresent() ? journal.get().unreplayedWritesOf(id) : List.of());
+                directories
+                        .disposal()
+                        .retire(id, journal.isPresent() ? journal.get().unreplayedWritesOf(id) : List.of());
             }
-            directories.setAsideStrays();
+            directories.disposal().setAsideStrays();
             for (Map.Entry<LogDirectory, JournalRecovery> journal : journals.entrySet()) {
                 journal.getValue()
                         .damage()

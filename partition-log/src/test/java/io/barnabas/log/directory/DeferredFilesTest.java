@@ -56,7 +56,7 @@ class DeferredFilesTest {
 
     private void register(LogDirectories directories, UUID id, String where) throws IOException {
         directories.prefer(id, directories.at(home.resolve(where)).orElseThrow());
-        directories.register(id, NAME, 1, FIRST, Runnable::run).join();
+        directories.creation().register(id, NAME, 1, FIRST, Runnable::run).join();
     }
 
     private static SegmentLog write(LogDirectories directories, UUID id) throws IOException {
@@ -106,7 +106,7 @@ class DeferredFilesTest {
         try (LogDirectories directories = open()) {
             List<CompletableFuture<Void>> all = new ArrayList<>();
             for (UUID id : ids) {
-                all.add(directories.register(id, NAME, 1, FIRST, Runnable::run));
+                all.add(directories.creation().register(id, NAME, 1, FIRST, Runnable::run));
             }
             all.forEach(CompletableFuture::join);
         }
@@ -124,7 +124,7 @@ class DeferredFilesTest {
             write(directories, partition).close();
         }
         try (LogDirectories directories = open("a")) {
-            directories.forget(partition);
+            directories.disposal().forget(partition);
             register(directories, partition, "b");
         }
         try (LogDirectories directories = open()) {

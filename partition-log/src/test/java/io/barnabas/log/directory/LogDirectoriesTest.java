@@ -65,7 +65,7 @@ class LogDirectoriesTest {
 
     /** As a replica that ran leaves them. */
     private Path run(LogDirectories directories) throws IOException {
-        directories.prepare(group, NAME, 1, FIRST);
+        directories.creation().prepare(group, NAME, 1, FIRST);
         Path files = directories.of(group).orElseThrow().replica(group);
         Files.createDirectories(files.resolve("log"));
         Files.writeString(files.resolve("log").resolve("00000000000000000000.log"), "first");
@@ -84,7 +84,7 @@ class LogDirectoriesTest {
         List<String> homes = new ArrayList<>();
         try (LogDirectories directories = open()) {
             for (UUID each : groups) {
-                directories.prepare(each, NAME, 1, FIRST);
+                directories.creation().prepare(each, NAME, 1, FIRST);
                 Files.createDirectory(
                         directories.of(each).orElseThrow().replica(each).resolve("log"));
                 homes.add(homeOf(directories, each));
@@ -147,7 +147,8 @@ class LogDirectoriesTest {
             assertThat(directories.status())
                     .filteredOn(status -> status.offline().isEmpty())
                     .hasSize(2);
-            assertThatThrownBy(() -> directories.prepare(group, NAME, 1, FIRST)).hasMessageContaining("offline");
+            assertThatThrownBy(() -> directories.creation().prepare(group, NAME, 1, FIRST))
+                    .hasMessageContaining("offline");
         }
         try (LogDirectories directories = open()) {
             assertThat(directories.lost()).isEmpty();
@@ -194,7 +195,7 @@ class LogDirectoriesTest {
                 assertThat(now.replica(group).resolve("log"))
                         .isDirectoryContaining(
                                 file -> file.getFileName().toString().equals("00000000000000000007.log"));
-                directories.setAsideStrays();
+                directories.disposal().setAsideStrays();
                 assertThat(directories.setAside().list()).hasSize(stop == 3 ? 1 : 0);
                 for (SetAsideLog original : directories.setAside().list()) {
                     directories.setAside().delete(original.id());
@@ -204,7 +205,7 @@ class LogDirectoriesTest {
                         assertThat(left).hasSize(id.equals(now.id()) ? 1 : 0);
                     }
                 }
-                directories.forget(group);
+                directories.disposal().forget(group);
                 assertThat(directories.of(group)).isEmpty();
             }
         }
@@ -246,8 +247,8 @@ class LogDirectoriesTest {
         try (LogDirectories directories = open(old)) {
             LogDirectory wanted = directories.at(home.resolve("c")).orElseThrow();
             directories.prefer(group, wanted);
-            directories.forget(group);
-            directories.prepare(group, NAME, 1, FIRST);
+            directories.disposal().forget(group);
+            directories.creation().prepare(group, NAME, 1, FIRST);
             fresh = homeOf(directories, group);
             assertThat(fresh).isEqualTo("c").isNotEqualTo(old);
             assertThat(directories.lost()).isEmpty();
@@ -256,7 +257,7 @@ class LogDirectoriesTest {
         }
         try (LogDirectories directories = open()) {
             assertThat(homeOf(directories, group)).isEqualTo(fresh);
-            directories.setAsideStrays();
+            directories.disposal().setAsideStrays();
         }
         try (LogDirectories directories = open()) {
             assertThat(directories.setAside().list()).singleElement().satisfies(log -> {
@@ -297,7 +298,7 @@ class LogDirectoriesTest {
                     .filteredOn(status -> status.offline().isEmpty())
                     .hasSize(2);
             UUID next = UUID.randomUUID();
-            directories.prepare(next, NAME, 1, FIRST);
+            directories.creation().prepare(next, NAME, 1, FIRST);
             assertThat(homeOf(directories, next)).isNotEqualTo(id);
         }
     }
