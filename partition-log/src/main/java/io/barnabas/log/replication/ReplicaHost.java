@@ -21,8 +21,6 @@ import io.barnabas.log.journal.DiskDelays;
 import io.barnabas.log.metrics.LogMetrics;
 import io.barnabas.log.replication.rules.ReplicaId;
 import io.barnabas.log.rules.ReplicationThrottle;
-import io.barnabas.log.segment.FilePrefix;
-import io.barnabas.log.segment.SegmentLog;
 import io.barnabas.log.tier.RemoteLog;
 import io.barnabas.log.tier.TieredStorage;
 import io.barnabas.log.upkeep.ReplicaChores;
@@ -35,7 +33,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
@@ -74,9 +71,6 @@ public final class ReplicaHost implements PartitionHost {
     private final DiskPools flusher;
     private final Map<UUID, LocalReplica> replicas = new ConcurrentHashMap<>();
     private final Map<UUID, PartitionSpec> specs = new ConcurrentHashMap<>();
-    /** The last step of each replica that runs or waits. */
-    private final Map<UUID, CompletableFuture<Void>> turns = new ConcurrentHashMap<>();
-
     private final List<Consumer<PartitionReplica>> electedListeners = new CopyOnWriteArrayList<>();
     /** The replicas that were opened, written, configured or elected. */
     private final ChangedReplicas forUpkeep = new ChangedReplicas();
@@ -84,6 +78,7 @@ public final class ReplicaHost implements PartitionHost {
     private final Worklists<LocalReplica> worklists = new Worklists<>(replicas, forUpkeep::take, System::nanoTime);
     private final ReplicaOpener opener;
     private final ReplicaMoves moves;
+    private final ReplicaLifecycle lifecycle;
     private final ReplicaChores chores;
     private final ReplicaSurvey survey;
     private final PeerMonitor neighbours;
@@ -147,7 +142,12 @@ public final class ReplicaHost implements PartitionHost {
                 metrics);
         this.opener = new ReplicaOpener(config, () -> dynamic, environment, replicas, specs, forUpkeep);
         this.survey = new ReplicaSurvey(environment);
-        this.moves = new ReplicaMoves(directories, config.files(), () -> dynamic.moveBytesPerSecond(), new ForMoves());
+        this.moves = new ReplicaMoves(
+                directories,
+                config.files(),
+                () -> dynamic.moveBytesPerSecond(),
+                new MoveSteps(environment, opener, replicas, specs));
+        this.lifecycle = new ReplicaLifecycle(environment, opener, moves, replicas, specs, forUpkeep, making);
         this.chores = new ReplicaChores(
                 worklists,
                 new ReplicaChores.Pace(
@@ -173,15 +173,8 @@ public final class ReplicaHost implements PartitionHost {
         environment.outOfSpace().reopenDue();
     }
 
-    /** Opens a replica again that has stopped for lack of space, unless it was removed or replaced since. */
     private CompletableFuture<Void> reopen(LocalReplica failed) {
-        UUID id = failed.partitionId();
-        return inTurn(
-                id,
-                () -> moves.cancel(id)
-                        .thenCompose(settled -> failed.equals(replicas.get(id))
-                                ? failed.stop().thenRunAsync(() -> opener.reopen(failed), blocking.of(id))
-                                : CompletableFuture.<Void>completedFuture(null)));
+        return lifecycle.reopen(failed);
     }
 
     private Supplier<List<RemoteLog>> remoteWorklist() {
@@ -225,7 +218,8 @@ public final class ReplicaHost implements PartitionHost {
                 .flatMap(id -> Stream.ofNullable(replicas.get(id)))
                 .forEach(replica -> replica.post(running -> running.stall().update(delays)));
         environment.lanes().wake();
-        turns.keySet().stream()
+        lifecycle
+                .changing()
                 .filter(directories::isHung)
                 .forEach(id -> environment.changed().flag(id).set());
     }
@@ -247,8 +241,8 @@ public final class ReplicaHost implements PartitionHost {
     @Override
     public Map<UUID, Long> incarnations() {
         return replicas.keySet().stream()
-                .filter(id -> incarnationOf(id) >= 0)
-                .collect(Collectors.toMap(Function.identity(), this::incarnationOf));
+                .filter(id -> lifecycle.incarnationOf(id) >= 0)
+                .collect(Collectors.toMap(Function.identity(), lifecycle::incarnationOf));
     }
 
     @Override
@@ -265,79 +259,7 @@ public final class ReplicaHost implements PartitionHost {
             return CompletableFuture.failedFuture(new IOException(
                     "node " + config.nodeId() + " has no replica of " + spec.topic() + "-" + spec.partition()));
         }
-        return inTurn(id, () -> tell(spec, self.get()));
-    }
-
-    /**
-     * Runs a step when all earlier ones for the same replica are done. A caller to whom a step takes too long asks again: if
-     * two steps created the same replica, the second would forget the votes and acknowledgements of the first.
-     */
-    private <T> CompletableFuture<T> inTurn(UUID id, Supplier<CompletableFuture<T>> step) {
-        CompletableFuture<Void> turn = new CompletableFuture<>();
-        CompletableFuture<Void> before = turns.put(id, turn);
-        return (before == null ? CompletableFuture.<Void>completedFuture(null) : before)
-                .thenCompose(free -> step.get())
-                .whenComplete((done, error) -> {
-                    turns.remove(id, turn);
-                    turn.complete(null);
-                })
-                // A caller's timeout would otherwise complete the stage above, and the turn would never end.
-                .copy();
-    }
-
-    private CompletableFuture<PartitionReplica> tell(PartitionSpec spec, ReplicaId self) {
-        UUID id = spec.partitionId();
-        LocalReplica present = replicas.get(id);
-        try {
-            if (present != null && livesHere(self, id)) {
-                if (present.failure().isEmpty() && opener.isTruncationDue(spec)) {
-                    return truncate(spec);
-                }
-                present.configure(spec);
-                forUpkeep.flag(id).set();
-                return CompletableFuture.completedFuture(present);
-            }
-        } catch (IOException e) {
-            return CompletableFuture.failedFuture(e);
-        }
-        boolean isDiskWell =
-                directories.of(id).filter(home -> home.offline().isEmpty()).isPresent();
-        boolean isLeft = present != null && isDiskWell && ReplicaSalvage.isDue(spec, self);
-        CompletableFuture<Void> settled = moves.cancel(id);
-        return isLeft
-                ? settled.thenCompose(done -> stop(id))
-                        .thenApplyAsync(stopped -> opener.salvage(spec, self), blocking.of(id))
-                : settled.thenCompose(done -> discard(id, false))
-                        .thenCompose(gone -> opener.create(spec, self, making));
-    }
-
-    /** Stops a replica and opens it again, which carries out the truncation. */
-    private CompletableFuture<PartitionReplica> truncate(PartitionSpec spec) {
-        UUID id = spec.partitionId();
-        return moves.cancel(id)
-                .thenCompose(settled -> stop(id))
-                .thenApplyAsync(
-                        stopped -> {
-                            LocalReplica replica = opener.openFromDisk(id);
-                            // The replica may have taken the generation of a newer specification.
-                            replica.configure(specs.getOrDefault(id, spec));
-                            return replica;
-                        },
-                        blocking.of(id));
-    }
-
-    /** Whether the replica with this id is, or was, on this node's disks. */
-    private boolean livesHere(ReplicaId self, UUID id) throws IOException {
-        if (directories.incarnationOf(id).isPresent() && incarnationOf(id) < 0) {
-            // Nothing on the disks says which replica it was: it must not go on under any id that it may have had.
-            directories.identify(id, self.incarnation());
-        }
-        return incarnationOf(id) == self.incarnation();
-    }
-
-    /** The incarnation of this node's replica of a partition; negative when it is not known. */
-    private long incarnationOf(UUID id) {
-        return directories.incarnationOf(id).orElse(-1);
+        return lifecycle.add(spec, self.get());
     }
 
     @Override
@@ -361,48 +283,15 @@ public final class ReplicaHost implements PartitionHost {
 
     @Override
     public CompletableFuture<Void> remove(UUID id) {
-        return remove(id, false);
-    }
-
-    private CompletableFuture<Void> remove(UUID id, boolean erases) {
-        specs.remove(id);
-        return inTurn(id, () -> moves.cancel(id).thenCompose(settled -> discard(id, erases)));
+        return lifecycle.remove(id, false);
     }
 
     @Override
     public CompletableFuture<Void> removeWithTopic(UUID id, boolean isDeleted) {
         LocalReplica replica = replicas.get(id);
         return replica == null
-                ? remove(id, isDeleted)
-                : replica.remote().finish().thenCompose(uploaded -> remove(id, isDeleted));
-    }
-
-    /** Stops a replica for good, and erases its files or sets them aside. */
-    private CompletableFuture<Void> discard(UUID id, boolean erases) {
-        if (!replicas.containsKey(id) && directories.incarnationOf(id).isEmpty()) {
-            return CompletableFuture.completedFuture(null);
-        }
-        Optional.ofNullable(replicas.get(id)).map(LocalReplica::servedLog).ifPresent(ReplicaLog::omitShutdownFiles);
-        return stop(id).thenRunAsync(
-                        () -> {
-                            try {
-                                if (erases) {
-                                    directories.disposal().forget(id);
-                                } else {
-                                    directories.disposal().retire(id, disks.unreplayed(id));
-                                }
-                                replicas.remove(id);
-                                disks.removed(id);
-                            } catch (IOException e) {
-                                throw new CompletionException(e);
-                            }
-                        },
-                        blocking.of(id));
-    }
-
-    private CompletableFuture<Void> stop(UUID id) {
-        LocalReplica replica = replicas.get(id);
-        return replica == null ? CompletableFuture.completedFuture(null) : replica.stop();
+                ? lifecycle.remove(id, isDeleted)
+                : replica.remote().finish().thenCompose(uploaded -> lifecycle.remove(id, isDeleted));
     }
 
     private void directoryFailed(LogDirectory directory) {
@@ -415,74 +304,6 @@ public final class ReplicaHost implements PartitionHost {
     private void elected(PartitionReplica replica) {
         forUpkeep.flag(replica.partitionId()).set();
         electedListeners.forEach(listener -> listener.accept(replica));
-    }
-
-    /**
-     * Stops and starts replicas for their moves. A stopped replica is replaced by one that does not run, so that it is not
-     * started meanwhile.
-     */
-    private final class ForMoves implements ReplicaMoves.Replicas {
-
-        @Override
-        public void writeBuffered(UUID id) throws IOException {
-            Optional<SegmentLog> log = Optional.ofNullable(replicas.get(id)).flatMap(LocalReplica::segments);
-            if (log.isPresent()) {
-                log.get().writeBuffered();
-            }
-        }
-
-        @Override
-        public List<FilePrefix> roll(UUID id) {
-            LocalReplica replica = replicas.get(id);
-            ReplicaLog log = replica == null ? null : replica.servedLog();
-            if (log == null) {
-                return List.of();
-            }
-            // Appends go on during this sync, which leaves little for those of the roll and the stop.
-            log.sync();
-            try {
-                return log.exclusively(() -> {
-                            try {
-                                log.segments().roll();
-                            } catch (IOException e) {
-                                LOG.warn("{}: cannot begin a new segment for its move: {}", replica, e.getMessage());
-                            }
-                            return List.of(
-                                    log.segments().newestPrefix(), log.aborted().prefix());
-                        })
-                        .orElse(List.of());
-            } catch (IOException e) {
-                LOG.warn("{}: cannot be synced for its move: {}", replica, e.getMessage());
-                return List.of();
-            }
-        }
-
-        @Override
-        public CompletableFuture<Void> stop(UUID id) {
-            return resign(replicas.get(id))
-                    .thenCompose(resigned -> ReplicaHost.this.stop(id))
-                    .thenRun(() -> {
-                        replicas.put(id, opener.newReplica(id));
-                        if (disks.keeps(id)) {
-                            // After a crash, the journal of this directory would not be replayed in another one.
-                            throw new CompletionException(new IOException("its last records cannot be written"));
-                        }
-                    });
-        }
-
-        @Override
-        public CompletableFuture<Void> start(UUID id) {
-            if (directories.of(id).isEmpty()) {
-                // The replica was removed.
-                return CompletableFuture.completedFuture(null);
-            }
-            return CompletableFuture.runAsync(
-                    () -> {
-                        LocalReplica replica = opener.openFromDisk(id);
-                        Optional.ofNullable(specs.get(id)).ifPresent(replica::configure);
-                    },
-                    blocking.of(id));
-        }
     }
 
     @Override
@@ -633,7 +454,7 @@ public final class ReplicaHost implements PartitionHost {
                 .toArray(CompletableFuture[]::new));
     }
 
-    private static CompletableFuture<Void> resign(@Nullable LocalReplica replica) {
+    static CompletableFuture<Void> resign(@Nullable LocalReplica replica) {
         CompletableFuture<Void> done = new CompletableFuture<>();
         if (replica == null || !replica.leads()) {
             done.complete(null);
@@ -657,7 +478,7 @@ public final class ReplicaHost implements PartitionHost {
         environment.outOfSpace().awaitAttempts();
         environment.tier().close();
         chores.close();
-        awaitTurns();
+        lifecycle.awaitTurns(CLOSE_TIMEOUT_MS);
         moves.close();
         neighbours.close();
         ReplicaShutdown.run(replicas.values());
@@ -672,13 +493,6 @@ public final class ReplicaHost implements PartitionHost {
         } catch (IOException e) {
             LOG.warn("closing failed; the next start recovers the remaining state", e);
         }
-    }
-
-    /** Lets creations and removals finish while the directories are open. */
-    private void awaitTurns() {
-        CompletableFuture.allOf(turns.values().toArray(CompletableFuture[]::new))
-                .completeOnTimeout(null, CLOSE_TIMEOUT_MS, TimeUnit.MILLISECONDS)
-                .join();
     }
 
     private static void awaitEnd(ExecutorService threads) {
