@@ -213,10 +213,12 @@ final class DiskWriters implements AutoCloseable {
     }
 
     private void releaseJournals() {
-        guard.forEach(
-                left.keySet(),
-                LogDirectory::isHung,
-                directory -> left.computeIfPresent(directory, (_, recovery) -> recovery.release() ? null : recovery));
+        guard.forEach(left.keySet(), LogDirectory::isHung, directory -> {
+            JournalRecovery recovery = left.get(directory);
+            if (recovery != null && recovery.release()) {
+                left.remove(directory);
+            }
+        });
     }
 
     /** Returns the writer of the log directory in which a replica is. */
