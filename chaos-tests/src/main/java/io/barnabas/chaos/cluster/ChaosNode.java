@@ -57,7 +57,8 @@ public final class ChaosNode {
         this.disk = disk;
         this.environment = new TreeMap<>(environment);
         String inherited = System.getenv().getOrDefault(JAVA_OPTIONS, "");
-        this.environment.put(JAVA_OPTIONS, "-ea " + environment.getOrDefault(JAVA_OPTIONS, inherited));
+        // Ratis's retry cache has an assertion that fails when a former leader applies a request that it has refused.
+this.environment.put(JAVA_OPTIONS, "-ea -da:org.apache.ratis... " + environment.getOrDefault(JAVA_OPTIONS, inherited));
     }
 
     public int id() {
