@@ -56,7 +56,7 @@ class ArchitectureTest {
             handlers  | broker.extension      | broker.api broker.http broker.metrics broker.health broker.admin
                       | broker.api            | broker.health broker.admin
                       | broker.http           | broker.metrics broker.health
-                      | broker.metrics        | broker.health
+                      | broker.metrics        | broker.health broker.recordio
                       | broker.health         |
                       | broker.admin          |
                       | broker.transaction    |

@@ -6,13 +6,11 @@ import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.recordio.PartitionReader;
 import io.barnabas.net.common.rules.MarkerLag;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
@@ -85,18 +83,17 @@ final class MarkerSearch {
     private void extend(TopicInfo topic, TopicPartition partition, long lowest, long end) {
         Tail known = tails.get(partition);
         Tail tail = known != null && known.end() == end ? known : new Tail(end, end, Optional.empty());
-        PartitionReader reader =
-                PartitionReader.atLeader(broker, topic, partition.partition(), IsolationLevel.READ_UNCOMMITTED);
         try {
             while (tail.from() > lowest && tail.before().isEmpty()) {
-                ByteBuffer bytes = reader.read(tail.from() - 1, 1, _ -> {}).bytes();
-                if (!bytes.hasRemaining()) {
+                Optional<BatchHeader> found =
+                        PartitionReader.headerAt(broker, topic, partition.partition(), tail.from() - 1);
+                if (found.isEmpty()) {
                     return;
                 }
-                BatchHeader batch = BatchHeader.parse(bytes, bytes.position());
+                BatchHeader batch = found.get();
                 tail = batch.isControl() || batch.recordCount() == 0
                         ? new Tail(tail.from() - 1, end, Optional.empty())
-                        : new Tail(tail.from(), end, Optional.of(batch));
+                        : new Tail(tail.from(), end, found);
                 tails.put(partition, tail);
             }
         } catch (IOException _) {

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -50,6 +51,17 @@ public sealed interface PartitionReader extends RecordReader.Source permits Repl
     /** Returns a reader of a replica on this node, which waits for downloads during the given time from now on. */
     static PartitionReader awaitingDownloads(PartitionReplica replica, Duration time) {
         return new ReplicaReader(replica, IsolationLevel.READ_COMMITTED, System.nanoTime() + time.toNanos());
+    }
+
+    /** Returns the header of the leader's batch at or after an offset, also in an open transaction; empty if none can be read. */
+    static Optional<BatchHeader> headerAt(Broker broker, TopicInfo topic, int partition, long offset)
+            throws IOException {
+        try (MemoryLease lease = new MemoryLease(broker.recordMemory().fetching())) {
+            ByteBuffer bytes = atLeader(broker, topic, partition, IsolationLevel.READ_UNCOMMITTED)
+                    .read(offset, 1, lease::renew)
+                    .bytes();
+            return bytes.hasRemaining() ? Optional.of(BatchHeader.parse(bytes, bytes.position())) : Optional.empty();
+        }
     }
 
     int partition();
