@@ -87,8 +87,9 @@ class ScaledYearIT {
             try (YearLoad load = new YearLoad(cluster, standby, members)) {
                 Map<String, String> storage = new HashMap<>(AGING.storageSettings());
                 storage.put("storage.url", bucket.url());
-                // An expired object stays for up to three times as long, and the bucket must be full before month 6.
-                storage.put("storage.backup.retention.ms", "15000");
+                // The scaled default. It is also the time between two sweeps, which a leadership must outlast to delete
+                // anything.
+                storage.put("storage.backup.retention.ms", "7000");
                 load.start(storage);
                 startNs = System.nanoTime();
                 for (int month : List.of(3, 6, 12)) {

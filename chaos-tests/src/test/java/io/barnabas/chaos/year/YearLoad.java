@@ -89,7 +89,7 @@ final class YearLoad implements AutoCloseable {
         every(5, "writes with a schema", this::writeTyped);
         every(5, "key searches", this::search);
         every(10, "scrapes", round -> node(round).get("/metrics"));
-        every(14, "changes of the preferred leader", this::changeLeaders);
+        every(21, "changes of the preferred leader", this::changeLeaders);
     }
 
     /** Returns a count for each feature, which rises while the feature works. */
