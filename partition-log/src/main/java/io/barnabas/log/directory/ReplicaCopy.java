@@ -5,6 +5,7 @@ import io.barnabas.log.filter.FilterFile;
 import io.barnabas.log.rules.SpaceStage;
 import io.barnabas.log.segment.FilePrefix;
 import io.barnabas.log.segment.SegmentFiles;
+import java.io.File;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileVisitResult;
@@ -114,6 +115,7 @@ final class ReplicaCopy {
             }
         }
         deleteRemoved();
+        forgetIncomplete();
         return copiedBytes - before;
     }
 
@@ -196,6 +198,7 @@ final class ReplicaCopy {
         if (Files.notExists(to) && Files.notExists(from)) {
             return;
         }
+        forgetIncomplete();
         Set<Path> directories = new TreeSet<>();
         Files.walkFileTree(from, new SimpleFileVisitor<>() {
             @Override
@@ -220,6 +223,20 @@ final class ReplicaCopy {
             LogDirectory.sync(directory);
         }
         LogDirectory.sync(LogDirectory.parentOf(to));
+        if (forgetIncomplete()) {
+            throw new IOException("another process has deleted or changed files in " + to);
+        }
+    }
+
+    /** Forgets the copies that are missing or have a wrong size, as after an operator's cleanup. Returns whether there were any. */
+    private boolean forgetIncomplete() {
+        return copied.entrySet()
+                .removeIf(one -> !hasCopy(one.getKey(), one.getValue().size()));
+    }
+
+    private boolean hasCopy(Path file, long bytes) {
+        File copy = to.resolve(from.relativize(file)).toFile();
+        return copy.length() == bytes && (bytes > 0 || copy.exists());
     }
 
     /** Deletes the copies of files that are gone from the original. They stay if its whole directory is gone. */
@@ -257,7 +274,8 @@ final class ReplicaCopy {
     /** Copies a file up to a position or to its end, durably; returns the size of the copy. */
     private long transfer(Path file, long end, IoThrottle throttle) throws IOException {
         FileTime modified = Files.getLastModifiedTime(file);
-        long position = bytesKept(file);
+        long kept = bytesKept(file);
+        long position = hasCopy(file, kept) ? kept : 0;
         copied.remove(file);
         begun.remove(file);
         Path target = to.resolve(from.relativize(file));

@@ -8,6 +8,7 @@ import io.barnabas.log.compact.IoThrottle;
 import io.barnabas.log.index.IndexSink;
 import io.barnabas.log.rules.LogConfig;
 import io.barnabas.log.segment.AbortedTransactions;
+import io.barnabas.log.segment.FilePrefix;
 import io.barnabas.log.segment.SegmentFiles;
 import io.barnabas.log.segment.SegmentLog;
 import io.barnabas.log.segment.SegmentLogConfig;
@@ -17,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +30,22 @@ class ReplicaCopyTest {
     @Test
     void aCopyOfAChangingLogEndsEqualToIt() throws Exception {
         Seeds.run("replica copies", 10, this::copyWhileChanging);
+    }
+
+    @Test
+    void filesThatWereDeletedFromTheCopyAreCopiedAgain() throws IOException {
+        Path from = Files.createDirectories(home.resolve("from/log"));
+        Path to = home.resolve("to");
+        Path closed = Files.writeString(from.resolve("00000000000000000000.log"), "closed");
+        Path growing = Files.writeString(from.resolve("00000000000000000001.log"), "growing");
+        ReplicaCopy copy = new ReplicaCopy(from.getParent(), to, SegmentFiles.direct(), () -> VolumeSpace.UNKNOWN);
+        copy.copyClosed(List.of(new FilePrefix(growing, 4, () -> true)), IoThrottle.NONE);
+
+        Utils.delete(to.toFile());
+        copy.copyRest();
+
+        assertThat(to.resolve("log").resolve(growing.getFileName())).hasContent("growing");
+        assertThat(to.resolve("log").resolve(closed.getFileName())).hasContent("closed");
     }
 
     private void copyWhileChanging(SplittableRandom random) throws IOException {
