@@ -102,6 +102,15 @@ class GroupStartCommandsTest {
                         .contains(
                                 "lag_sum{consumergroup=\"done\",topic=\"paid\"} 0.0",
                                 "lag_sum{consumergroup=\"behind\",topic=\"paid\"} 3.0"));
+
+        succeed("topic delete paid --yes");
+        succeed("topic create paid -p 1");
+        succeed("a\nb\nc\nd\n", "produce paid");
+        succeed("group reset-offsets done --topic paid --to-offset 3");
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(metrics())
+                        .as("a new topic with the same name and end")
+                        .contains("lag_sum{consumergroup=\"done\",topic=\"paid\"} 1.0"));
     }
 
     private static String metrics() throws IOException {

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +30,7 @@ final class MarkerSearch {
      *
      * @param before the batch of records before them, if it was read
      */
-    private record Tail(long from, long end, Optional<BatchHeader> before) {}
+    private record Tail(UUID topicId, long from, long end, Optional<BatchHeader> before) {}
 
     MarkerSearch(Broker broker) {
         this.broker = broker;
@@ -42,6 +43,9 @@ final class MarkerSearch {
      */
     Map<TopicPartition, Long> find(Map<TopicPartition, Long> lowest, Map<TopicPartition, Long> ends)
             throws InterruptedException {
+        // A topic may have been created again with the same name.
+        tails.values()
+                .removeIf(tail -> broker.quorum().image().topic(tail.topicId()).isEmpty());
         begin(lowest, ends).join(WAIT);
         Map<TopicPartition, Long> found = new HashMap<>();
         tails.forEach((partition, tail) -> {
@@ -82,7 +86,7 @@ final class MarkerSearch {
 
     private void extend(TopicInfo topic, TopicPartition partition, long lowest, long end) {
         Tail known = tails.get(partition);
-        Tail tail = known != null && known.end() == end ? known : new Tail(end, end, Optional.empty());
+        Tail tail = known != null && known.end() == end ? known : new Tail(topic.id(), end, end, Optional.empty());
         try {
             while (tail.from() > lowest && tail.before().isEmpty()) {
                 Optional<BatchHeader> found =
@@ -92,8 +96,8 @@ final class MarkerSearch {
                 }
                 BatchHeader batch = found.get();
                 tail = batch.isControl() || batch.recordCount() == 0
-                        ? new Tail(tail.from() - 1, end, Optional.empty())
-                        : new Tail(tail.from(), end, found);
+                        ? new Tail(topic.id(), tail.from() - 1, end, Optional.empty())
+                        : new Tail(topic.id(), tail.from(), end, found);
                 tails.put(partition, tail);
             }
         } catch (IOException _) {
