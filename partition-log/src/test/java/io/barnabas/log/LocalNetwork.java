@@ -19,6 +19,7 @@ final class LocalNetwork {
     private final Map<Integer, Node> nodes = new ConcurrentHashMap<>();
     private final Set<Integer> cutOff = ConcurrentHashMap.newKeySet();
     private final Set<Integer> dropsRecords = ConcurrentHashMap.newKeySet();
+    private final Map<Integer, Long> streamed = new ConcurrentHashMap<>();
     private volatile Duration delay = Duration.ZERO;
 
     ReplicaNetwork of(int id) {
@@ -33,6 +34,11 @@ final class LocalNetwork {
     /** The frames with records that a node sends are lost from now on, while its other messages pass. */
     void dropRecordsOf(int id) {
         dropsRecords.add(id);
+    }
+
+    /** The bytes of all frames with records that were sent to a node. */
+    long bytesStreamedTo(int id) {
+        return streamed.getOrDefault(id, 0L);
     }
 
     /** Every frame takes this long from now on. */
@@ -150,6 +156,8 @@ final class LocalNetwork {
 
             @Override
             public void stream(int node, List<ByteBuffer> frame) {
+                streamed.merge(
+                        node, frame.stream().mapToLong(ByteBuffer::remaining).sum(), Long::sum);
                 if (!dropsRecords.contains(id)) {
                     send(node, frame);
                 }

@@ -63,7 +63,7 @@ final class FollowerStream {
         return to;
     }
 
-    /** Ends the stream, because a new one replaces it or another replica leads. */
+    /** Ends the stream, because a new one replaces it, its follower was removed, or another replica leads. */
     void end() {
         ended = true;
         outbox.cancel(to.node(), whenReady);

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntPredicate;
@@ -180,6 +181,14 @@ final class LeaderTerm {
         if (before != null) {
             before.end();
         }
+    }
+
+    /** Ends the streams to replicas that were removed or replaced. */
+    void retainStreams(Set<ReplicaId> members) {
+        streams.values().stream()
+                .filter(stream -> !members.contains(stream.to()))
+                .forEach(FollowerStream::end);
+        streams.keySet().retainAll(members);
     }
 
     /** Sends followers the records that the log has gained. */

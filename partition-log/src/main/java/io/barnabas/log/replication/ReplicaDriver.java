@@ -145,12 +145,7 @@ final class ReplicaDriver {
 
     private void take(Effect effect, Payload payload) {
         switch (effect) {
-            case Effect.Store(StoredState stored) ->
-                awaitDisk(environment
-                        .directories()
-                        .store(
-                                replica.partitionId(),
-                                StoredReplicaCodec.encode(state.self().incarnation(), stored)));
+            case Effect.Store(StoredState stored) -> store(stored);
             case Effect.Cut(long endOffset) -> shorten(endOffset, false, () -> log.cut(endOffset));
             case Effect.Reset(long startOffset) ->
                 shorten(startOffset, true, () -> log.resetTo(startOffset, payload.producers()));
@@ -184,6 +179,15 @@ final class ReplicaDriver {
             case Effect.LeadershipLost deposed -> leader.end(AppendRefusal.NOT_LEADER, replica + " lost leadership");
             case Effect.ChangeCanEnd(long generation) -> leader.ifElected(term -> term.changeCanEnd(generation));
         }
+    }
+
+    private void store(StoredState stored) {
+        leader.ifElected(term -> term.retainStreams(stored.members().all()));
+        awaitDisk(environment
+                .directories()
+                .store(
+                        replica.partitionId(),
+                        StoredReplicaCodec.encode(state.self().incarnation(), stored)));
     }
 
     /** A leader lacks committed records only if disks have lost writes, as an outdated copy has. This may be their last copy. */
