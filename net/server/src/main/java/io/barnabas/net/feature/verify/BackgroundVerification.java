@@ -7,10 +7,12 @@ import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.common.rules.DifferingReplicas;
+import io.barnabas.net.feature.verify.rules.LastComparison;
 import io.barnabas.net.feature.verify.rules.Verification;
 import io.barnabas.tasks.Task;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,15 +28,11 @@ final class BackgroundVerification {
     private static final Logger LOG = LoggerFactory.getLogger(BackgroundVerification.class);
     private static final long MAX_PAUSE_MS = 30_000;
     private static final long MIN_PAUSE_MS = 50;
-    private static final long FIRST_RETRY_MS = 60_000;
 
     private final Broker broker;
     private final PartitionVerifier verifier;
     private final long intervalMs;
-    private final Map<UUID, Attempt> attempts = new HashMap<>();
-
-    /** @param retryMs the wait after an attempt that did not compare all replicas; 0 after one that did */
-    private record Attempt(long timeMs, long retryMs) {}
+    private final Map<UUID, LastComparison> attempts = new HashMap<>();
 
     BackgroundVerification(Broker broker, PartitionVerifier verifier, long intervalMs) {
         this.broker = broker;
@@ -79,8 +77,18 @@ final class BackgroundVerification {
 
     /** Returns the time from which the interval to a partition's next comparison counts. */
     private long intervalStartMs(UUID id) {
-        Attempt last = attempts.computeIfAbsent(id, _ -> new Attempt(storedTimeMs(id), 0));
-        return last.retryMs() == 0 ? last.timeMs() : last.timeMs() + last.retryMs() - intervalMs;
+        LastComparison last = attempts.computeIfAbsent(id, _ -> LastComparison.complete(storedTimeMs(id)));
+        return last.dueMs(versions(id), intervalMs) - intervalMs;
+    }
+
+    private List<Long> versions(UUID id) {
+        MetadataImage image = broker.quorum().image();
+        List<Long> versions = new ArrayList<>();
+        image.partitionOf(id).ifPresent(partition -> {
+            versions.add(partition.members().generation());
+            partition.replicas().forEach(node -> image.node(node).ifPresent(known -> versions.add(known.epoch())));
+        });
+        return versions;
     }
 
     private long storedTimeMs(UUID id) {
@@ -94,11 +102,8 @@ final class BackgroundVerification {
 
     private void verify(PartitionReplica replica) {
         UUID id = replica.partitionId();
-        long retryMs = Math.min(
-                intervalMs,
-                Math.max(
-                        FIRST_RETRY_MS,
-                        2 * Objects.requireNonNull(attempts.get(id)).retryMs()));
+        List<Long> versions = versions(id);
+        boolean isComplete = false;
         try {
             Verification result = verifier.verify(id, true, _ -> {});
             if (!result.problems().isEmpty()) {
@@ -108,14 +113,19 @@ final class BackgroundVerification {
             if (result.outcome() == Verification.Outcome.INCOMPLETE) {
                 LOG.warn("{}: {}", replica, result.summary());
             }
-            retryMs = 0;
+            isComplete = true;
             if (broker.quorum().image().has(FeatureLevels.Feature.COMPARISON_TIMES)) {
                 broker.partitions().comparable(id).compared(broker.nowMs());
             }
         } catch (AdminException | IOException e) {
             LOG.info("{}: the comparison of the replicas was not recorded: {}", replica, e.getMessage());
         } finally {
-            attempts.put(id, new Attempt(broker.nowMs(), retryMs));
+            attempts.put(
+                    id,
+                    isComplete
+                            ? LastComparison.complete(broker.nowMs())
+                            : Objects.requireNonNull(attempts.get(id))
+                                    .incomplete(broker.nowMs(), versions, intervalMs));
         }
     }
 }
