@@ -3,6 +3,7 @@ package io.barnabas.net.feature.events;
 import io.barnabas.log.directory.LogDirectoryStatus;
 import io.barnabas.log.metrics.LeaderChange;
 import io.barnabas.log.rules.SpaceStage;
+import io.barnabas.metadata.MetadataDisk;
 import io.barnabas.metadata.QuorumStatus;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.net.broker.Broker;
@@ -61,7 +62,9 @@ final class EventWatch {
             contact.troubled(
                     subject,
                     "lost contact with the metadata quorum",
-                    "a majority of the voters is down or unreachable");
+                    broker.quorum().disk() == MetadataDisk.WORKING
+                            ? "a majority of the voters is down or unreachable"
+                            : "its metadata disk hangs or is very slow, or it has stopped applying metadata");
         } else {
             contact.well(subject, "is in contact with the metadata quorum again");
         }
