@@ -56,6 +56,9 @@ import picocli.CommandLine.Spec;
         })
 final class PartitionRepairCommand implements Runnable {
 
+    private static final String IF_REPLICAS_DIFFER =
+            "If the replicas differ from each other, use --source instead of --node";
+
     @Spec
     private CommandSpec spec;
 
@@ -175,7 +178,7 @@ final class PartitionRepairCommand implements Runnable {
         if (single.isPresent() && failed.isEmpty()) {
             requireOnline(availability.offline(single.get()::equals));
             throw new CommandFailedException(repair.name(single.get())
-                    + " is healthy: all its records were read, and there is nothing to repair");
+                    + " is healthy: all its records were read, and there is nothing to repair. " + IF_REPLICAS_DIFFER);
         }
         int repaired = repair.awaitCopies(repair.begin(failed), noWait).size();
         if (single.isPresent()) {
@@ -187,8 +190,9 @@ final class PartitionRepairCommand implements Runnable {
             requireOnline(
                     availability.awaitOnline(single.get()::equals, noWait ? Duration.ZERO : NodeRepair.STALL_TIMEOUT));
         } else if (failed.isEmpty() && results.failures().isEmpty()) {
-            out.println("There is nothing to repair: node " + node + " has read its "
-                    + Counts.of(unread.size(), "replica") + " of " + wanted + ", and found no damage");
+            out.println(
+                    "There is nothing to repair: node " + node + " has read its " + Counts.of(unread.size(), "replica")
+                            + " of " + wanted + ", and found no damage. " + IF_REPLICAS_DIFFER);
         } else {
             out.println("Node " + node + (noWait ? " has started to copy " : " has copied ")
                     + Counts.of(repaired, "replica") + " from the other nodes");

@@ -39,7 +39,8 @@ record SourceRepair(ClusterClient cluster, Admin admin, Progress progress, Parti
                                 .map(Verification.Replica::node)
                                 .toList()) + " with a copy from node " + node
                         + ". Consumers can no longer read records that node " + node
-                        + " lacks. The replaced files are set aside."))) {
+                        + " lacks, and get any deleted keys or aborted records that it serves."
+                        + " The replaced files are set aside."))) {
             results.set(List.of(partition), "planned");
             return;
         }
