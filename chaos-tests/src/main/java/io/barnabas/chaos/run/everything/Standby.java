@@ -65,9 +65,15 @@ final class Standby {
     /** Creates the link, and waits until it is current. */
     void create() throws InterruptedException {
         if (run(second, "link create " + NAME + " --from " + first.cluster().bootstrap(), Terminal.Wait.LONG) != 0
-                || !awaitCurrent(false)) {
+                || !(awaitCurrent(false) || (clearGaps() && awaitCurrent(false)))) {
             throw new IllegalStateException("the link does not become current: " + lastOutput);
         }
+    }
+
+    /** On a slow machine, the short retention of a topic can overtake the link's first copy. */
+    private boolean clearGaps() throws InterruptedException {
+        String command = "link clear-gaps " + NAME;
+        return lastOutput.contains(command) && run(second, command, Terminal.Wait.USUAL) == 0;
     }
 
     void isolate(boolean isIsolated) {
