@@ -227,7 +227,9 @@ final class Topics {
         // A node that is frozen or cut off goes on with the old setting.
         if (site.terminal().succeeds("config set topic:" + step.topic() + " retention.ms=-1", step.manner())
                 && site.machines().areUnhindered()) {
-            keptSinceMs.putIfAbsent(step.topic(), ledger.nowMs() + SPREAD_MS);
+            // After a failover, the old cluster keeps its retention for the records that only it has.
+            long delayMs = SPREAD_MS + (clusters.hasFailedOver() ? RETENTION.toMillis() : 0);
+            keptSinceMs.putIfAbsent(step.topic(), ledger.nowMs() + delayMs);
         }
     }
 
