@@ -58,7 +58,8 @@ public final class ChaosNode {
         this.environment = new TreeMap<>(environment);
         String inherited = System.getenv().getOrDefault(JAVA_OPTIONS, "");
         // Ratis's retry cache has an assertion that fails when a former leader applies a request that it has refused.
-this.environment.put(JAVA_OPTIONS, "-ea -da:org.apache.ratis... " + environment.getOrDefault(JAVA_OPTIONS, inherited));
+        this.environment.put(
+                JAVA_OPTIONS, "-ea -da:org.apache.ratis... " + environment.getOrDefault(JAVA_OPTIONS, inherited));
     }
 
     public int id() {
