@@ -25,6 +25,7 @@ public final class StartOffsetFile {
     private final SegmentFiles files;
     private final Path directory;
     private final long[] slots = {-1, -1};
+    private volatile long durableOffset;
 
     private StartOffsetFile(SegmentFiles files, Path directory) {
         this.files = files;
@@ -58,11 +59,12 @@ public final class StartOffsetFile {
         if (slots[0] < 0 && slots[1] < 0 && bytes.position() > 0) {
             throw new IOException(directory.resolve(NAME) + " is damaged");
         }
+        durableOffset = Math.max(0, Math.max(slots[0], slots[1]));
     }
 
-    /** The log start offset, as last written. */
-    public synchronized long offset() {
-        return Math.max(0, Math.max(slots[0], slots[1]));
+    /** The log start offset, as last written. Event loops read it, so it must not wait for a write. */
+    public long offset() {
+        return durableOffset;
     }
 
     /**
@@ -108,6 +110,7 @@ public final class StartOffsetFile {
             files.syncDirectory(directory);
         }
         slots[slot] = offset;
+        durableOffset = offset;
     }
 
     /** Sets the log start offset, also to a lower one, by replacing the file; durable on return. The log must be empty. */

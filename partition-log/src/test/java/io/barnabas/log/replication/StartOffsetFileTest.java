@@ -2,13 +2,19 @@ package io.barnabas.log.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import io.barnabas.log.segment.DiskFaults;
 import io.barnabas.log.segment.PowerLossFiles;
 import io.barnabas.log.segment.SegmentFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.SplittableRandom;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,6 +26,30 @@ class StartOffsetFileTest {
     @Test
     void aLogWithoutTheFileBeginsAtZero() throws IOException {
         assertThat(read().offset()).isZero();
+    }
+
+    /** The event loops of all disks read it. */
+    @Test
+    void theOffsetCanBeReadWhileAWriteHangs() throws Exception {
+        DiskFaults disk = new DiskFaults();
+        StartOffsetFile file = StartOffsetFile.read(disk, directory);
+        file.raiseTo(5);
+        disk.holdSyncs();
+        try (ExecutorService threads = Executors.newCachedThreadPool()) {
+            Future<?> write = threads.submit(() -> {
+                file.moveTo(9);
+                return null;
+            });
+            try {
+                await().until(() -> disk.heldSyncs() > 0);
+                assertThat(threads.submit(file::offset).get(10, TimeUnit.SECONDS))
+                        .isEqualTo(5);
+            } finally {
+                disk.releaseSyncs();
+            }
+            write.get();
+        }
+        assertThat(file.offset()).isEqualTo(9);
     }
 
     @Test
