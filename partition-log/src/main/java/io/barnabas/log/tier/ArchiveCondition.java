@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param directory the partition's directory in the store
  * @param manifest empty until the leader has read it
  * @param damaged the live segments that have failed their checksums
- * @param lagMs the time since the store last had all committed records
+ * @param lagMs the age of the oldest committed record that the store lacks
  */
 record ArchiveCondition(
         LocalLog local,

@@ -13,6 +13,7 @@ import io.barnabas.log.segment.CorruptLogException;
 import io.barnabas.log.segment.DiskFault;
 import io.barnabas.log.store.ObjectStore;
 import io.barnabas.log.tier.rules.Manifest;
+import io.barnabas.log.tier.rules.UploadLag;
 import io.barnabas.tasks.InternalErrors;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -50,13 +51,14 @@ final class Archiver {
     private final LocalRetention localRetention;
     private final RemoteRetention remoteRetention;
     private final LogRepair repair;
+    private final UploadLag lag;
     private final CompactionFailures compactionFailures = new CompactionFailures();
     private final AtomicBoolean isScheduled = new AtomicBoolean();
     private final ReentrantLock stepping = new ReentrantLock();
     private volatile long retryAtMs = Long.MIN_VALUE;
     private volatile long backoffMs = FIRST_BACKOFF_MS;
     private volatile long retainedMs;
-    private volatile long caughtUpMs;
+
     private volatile long pendingBytes;
     private volatile Optional<String> failure = Optional.empty();
     private volatile Optional<String> refusal = Optional.empty();
@@ -83,7 +85,7 @@ final class Archiver {
                 writer,
                 localRetention,
                 replicated);
-        this.caughtUpMs = node.nowMs();
+        this.lag = new UploadLag(node.nowMs());
     }
 
     StoredPartition stored() {
@@ -140,9 +142,8 @@ final class Archiver {
                         .stream()
                         .mapToLong(SegmentFacts::sizeInBytes)
                         .sum();
-        if (storedTo >= local.maxCommittedOffset()) {
-            caughtUpMs = nowMs;
-        }
+        lag.committed(local.maxCommittedOffset(), nowMs);
+        lag.stored(storedTo);
         if (written.isEmpty()) {
             begin();
         } else if (failure.isPresent()
@@ -299,11 +300,9 @@ final class Archiver {
         for (boolean more = local.config().tiering().uploads(); more; ) {
             more = tail.refill() && System.nanoTime() - deadlineNs < 0;
         }
-        long committed = local.maxCommittedOffset();
+        lag.committed(local.maxCommittedOffset(), nowMs);
         tail.upload(config.uploadIntervalMs());
-        if (writer.claimed().endOffset() >= committed) {
-            caughtUpMs = Math.max(caughtUpMs, nowMs);
-        }
+        lag.stored(writer.claimed().endOffset());
     }
 
     /**
@@ -452,7 +451,7 @@ final class Archiver {
                         failure,
                         sweeper.failure(),
                         manifest.flatMap(known -> compactionFailures.lasting(known.cleanedTo(), nowMs))),
-                Math.max(0, nowMs - caughtUpMs),
+                lag.ms(nowMs),
                 node.uploadIntervalMs());
     }
 }
