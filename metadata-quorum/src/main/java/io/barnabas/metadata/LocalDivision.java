@@ -67,10 +67,15 @@ final class LocalDivision {
         }
     }
 
-    /** Removes the Raft group from this server, and keeps its files. */
+    /** Removes the Raft group from this server, and keeps its files. They can be opened again on return. */
     void remove() throws IOException {
+        RaftServer.Division removed = server.getDivision(RatisMetadataQuorum.GROUP_ID);
         server.groupManagement(GroupManagementRequest.newRemove(
                 clientId, peerId, requests.nextCallId(), RatisMetadataQuorum.GROUP_ID, false, false));
+        // Ratis installs a snapshot under this lock, and closes a division without it.
+        synchronized (removed) {
+            LOG.debug("{} no longer changes its snapshots", removed.getMemberId());
+        }
     }
 
     /** Has Ratis take a snapshot after the entries that it is applying. */

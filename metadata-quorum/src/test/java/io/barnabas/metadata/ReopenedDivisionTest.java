@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.barnabas.metadata.rules.MetadataCommand;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import org.apache.ratis.server.RaftServer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -31,6 +33,33 @@ class ReopenedDivisionTest {
                 awaitLeader(node);
             }
             assertThat(node.status().voters()).hasSize(3);
+        }
+    }
+
+    @Test
+    void aDivisionIsNotOpenedAgainWhileItInstallsASnapshot(@TempDir Path directory) throws Exception {
+        try (LocalQuorum quorum = new LocalQuorum(directory, 3, 10_000, Duration.ofMinutes(1))) {
+            RatisMetadataQuorum node = quorum.node(quorum.leader() % 3 + 1);
+            node.propose(MetadataCommand.NOTHING).get();
+            RaftServer.Division closed = node.division();
+
+            // An installation holds this lock while it replaces the directory of the snapshots.
+            synchronized (closed) {
+                closed.close();
+                await().pollInSameThread()
+                        .during(Duration.ofSeconds(2))
+                        .atMost(Duration.ofMinutes(1))
+                        .until(() -> !isReplaced(node, closed));
+            }
+            await().atMost(Duration.ofMinutes(1)).until(() -> isReplaced(node, closed));
+        }
+    }
+
+    private static boolean isReplaced(RatisMetadataQuorum node, RaftServer.Division closed) {
+        try {
+            return !node.division().equals(closed);
+        } catch (IOException removed) {
+            return false;
         }
     }
 
