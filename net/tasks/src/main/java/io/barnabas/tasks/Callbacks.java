@@ -14,7 +14,7 @@ public final class Callbacks {
 
     private Callbacks() {}
 
-    /** Reports an unexpected failure of a stage that nobody awaits. */
+    /** Reports an unexpected failure of a stage that no caller awaits. */
     public static void watch(CompletionStage<?> stage) {
         var _ = stage.whenComplete((_, failure) -> InternalErrors.reportIfUnexpected(WHERE, failure));
     }
