@@ -43,9 +43,11 @@ final class Healing {
     private static final Pattern OTHER_TOPIC = Pattern.compile("again with (--topic [^,]+),");
     private static final Pattern ADVICE = Pattern.compile("'barnabas ([^']+)'");
 
-    /** Commands that change nothing, or that the operator would have to complete. */
-    private static final Pattern NO_REMEDY =
-            Pattern.compile("(\\S+ )?(status|list|describe|export|start)\\b.*|node decommission|partition move");
+    private static final String TAKE_OVER = "storage take-over";
+
+    /** Commands that change nothing, that the operator would have to complete, or that are meant for a clone. */
+    private static final Pattern NO_REMEDY = Pattern.compile(
+            "(\\S+ )?(status|list|describe|export|start)\\b.*|node decommission|partition move|storage fork.*");
 
     private final Site site;
     private final Ledger ledger;
@@ -192,9 +194,14 @@ final class Healing {
         List<String> commands = findings.findValuesAsText("advice").stream()
                 .flatMap(this::commands)
                 .filter(command -> !NO_REMEDY.matcher(command).matches())
+                .map(command -> command.startsWith(TAKE_OVER) ? TAKE_OVER : command)
                 .distinct()
                 .toList();
         for (String command : commands) {
+            if (command.equals(TAKE_OVER)) {
+                takeOver();
+                continue;
+            }
             // On a terminal, the operator would type the confirmation.
             String confirmed = command.matches("(partition re|topic alter|quorum confirm|transaction abort).*")
                     ? command + " --yes"
@@ -208,6 +215,14 @@ final class Healing {
             if (command.equals("transaction hanging")) {
                 site.recoveries().abortTransactions();
             }
+        }
+    }
+
+    /** Claims the directory in the bucket. The other writer was this cluster, before a recovery or the return of old disks. */
+    private void takeOver() throws InterruptedException {
+        Terminal.Result result = site.terminal().run(TAKE_OVER + " --yes", Terminal.Wait.LONG);
+        if (result.exit() != 0 && result.output().contains("--uploads")) {
+            site.terminal().run(TAKE_OVER + " --yes --uploads keep", Terminal.Wait.LONG);
         }
     }
 
