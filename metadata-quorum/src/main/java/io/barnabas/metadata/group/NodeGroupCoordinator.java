@@ -316,7 +316,22 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
             }
         }
         forgetTopics(image);
+        startAddedPartitions(image);
         seen = image;
+    }
+
+    private void startAddedPartitions(MetadataImage image) {
+        boolean hasGrown = seen.topics() != image.topics()
+                && seen.topics().values().stream()
+                        .anyMatch(before -> image.topics()
+                                        .getOrDefault(before.name(), before)
+                                        .partitions()
+                                        .size()
+                                > before.partitions().size());
+        if (hasGrown) {
+            List.copyOf(shards.values()).forEach(shard -> inShard(shard, () -> shard.partitionsAdded(nowMs(), image)));
+            propose();
+        }
     }
 
     private void forgetTopics(MetadataImage image) {

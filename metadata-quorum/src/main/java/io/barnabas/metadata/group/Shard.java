@@ -122,7 +122,7 @@ final class Shard {
     void loaded(GroupMachine groups, TransactionMachine transactions, Moment moment) {
         Machines read = new Machines(groups, transactions);
         machines = read;
-        groups.loaded(moment.nowMs(), moment.image());
+        take(groups.loaded(moment.nowMs(), moment.image()));
         take(transactions.loaded(moment.nowMs()), transactions, moment);
         measure(read, moment.nowMs());
         whenLoaded.forEach(action -> action.accept(read));
@@ -245,6 +245,12 @@ final class Shard {
 
     private static boolean isDue(OptionalLong atMs, long nowMs) {
         return atMs.isPresent() && atMs.getAsLong() <= nowMs;
+    }
+
+    void partitionsAdded(long nowMs, MetadataImage image) {
+        if (machines != null) {
+            take(machines.groups().partitionsAdded(nowMs, image));
+        }
     }
 
     void topicsDeleted(Set<String> topics, long nowMs) {

@@ -57,10 +57,12 @@ public final class GroupMachine {
     }
 
     /** Ends the loading: every member's session begins anew, for no coordinator can have heard of it meanwhile. */
-    public void loaded(long nowMs, MetadataImage image) {
+    public Step loaded(long nowMs, MetadataImage image) {
         Turn turn = Turn.at(nowMs, image);
         groups.all().forEach(group -> group.loaded(turn));
         expiry.loaded(nowMs);
+        share.startAddedPartitions(true, turn);
+        return turn.out().build();
     }
 
     /**
@@ -137,6 +139,13 @@ public final class GroupMachine {
             return deadline.isEmpty() ? check : deadline;
         }
         return OptionalLong.of(Math.min(deadline.getAsLong(), check.getAsLong()));
+    }
+
+    /** Gives the share groups a position in the partitions that were added to their topics. */
+    public Step partitionsAdded(long nowMs, MetadataImage image) {
+        Turn turn = Turn.at(nowMs, image);
+        share.startAddedPartitions(false, turn);
+        return turn.out().build();
     }
 
     /** Removes the committed offsets and the progress in deleted topics. */

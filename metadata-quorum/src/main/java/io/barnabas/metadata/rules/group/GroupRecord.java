@@ -130,7 +130,7 @@ public sealed interface GroupRecord {
     /**
      * A share group.
      *
-     * @param firstPartitions the number of partitions that each topic had when a member first subscribed to it
+     * @param firstPartitions the number of partitions that each topic had at the first subscription or position
      */
     @Tag(14)
     record ShareGroupState(

@@ -15,6 +15,7 @@ import java.util.function.Predicate;
  * subscribed to. Offsets of deleted topics go too, and so does a group that has neither members nor offsets.
  *
  * <p>Mirrored offsets are in use at the source. Their link removes them, and their retention begins at the failover.
+ * The offsets that track redriven dead letters stay for as long as the dead letter topic does.
  */
 final class OffsetExpiry {
 
@@ -108,6 +109,9 @@ final class OffsetExpiry {
     }
 
     private boolean expired(Group group, CommittedOffset offset, Turn turn) {
+        if (group.id().endsWith(".redriven") && offset.topic().startsWith("dlq.")) {
+            return false;
+        }
         OptionalLong sinceMs = group.unusedSinceMs(offset);
         // A recovery may have lost the later commits and the members of a group that is in use.
         if (sinceMs.isEmpty() || DeletionHold.coversCluster(turn.image())) {

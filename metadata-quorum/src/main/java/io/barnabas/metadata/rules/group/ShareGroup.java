@@ -193,6 +193,15 @@ final class ShareGroup implements Group {
         assignment = ShareSpread.of(subscriptions, partitionCounts, ids);
     }
 
+    /** Notes the size of a topic in which the group gets a position before any member has subscribed to it. */
+    void notePartitionCount(TopicInfo topic, Turn turn) {
+        if (!state.firstPartitions().containsKey(topic.name())) {
+            Map<String, Integer> counts = new TreeMap<>(state.firstPartitions());
+            counts.put(topic.name(), topic.partitions().size());
+            write(new ShareGroupState(id, state.groupEpoch(), state.subscriptionHash(), counts), turn);
+        }
+    }
+
     private Map<UUID, Set<Integer>> assignedTo(String memberId) {
         return assignment.getOrDefault(memberId, Map.of());
     }

@@ -72,4 +72,12 @@ final class ShareGroups {
             }
         }
     }
+
+    void startAddedPartitions(boolean isStoreCurrent, Turn turn) {
+        for (Group group : groups.all()) {
+            if (group instanceof ShareGroup share) {
+                share.progress().startAddedPartitions(isStoreCurrent, turn);
+            }
+        }
+    }
 }

@@ -3,6 +3,8 @@ package io.barnabas.metadata.rules.group;
 import io.barnabas.metadata.rules.group.GroupRecord.ShareHolder;
 import io.barnabas.metadata.rules.group.GroupRecord.ShareProgress;
 import io.barnabas.metadata.rules.group.GroupResponse.TopicPartition;
+import io.barnabas.metadata.rules.image.Link;
+import io.barnabas.metadata.rules.image.TopicInfo;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -74,6 +76,9 @@ final class ShareHolders {
         Optional<ShareProgress> progress = before.isPresent()
                 ? groups.offsets().progress(group.id(), place.topic(), place.partition())
                 : Optional.empty();
+        if (before.isEmpty()) {
+            fromBeginning(place).ifPresent(turn::write);
+        }
         turn.answer(ticket, new GroupResponse.ShareTaken(after.stateEpoch(), progress.or(() -> fromBeginning(place))));
     }
 
@@ -86,6 +91,37 @@ final class ShareHolders {
         return first != null && place.partition() >= first
                 ? Optional.of(new ShareProgress(group.id(), place.topic(), place.partition(), 0, List.of()))
                 : Optional.empty();
+    }
+
+    /**
+     * Stores the start of the partitions that were added to the group's topics, so that links and backups carry it.
+     *
+     * @param isStoreCurrent whether no write is under way, so that a holder without stored progress has none
+     */
+    void startAddedPartitions(boolean isStoreCurrent, Turn turn) {
+        List<TopicInfo> topics = holders.values().stream()
+                .map(ShareHolder::topicId)
+                .distinct()
+                .flatMap(id -> turn.image().topic(id).stream())
+                // The positions in a mirror come from its source.
+                .filter(topic -> topic.configs().getOrDefault(Link.FOLLOWS, "").isEmpty())
+                .toList();
+        for (TopicInfo topic : topics) {
+            int count = topic.partitions().size();
+            for (int added = group.state().firstPartitions().getOrDefault(topic.name(), count);
+                    added < count;
+                    added++) {
+                if (!has(topic.name(), added)) {
+                    group.write(new ShareHolder(group.id(), topic.id(), topic.name(), added, 0, 0), turn);
+                } else if (!isStoreCurrent
+                        || groups.offsets()
+                                .progress(group.id(), topic.name(), added)
+                                .isPresent()) {
+                    continue;
+                }
+                turn.write(new ShareProgress(group.id(), topic.name(), added, 0, List.of()));
+            }
+        }
     }
 
     void write(GroupRequest.WriteShare request, long ticket, Turn turn) {
@@ -132,6 +168,7 @@ final class ShareHolders {
                 group.write(new GroupRecord.ShareHolderRemoved(group.id(), to.topic(), to.partition()), turn);
                 continue;
             }
+            turn.image().topic(to.topicId()).ifPresent(topic -> group.notePartitionCount(topic, turn));
             ShareHolder before = holders.get(new TopicPartition(to.topic(), to.partition()));
             group.write(
                     new ShareHolder(

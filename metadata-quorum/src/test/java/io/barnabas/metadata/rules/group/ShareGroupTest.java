@@ -241,6 +241,46 @@ class ShareGroupTest {
         assertThat(take(topic, 2, 0).progress()).contains(new ShareProgress(GROUP, "t", 2, 0, List.of()));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theStartOfAnAddedPartitionIsStoredWithoutMembers(boolean seesAddition) {
+        UUID topic = shard.topic("t", 1);
+        shard.call(new GroupRequest.MoveShares(GROUP, List.of(new GroupRequest.SharePosition(topic, "t", 0, 7))));
+        shard.topic(topic, "t", 2);
+        Runnable notice = seesAddition ? shard::partitionsAdded : shard::restart;
+        notice.run();
+        assertThat(shard.store().progress(GROUP))
+                .extracting(ShareProgress::startOffset)
+                .containsExactly(7L, 0L);
+
+        take(topic, 1, 4);
+        shard.call(new GroupRequest.WriteShare(new ShareProgress(GROUP, "t", 1, 10, List.of()), 0, 4));
+        notice.run();
+        assertThat(shard.store().progress(GROUP))
+                .extracting(ShareProgress::startOffset)
+                .containsExactly(7L, 10L);
+
+        shard.call(new GroupRequest.ForgetShares(GROUP, Set.of("t")));
+        notice.run();
+        assertThat(shard.store().progress(GROUP)).isEmpty();
+    }
+
+    @Test
+    void theProgressOfRedrivesStaysAsLongAsTheDeadLetterTopic() {
+        var offset = new GroupRequest.OffsetToCommit(shard.topic("dlq.q", 1), "dlq.q", 0, 3, -1, "");
+        for (String group : List.of("q.redriven", "reader")) {
+            shard.call(new GroupRequest.CommitOffsets(
+                    group, "", Optional.empty(), -1, Optional.empty(), List.of(offset), true));
+        }
+        shard.pass(Duration.ofDays(31).toMillis());
+        assertThat(shard.store().offsets("reader")).isEmpty();
+        assertThat(shard.store().offsets("q.redriven")).hasSize(1);
+
+        shard.deleteTopic("dlq.q");
+        shard.pass(Duration.ofDays(1).toMillis());
+        assertThat(shard.machine().list()).isEmpty();
+    }
+
     @Test
     void progressGoesWithItsTopic() {
         UUID topic = shard.topic("t", 1);

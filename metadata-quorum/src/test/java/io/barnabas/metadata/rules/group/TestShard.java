@@ -41,7 +41,7 @@ final class TestShard {
     void restart() {
         machine = new GroupMachine(() -> settings, store, () -> new UUID(0, ++randomIds));
         store.memberships().forEach(machine::replay);
-        machine.loaded(nowMs, image);
+        take(machine.loaded(nowMs, image));
     }
 
     void settings(GroupSettings changed) {
@@ -90,7 +90,14 @@ final class TestShard {
 
     /** Creates a topic, or creates it anew with another id. */
     UUID topic(String name, int partitions) {
-        UUID id = new UUID(1, ++randomIds);
+        return topic(new UUID(1, ++randomIds), name, partitions);
+    }
+
+    void partitionsAdded() {
+        take(machine.partitionsAdded(nowMs, image));
+    }
+
+    UUID topic(UUID id, String name, int partitions) {
         TopicInfo topic = new TopicInfo(
                 id,
                 name,
