@@ -188,6 +188,14 @@ record Report(Plan plan, Restoration.Done done, Notes notes, boolean isDryRun) {
                         && backup.gaps().stream().anyMatch(Gap::isLoss));
         List<String> failures = notes.failures();
         if (!damaged.isEmpty() && (isCertain || failures.isEmpty())) {
+            if (plan.topics().stream()
+                    .flatMap(topic -> topic.backups().stream())
+                    .flatMap(backup -> backup.gaps().stream())
+                    .anyMatch(gap -> gap.reason().equals(Gap.COMPACTED))) {
+                return Optional.of(
+                        "records of " + Notes.named(damaged)
+                                + " are missing. The backup keeps compacted records only for storage.backup.retention.ms, and only from feature level 10 on");
+            }
             return Optional.of((isCertain
                             ? "the remote storage has lost records of "
                             : "the remote storage may have lost records of ")

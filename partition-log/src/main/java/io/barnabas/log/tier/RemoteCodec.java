@@ -6,6 +6,7 @@ import io.barnabas.log.proto.AbortedRange;
 import io.barnabas.log.proto.FirstOfEpoch;
 import io.barnabas.log.proto.IndexedChunk;
 import io.barnabas.log.proto.LastOfProducer;
+import io.barnabas.log.proto.ListedCompactions;
 import io.barnabas.log.proto.ListedPage;
 import io.barnabas.log.proto.ListedSegment;
 import io.barnabas.log.proto.ListedStart;
@@ -13,6 +14,7 @@ import io.barnabas.log.proto.StoredKeyFilter;
 import io.barnabas.log.proto.StoredManifest;
 import io.barnabas.log.proto.StoredPage;
 import io.barnabas.log.proto.StoredSegmentIndex;
+import io.barnabas.log.tier.rules.CompactionHistory;
 import io.barnabas.log.tier.rules.EpochStart;
 import io.barnabas.log.tier.rules.Manifest;
 import io.barnabas.log.tier.rules.PageName;
@@ -76,6 +78,7 @@ final class RemoteCodec {
         head.table().ifPresent(table -> message.setVersion(VERSION_WITH_PAGES).setTable(encode(table)));
         manifest.segments().forEach(segment -> message.addSegments(encode(segment)));
         manifest.abandoned().forEach(segment -> message.addAbandoned(encode(segment)));
+        manifest.compactions().periods().forEach(period -> message.addCompactions(encode(period)));
         manifest.epochs().forEach(epoch -> message.addEpochs(encode(epoch)));
         manifest.start()
                 .earlier()
@@ -104,8 +107,25 @@ final class RemoteCodec {
                 message.getCleanedTo(),
                 PagedSegments.of(segments(message.getSegmentsList())),
                 segments(message.getAbandonedList()),
+                compactions(message.getCompactionsList()),
                 decode(message.getEpochsList()));
         return new Head(manifest, message.hasTable() ? Optional.of(decode(message.getTable())) : Optional.empty());
+    }
+
+    private static ListedCompactions encode(CompactionHistory.Period period) {
+        ListedCompactions.Builder listed =
+                ListedCompactions.newBuilder().setFirstMs(period.firstMs()).setLastMs(period.lastMs());
+        period.segments().forEach(segment -> listed.addSegments(encode(segment)));
+        return listed.build();
+    }
+
+    private static CompactionHistory compactions(List<ListedCompactions> listed) throws IOException {
+        List<CompactionHistory.Period> periods = new ArrayList<>();
+        for (ListedCompactions one : listed) {
+            periods.add(
+                    new CompactionHistory.Period(one.getFirstMs(), one.getLastMs(), segments(one.getSegmentsList())));
+        }
+        return new CompactionHistory(List.copyOf(periods));
     }
 
     static byte[] encode(Page page) {

@@ -189,6 +189,14 @@ final class RemoteCompaction implements CleanableLog, Compactable {
         return fits ? Optional.of(new Replacing(old, node.scratch(local))) : Optional.empty();
     }
 
+    /** The old segments stay listed for a restore, if the manifest may have the format of feature level 10. */
+    private Manifest replacing(Manifest manifest, RemoteSegment compacted) {
+        return node.config()
+                .filter(config -> config.starts().allowsManifestPages() && config.keepExpiredMs() > 0)
+                .map(config -> manifest.withCompacted(compacted, node.nowMs(), config.keepExpiredMs()))
+                .orElseGet(() -> manifest.with(compacted, List.of()));
+    }
+
     /** A compacted segment, which gathers on the local disk before its upload. */
     private final class Replacing implements Rewrite {
         private final List<RemoteSegment> old;
@@ -239,7 +247,7 @@ final class RemoteCompaction implements CleanableLog, Compactable {
             RemoteSegment next = Objects.requireNonNull(uploaded).segment();
             Manifest after = writer.update(manifest ->
                     manifest.between(next.fromOffset(), next.toOffset()).equals(old)
-                            ? manifest.with(next, List.of())
+                            ? replacing(manifest, next)
                             : manifest);
             return after.segmentAt(next.fromOffset()).equals(Optional.of(next));
         }

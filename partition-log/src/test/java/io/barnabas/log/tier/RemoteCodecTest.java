@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.log.AbortedTransaction;
+import io.barnabas.log.tier.rules.CompactionHistory;
 import io.barnabas.log.tier.rules.EpochStart;
 import io.barnabas.log.tier.rules.Manifest;
 import io.barnabas.log.tier.rules.PageName;
@@ -30,6 +31,7 @@ class RemoteCodecTest {
             20,
             PagedSegments.of(List.of(SEGMENT)),
             List.of(SEGMENT.within(15, 99)),
+            CompactionHistory.NONE,
             List.of(new EpochStart(2, 10)));
     private static final RemoteIndex INDEX = new RemoteIndex(
             List.of(new RemoteIndex.Chunk(20, 0, 1_000, 77, -5), new RemoteIndex.Chunk(30, 1_000, 3_000, -1, 6)),
@@ -65,6 +67,17 @@ class RemoteCodecTest {
         assertThat(Base64.getEncoder().encodeToString(RemoteCodec.encode(moved)))
                 .isEqualTo(golden);
         assertThat(RemoteCodec.head(bytes(golden)).manifest()).isEqualTo(moved);
+    }
+
+    @Test
+    void compactionsOfFeatureLevelTenAreWrittenAndRead() throws IOException {
+        Manifest compacted = MANIFEST.withCompacted(SEGMENT, 8, 100).withCompacted(SEGMENT, 9, 100);
+        String golden =
+                "CAEQBBgJIAcoITAMOAZAHEgUUhoIChAUGAMggKDxwrE0KAEwAjigH0A8SAFQBVoaCAoQFBgDIICg8cKxNCgFMAI4oB9APEgBUAViBAgCEAqqASAICBAJGhoIChAUGAMggKDxwrE0KAEwAjigH0A8SAFQBQAAAHPk9JgK";
+
+        assertThat(Base64.getEncoder().encodeToString(RemoteCodec.encode(compacted)))
+                .isEqualTo(golden);
+        assertThat(RemoteCodec.head(bytes(golden)).manifest()).isEqualTo(compacted);
     }
 
     @Test

@@ -7,9 +7,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -34,6 +36,7 @@ public record Manifest(
         long cleanedTo,
         PagedSegments segments,
         List<RemoteSegment> abandoned,
+        CompactionHistory compactions,
         List<EpochStart> epochs) {
     /**
      * The circumstances of the last write.
@@ -108,6 +111,7 @@ public record Manifest(
                 0,
                 PagedSegments.of(List.of()),
                 List.of(),
+                CompactionHistory.NONE,
                 List.of());
     }
 
@@ -187,7 +191,7 @@ public record Manifest(
     /** Returns this manifest as a leader writes it. */
     public Manifest stamped(int leaderEpoch, long nowMs, long highWatermark, boolean isFinal) {
         Stamp next = new Stamp(leaderEpoch, stamp.revision() + 1, nowMs, highWatermark, isFinal);
-        return new Manifest(next, start, endOffset, cleanedTo, segments, abandoned, epochs);
+        return new Manifest(next, start, endOffset, cleanedTo, segments, abandoned, compactions, epochs);
     }
 
     /**
@@ -206,9 +210,30 @@ public record Manifest(
                 cleanedTo,
                 segments.with(added),
                 abandoned,
+                compactions,
                 firsts.entrySet().stream()
                         .map(first -> new EpochStart(first.getKey(), first.getValue()))
                         .toList());
+    }
+
+    /** Returns this manifest with a compacted segment in place of others, which a restore can use for {@code keepMs}. */
+    public Manifest withCompacted(RemoteSegment compacted, long nowMs, long keepMs) {
+        // A recovery ends a period, because the same offsets have other records afterwards.
+        long closedMs = abandoned.stream()
+                .mapToLong(RemoteSegment::expiredMs)
+                .reduce(nowMs - keepMs / CompactionHistory.PERIODS, Math::max);
+        CompactionHistory history =
+                compactions.with(between(compacted.fromOffset(), compacted.toOffset()), nowMs, closedMs);
+        return new Manifest(stamp, start, endOffset, cleanedTo, segments.with(compacted), abandoned, history, epochs);
+    }
+
+    /** The objects that only a restore of an earlier time may read: they have other records than the log. */
+    public Set<SegmentName> keptForRestore() {
+        return Stream.concat(
+                        abandoned.stream(),
+                        compactions.periods().stream().flatMap(period -> period.segments().stream()))
+                .map(RemoteSegment::name)
+                .collect(Collectors.toSet());
     }
 
     /** Returns this manifest without some segments, which leave holes. */
@@ -222,16 +247,18 @@ public record Manifest(
     }
 
     public Manifest withSegments(PagedSegments others) {
-        return new Manifest(stamp, start, endOffset, cleanedTo, others, abandoned, epochs);
+        return new Manifest(stamp, start, endOffset, cleanedTo, others, abandoned, compactions, epochs);
     }
 
     /** Returns this manifest with an end at or beyond an offset; what was not uploaded below is a hole. */
     public Manifest reaching(long offset) {
-        return new Manifest(stamp, start, Math.max(endOffset, offset), cleanedTo, segments, abandoned, epochs);
+        return new Manifest(
+                stamp, start, Math.max(endOffset, offset), cleanedTo, segments, abandoned, compactions, epochs);
     }
 
     public Manifest cleanedTo(long offset) {
-        return new Manifest(stamp, start, endOffset, Math.min(offset, endOffset), segments, abandoned, epochs);
+        return new Manifest(
+                stamp, start, endOffset, Math.min(offset, endOffset), segments, abandoned, compactions, epochs);
     }
 
     /** Returns this manifest with the records below an offset expired. */
@@ -242,24 +269,33 @@ public record Manifest(
         PagedSegments all = segments.editedUpTo(
                 offset,
                 page -> page.map(one -> one.toOffset() <= offset && one.expiredMs() == 0 ? one.expiredAt(nowMs) : one));
-        return new Manifest(stamp, start.movedTo(offset, nowMs), endOffset, cleanedTo, all, abandoned, epochs)
+        return new Manifest(
+                        stamp, start.movedTo(offset, nowMs), endOffset, cleanedTo, all, abandoned, compactions, epochs)
                 .reaching(offset);
     }
 
     /** Returns this manifest as it is written below feature level 5, which knows only the last move of the start. */
     public Manifest withoutEarlierStarts() {
         return new Manifest(
-                stamp, new Start(startOffset(), start.movedMs()), endOffset, cleanedTo, segments, abandoned, epochs);
+                stamp,
+                new Start(startOffset(), start.movedMs()),
+                endOffset,
+                cleanedTo,
+                segments,
+                abandoned,
+                compactions,
+                epochs);
     }
 
     /** Whether {@link #forgetting} a time would remove anything. */
     public boolean hasExpired(long timeMs) {
         return !start.earlier().isEmpty() && start.replacedMs(0) <= timeMs
+                || !compactions.replacedBetween(Long.MIN_VALUE, timeMs).isEmpty()
                 || Stream.concat(segments.stream().limit(1), abandoned.stream().limit(1))
                         .anyMatch(oldest -> oldest.expiredMs() > 0 && oldest.expiredMs() <= timeMs);
     }
 
-    /** Returns this manifest without the segments that expired, or were abandoned, at or before a time. */
+    /** Returns this manifest without the segments that expired, or were abandoned or compacted, at or before a time. */
     public Manifest forgetting(long timeMs) {
         Predicate<RemoteSegment> stays = one -> one.expiredMs() == 0 || one.expiredMs() > timeMs;
         PagedSegments kept = segments.edited(page -> page.filter(stays));
@@ -271,6 +307,7 @@ public record Manifest(
                 cleanedTo,
                 kept,
                 abandoned.stream().filter(stays).toList(),
+                compactions.after(timeMs),
                 epochs.stream().filter(epoch -> epoch.epoch() >= oldest).toList());
     }
 
@@ -284,6 +321,7 @@ public record Manifest(
                 segments.edited(
                         page -> page.filter(one -> one.fromOffset() < offset).map(one -> one.within(0, offset))),
                 abandoned,
+                compactions,
                 epochs.stream().filter(epoch -> epoch.offset() < offset).toList());
     }
 
@@ -294,33 +332,76 @@ public record Manifest(
                         abandoned.stream(),
                         from(Math.max(offset, startOffset())).stream().map(one -> one.expiredAt(nowMs)))
                 .toList();
-        return new Manifest(stamp, cut.start, cut.endOffset, cut.cleanedTo, cut.segments, all, cut.epochs);
+        return new Manifest(stamp, cut.start, cut.endOffset, cut.cleanedTo, cut.segments, all, compactions, cut.epochs);
     }
 
     /**
-     * Returns the log as it was at a time, as far as its segments are still listed: with the records that were deleted or
-     * abandoned since. Records that were appended since are not cut off.
+     * Returns the log as it was at a time, as far as its segments are still listed: with the records that were deleted, compacted
+     * or abandoned since. Records that were appended since are not cut off.
      */
     public Manifest asOf(long timeMs) {
         Manifest then = this;
-        long undoneMs = -1;
+        long undoneMs = Long.MAX_VALUE;
         for (RemoteSegment lost : abandoned.stream()
                 .filter(one -> one.expiredMs() > timeMs)
                 .sorted(Comparator.comparingLong(RemoteSegment::expiredMs).reversed())
                 .toList()) {
             if (lost.expiredMs() != undoneMs) {
-                then = then.truncatedTo(lost.fromOffset());
+                then = then.overlaid(compactions.replacedBetween(lost.expiredMs(), undoneMs))
+                        .truncatedTo(lost.fromOffset());
                 undoneMs = lost.expiredMs();
             }
             then = then.with(lost.expiredAt(0), List.of());
         }
+        then = then.overlaid(compactions.replacedBetween(timeMs, undoneMs));
         long oldestListed = then.segments.stream()
                 .filter(one -> one.expiredMs() == 0 || one.expiredMs() > timeMs)
                 .mapToLong(RemoteSegment::fromOffset)
                 .findFirst()
                 .orElse(Long.MAX_VALUE);
         Start earlier = new Start(start.at(timeMs).orElse(Math.min(oldestListed, oldestStartOffset())), 0);
-        return new Manifest(stamp, earlier, then.endOffset, then.cleanedTo, then.segments, List.of(), then.epochs);
+        return new Manifest(
+                stamp,
+                earlier,
+                then.endOffset,
+                then.cleanedTo,
+                then.segments,
+                List.of(),
+                CompactionHistory.NONE,
+                then.epochs);
+    }
+
+    /** Returns this manifest with each offset in the first of some segments that has it. Other offsets stay where they are. */
+    private Manifest overlaid(List<RemoteSegment> older) {
+        Manifest result = this;
+        for (RemoteSegment segment : older.reversed()) {
+            List<RemoteSegment> displaced = result.between(segment.fromOffset(), segment.toOffset());
+            result = result.with(segment, List.of());
+            for (RemoteSegment one : displaced) {
+                for (RemoteSegment rest :
+                        List.of(one.within(0, segment.fromOffset()), one.within(segment.toOffset(), Long.MAX_VALUE))) {
+                    result = rest.fromOffset() < rest.toOffset() ? result.with(rest, List.of()) : result;
+                }
+            }
+        }
+        return result;
+    }
+
+    /**
+     * Returns the live segments that compaction may have written after a time. A compaction that was interrupted has not raised
+     * {@link #cleanedTo}, but its segments are newer than one that follows them.
+     */
+    public List<RemoteSegment> rewrittenAfter(long timeMs) {
+        List<RemoteSegment> rewritten = new ArrayList<>();
+        long oldestMs = Long.MAX_VALUE;
+        for (RemoteSegment segment : live().reversed()) {
+            long uploadedMs = segment.name().uploadedMs();
+            if (uploadedMs > timeMs && (segment.fromOffset() < cleanedTo || uploadedMs > oldestMs)) {
+                rewritten.add(segment);
+            }
+            oldestMs = segment.isPlaceholder() ? oldestMs : Math.min(oldestMs, uploadedMs);
+        }
+        return rewritten.reversed();
     }
 
     /**

@@ -36,9 +36,8 @@ public final class SweepRule {
     }
 
     private static Predicate<SegmentName> listed(Manifest manifest) {
-        Set<SegmentName> abandoned =
-                manifest.abandoned().stream().map(RemoteSegment::name).collect(Collectors.toSet());
-        return name -> abandoned.contains(name) || manifest.hasSegment(name);
+        Set<SegmentName> kept = manifest.keptForRestore();
+        return name -> kept.contains(name) || manifest.hasSegment(name);
     }
 
     /** Returns the segments that stand for an unlisted object, and must be intact before it is deleted. */
@@ -115,13 +114,12 @@ public final class SweepRule {
 
     /** Returns the objects that fill a manifest's holes, as far as there are any. Of two, the newer one is taken. */
     public static List<Filling> fillings(Manifest manifest, Collection<SegmentName> objects) {
-        Set<SegmentName> abandoned =
-                manifest.abandoned().stream().map(RemoteSegment::name).collect(Collectors.toSet());
+        Set<SegmentName> kept = manifest.keptForRestore();
         TreeMap<Long, OffsetRange> holes = new TreeMap<>();
         manifest.holes().forEach(hole -> holes.put(hole.from(), hole));
         List<Filling> fillings = new ArrayList<>();
         for (SegmentName name : objects.stream()
-                .filter(name -> !abandoned.contains(name))
+                .filter(name -> !kept.contains(name))
                 .sorted(SegmentName.BY_AGE.reversed())
                 .toList()) {
             List<OffsetRange> touched = holes.headMap(name.nextOffset(), false).descendingMap().values().stream()

@@ -9,6 +9,9 @@ package io.barnabas.net.feature.backup.read;
 public record Gap(long from, long to, boolean isLoss, String reason) {
     public static final long UNKNOWN = Long.MAX_VALUE;
 
+    /** The reason for offsets of which a restore of an earlier time brings only the records that compaction has left. */
+    public static final String COMPACTED = "compacted after that time";
+
     @Override
     public String toString() {
         if (to == UNKNOWN) {

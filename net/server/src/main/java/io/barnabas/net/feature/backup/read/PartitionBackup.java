@@ -67,6 +67,7 @@ public final class PartitionBackup implements RecordSource {
         this.isCut = cut.isPresent();
         this.endOffset = cut.orElse(uploadedEnd);
         gaps.tailMap(endOffset).clear();
+        noteCompacted(startOffset, endOffset);
         if (isCut) {
             return;
         }
@@ -99,6 +100,28 @@ public final class PartitionBackup implements RecordSource {
                 long from = Math.max(segment.fromOffset(), startOffset);
                 gaps.put(from, new Gap(from, segment.toOffset(), false, "given up by a recovery"));
             }
+        }
+    }
+
+    /** Notes the offsets that were compacted after the requested time, and whose earlier segments are no longer kept. */
+    private void noteCompacted(long from, long to) {
+        if (untilMs.isEmpty()) {
+            return;
+        }
+        for (RemoteSegment segment : manifest.rewrittenAfter(untilMs.getAsLong())) {
+            RemoteSegment part = segment.within(from, to);
+            if (part.fromOffset() < part.toOffset() && mayLackRecords(segment)) {
+                lost(part.fromOffset(), part.toOffset(), Gap.COMPACTED);
+            }
+        }
+    }
+
+    private boolean mayLackRecords(RemoteSegment segment) {
+        try {
+            return stored.index(segment).records()
+                    < segment.name().nextOffset() - segment.name().baseOffset();
+        } catch (IOException unreadable) {
+            return true;
         }
     }
 
@@ -249,6 +272,9 @@ public final class PartitionBackup implements RecordSource {
                     return;
                 } catch (IOException e) {
                     manifest = CheckedManifest.of(stored, untilMs).manifest();
+                    if (afterMs.isEmpty()) {
+                        noteCompacted(position, end);
+                    }
                     batches = new RemoteBatches(stored, manifest);
                     if (attempt >= CheckedManifest.ATTEMPTS && segment.equals(manifest.segmentAt(position))) {
                         skipLost(endOfChunk(segment.get()), Causes.message(e));

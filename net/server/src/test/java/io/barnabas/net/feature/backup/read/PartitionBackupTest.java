@@ -14,6 +14,7 @@ import io.barnabas.log.tier.StoredPartition;
 import io.barnabas.log.tier.rules.Manifest;
 import io.barnabas.log.tier.rules.PagedSegments;
 import io.barnabas.log.tier.rules.RemoteIndex;
+import io.barnabas.log.tier.rules.RemoteSegment;
 import io.barnabas.log.tier.rules.SegmentName;
 import io.barnabas.net.broker.objectstore.StorageUrl;
 import io.barnabas.net.feature.copy.batch.CopiedBatches;
@@ -29,6 +30,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BiFunction;
 import java.util.stream.LongStream;
 import java.util.zip.CRC32C;
 import org.apache.kafka.common.compress.Compression;
@@ -113,6 +115,49 @@ class PartitionBackupTest {
 
         assertThat(offsets(reader)).containsExactly(2L, 3L);
         assertThat(backup.gaps()).isEmpty();
+    }
+
+    /** Replaces offsets 0 to 3 with the last of them, later than all timestamps. */
+    private void compact(BiFunction<Manifest, RemoteSegment, Manifest> listing) throws IOException {
+        Manifest before = manifest;
+        ByteBuffer batch = MemoryRecords.withRecords(3, Compression.NONE, 0, new SimpleRecord(TIME_MS + 3, new byte[1]))
+                .buffer();
+        RemoteIndex.Builder index = new RemoteIndex.Builder(List.of());
+        index.add(BatchHeader.parse(batch, 0), batch, TIME_MS + 3);
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        bytes.write(batch.array(), 0, batch.limit());
+        list(new SegmentName(0, 4, 0, 3 * TIME_MS), bytes, index, 4);
+        manifest = listing.apply(before, manifest.live().getFirst());
+        Files.write(root.resolve(stored.directory() + "manifest"), RemoteBytes.of(manifest));
+    }
+
+    private PartitionBackup until(long timeMs) throws IOException {
+        return new PartitionBackup(stored, OptionalLong.of(timeMs), 0, false);
+    }
+
+    @Test
+    void aCompactionIsUndoneAsFarAsTheOldSegmentsExist() throws IOException {
+        SegmentName first = upload(0, 2, 2);
+        upload(2, 4, 4);
+        compact((before, compacted) ->
+                before.withCompacted(compacted, 3 * TIME_MS, TIME_MS).cleanedTo(4));
+
+        assertThat(offsets(until(2 * TIME_MS).reader(0))).containsExactly(0L, 1L, 2L, 3L);
+        assertThat(until(2 * TIME_MS).gaps()).isEmpty();
+        assertThat(offsets(until(3 * TIME_MS).reader(0))).containsExactly(3L);
+
+        store.delete(List.of(stored.directory() + first));
+        assertThat(until(2 * TIME_MS).gaps()).containsExactly(new Gap(0, 2, true, Gap.COMPACTED));
+    }
+
+    @Test
+    void anInterruptedCompactionThatHasKeptNothingIsReported() throws IOException {
+        upload(0, 4, 4);
+        upload(4, 6, 6);
+        compact((before, compacted) -> before.with(compacted, List.of()));
+
+        assertThat(until(2 * TIME_MS).gaps()).containsExactly(new Gap(0, 4, true, Gap.COMPACTED));
+        assertThat(until(3 * TIME_MS).gaps()).isEmpty();
     }
 
     @Test
