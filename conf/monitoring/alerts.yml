@@ -210,6 +210,12 @@ groups:
         annotations:
           summary: Retention and compaction are suspended after a recovery, so disk usage grows
           description: "Check the settings, then run 'barnabas quorum confirm-settings'. See docs/operate/recover/majority-lost.md."
+      - alert: TwoClustersClaimTheRemoteStorage
+        expr: sum(barnabas_health_findings{kind=~"storage_overtaken|storage_objection"}) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: Another copy of this cluster claims its directory in the remote storage
+          description: "'barnabas status' shows which copy owns it. See docs/operate/clones.md."
       - alert: SinglePointOfFailure
         expr: sum by (kind) (barnabas_health_findings{kind=~"few_voters|internal_topic_unreplicated|recovered_unreplicated"}) > 0
         for: 1h

@@ -29,6 +29,7 @@ import io.barnabas.cli.records.TakeCommand;
 import io.barnabas.cli.restore.RestoreCommand;
 import io.barnabas.cli.schema.SchemaCommand;
 import io.barnabas.cli.start.StartCommand;
+import io.barnabas.cli.storage.StorageCommand;
 import io.barnabas.cli.top.EventsCommand;
 import io.barnabas.cli.top.StatusCommand;
 import io.barnabas.cli.top.TopCommand;
@@ -77,6 +78,7 @@ final class Commands {
             FollowCommand.class,
             LinkCommands.class,
             RestoreCommand.class,
+            StorageCommand.class,
             SetAsideCommand.class,
             ModuleGroup.Bench.class,
             ModuleGroup.Chaos.class,

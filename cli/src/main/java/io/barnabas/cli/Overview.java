@@ -22,7 +22,7 @@ final class Overview {
             Records:    tail, find, get, take, delayed, schema, transaction
             Cluster:    cluster, top, node, partition, balance, quorum, upgrade
             Access:     user, acl, quota, access
-            Copies:     export, apply, link, follow, restore, set-aside
+            Copies:     export, apply, link, follow, restore, storage, set-aside
             Tools:      demo, bench, chaos, bundle, log, manual, completion
 
             Examples: the help of one command, and a description of all

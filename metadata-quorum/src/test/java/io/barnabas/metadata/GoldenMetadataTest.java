@@ -239,6 +239,7 @@ class GoldenMetadataTest {
                         new MetadataCommand.SetDelegationTokenExpiry("id", "User:anna", 5, -1),
                         new MetadataCommand.RemoveExpiredDelegationTokens(5),
                         new MetadataCommand.ReportTieredLog(ID, 1, 4, "20261225-3fa9c2d1.0", 600, true),
+                        new MetadataCommand.ReplaceStorageClaim("old", "new"),
                         new MetadataCommand.ChangeQuotas(List.of(
                                 new MetadataCommand.QuotaChange(PAYER, "request_percentage", Optional.of(1.5)))),
                         new MetadataCommand.SetReplicationFactors(Map.of(ID, 3)),
@@ -294,7 +295,8 @@ class GoldenMetadataTest {
                         new ConfigResource.Node(1),
                         new ConfigResource.AllNodes(),
                         new ConfigResource.ClientMetrics("m"),
-                        new ConfigResource.Recovery())
+                        new ConfigResource.Recovery(),
+                        new ConfigResource.Storage())
                 .forEach(of -> commands.put(
                         "AlterConfigs." + of.getClass().getSimpleName(),
                         new MetadataCommand.AlterConfigs(of, Map.of("a", "b"), List.of("c"))));

@@ -43,6 +43,11 @@ public interface TieredLogStarts {
         return 0;
     }
 
+    /** When this cluster last took the store's manifests over from another copy of it; 0 for never. */
+    default long takenOverMs() {
+        return rivalGivenUpMs();
+    }
+
     /** Waits until {@link #known} has all reports that were accepted before this call. */
     void catchUp() throws IOException;
 

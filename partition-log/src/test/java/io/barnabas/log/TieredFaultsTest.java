@@ -7,12 +7,15 @@ import static io.barnabas.log.TieredPartition.MANIFEST;
 import static io.barnabas.log.TieredPartition.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.barnabas.log.PartitionReplica.OffsetQuery;
 import io.barnabas.log.PartitionReplica.TimestampOffset;
 import io.barnabas.log.rules.BatchHeader;
 import io.barnabas.log.rules.LogConfig;
+import io.barnabas.log.tier.ForeignWriter;
 import io.barnabas.log.tier.RemoteBatches;
+import io.barnabas.log.tier.rules.Manifest;
 import io.barnabas.log.tier.rules.RemoteSegment;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -74,6 +77,25 @@ class TieredFaultsTest {
             assertThat(partition.readAll())
                     .as("records in both places count once")
                     .isEqualTo(partition.written);
+        }
+    }
+
+    @Test
+    void aLogStartThatOnlyTheManifestHasDeletesNothing() throws Exception {
+        try (TieredPartition partition = tiered(3, 50)) {
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> partition.manifest().endOffset() == 50);
+            Manifest own = partition.manifest();
+            Manifest ofClone = own.startingAt(50, System.currentTimeMillis())
+                    .stamped(own.stamp().leaderEpoch(), 1, 50, false);
+            ForeignWriter.write(partition.stored(), ofClone);
+
+            partition.changeLeader();
+            partition.write(1);
+
+            until(() -> assertThat(partition.manifest().endOffset()).isEqualTo(51));
+            assertThat(partition.manifest().live()).allMatch(segment -> segment.expiredMs() == 0);
+            assertThat(partition.readAll()).isEqualTo(partition.written);
         }
     }
 

@@ -137,6 +137,8 @@ final class CommandTable {
             DESTROYS | link delete            | missing                                  | !no link 'missing'
             DESTROYS | upgrade finish         |                                          | level
             DESTROYS | quorum confirm-settings |                                         | need no confirmation
+            DESTROYS | storage take-over      |                                          | !has no storage.url
+            DESTROYS | storage fork           |                                          | !has no storage.url
             DESTROYS | quorum recover         | --config CONFIG                          | !needs no recovery
             DESTROYS | quorum rejoin          | --config CONFIG --to 2@127.0.0.1:1       | !node 1 is running
 

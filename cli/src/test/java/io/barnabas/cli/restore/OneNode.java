@@ -64,6 +64,12 @@ final class OneNode implements AutoCloseable {
         start(hasAuthorizer);
     }
 
+    /** Starts a node on a copy of a directory. */
+    OneNode(Path copy) throws Exception {
+        this.directory = copy;
+        start(false);
+    }
+
     private NodeConfig config(boolean hasAuthorizer) throws Exception {
         Map<String, String> settings = new HashMap<>(Map.of(
                 "node.id",

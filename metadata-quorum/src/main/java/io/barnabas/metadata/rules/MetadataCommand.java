@@ -184,6 +184,11 @@ public sealed interface MetadataCommand {
             @Tag(2) Map<String, String> set,
             @Tag(3) List<String> unset) implements MetadataCommand {}
 
+    /** Replaces the claim to the remote storage, if it is still the expected one. */
+    @Tag(130)
+    record ReplaceStorageClaim(
+            @Tag(1) String expected, @Tag(2) String claim) implements MetadataCommand {}
+
     /** Reports elected leaders of partitions; a report with an epoch not above the known one is ignored. */
     @Tag(11)
     record LeadersElected(@Tag(1) List<ElectedLeader> leaders) implements MetadataCommand {}

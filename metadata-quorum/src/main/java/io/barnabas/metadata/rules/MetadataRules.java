@@ -67,6 +67,7 @@ public final class MetadataRules {
                 TieredLogRules.afterRecovery(ReassignmentRules.recover(image, recover, index), recover);
             case MetadataCommand.ContinuePartitions chosen -> ContinuationRules.apply(image, chosen, index);
             case MetadataCommand.ReportTieredLog report -> TieredLogRules.report(image, report);
+            case MetadataCommand.ReplaceStorageClaim replace -> TieredLogRules.replaceClaim(image, replace);
             case MetadataCommand.ChangeMembers change -> MembershipRules.change(image, change, index);
             case MetadataCommand.RenewReplica renew -> MembershipRules.renew(image, renew, index);
             case MetadataCommand.RenewCoordinators renew -> renewCoordinators(image, renew, index);
@@ -421,7 +422,7 @@ public final class MetadataRules {
             case ConfigResource.Group group -> done(alterOtherConfigs(image, alter));
             case ConfigResource.Node node -> done(alterOtherConfigs(image, alter));
             case ConfigResource.ClientMetrics subscription -> done(alterOtherConfigs(image, alter));
-            case ConfigResource.Recovery recovery -> done(alterOtherConfigs(image, alter));
+            case ConfigResource.Recovery _, ConfigResource.Storage _ -> done(alterOtherConfigs(image, alter));
             case ConfigResource.AllNodes all -> done(alterOtherConfigs(image, alter));
         };
     }

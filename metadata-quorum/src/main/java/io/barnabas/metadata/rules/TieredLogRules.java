@@ -3,6 +3,7 @@ package io.barnabas.metadata.rules;
 import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.PartitionInfo;
+import io.barnabas.metadata.rules.image.StoredClaim;
 import io.barnabas.metadata.rules.image.TieredLogState;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.metadata.rules.image.TopicNames;
@@ -81,5 +82,13 @@ final class TieredLogRules {
                 || Boolean.parseBoolean(topic.configs()
                         .getOrDefault("remote.storage.enable", "")
                         .strip());
+    }
+
+    /** A repeated command succeeds. */
+    static Outcome replaceClaim(MetadataImage image, MetadataCommand.ReplaceStorageClaim replace) {
+        String present = StoredClaim.of(image);
+        return present.equals(replace.expected()) || present.equals(replace.claim())
+                ? new Outcome.Changed(StoredClaim.with(image, replace.claim()), new CommandReply.Done())
+                : new Outcome.Refused(Refusal.INVALID_REQUEST, StoredClaim.CHANGED);
     }
 }

@@ -99,6 +99,14 @@ public interface ObjectStore {
     /** Deletes objects; those that do not exist are no error. */
     void delete(Collection<String> keys) throws IOException;
 
+    /** Fails unless the store shows now that this cluster owns the objects, if they have an owner. */
+    default void requireOwner() throws IOException {}
+
+    /** Returns false while {@link #delete} would fail because another cluster may need the objects. */
+    default boolean allowsDeletion() throws IOException {
+        return true;
+    }
+
     /** The bytes of an object to be written, which may be read several times. */
     interface Content {
         long size();

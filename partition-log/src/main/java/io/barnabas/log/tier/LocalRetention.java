@@ -16,8 +16,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Deletes local segments that are beyond the local retention, once the store is known to have their records. Three things
- * come first: the objects are downloaded and checked, a listing shows them with their sizes beside the manifest, and the
+ * Deletes local segments that are beyond the local retention, once the store is known to have their records. Four things
+ * come first: the objects are downloaded and checked, a listing shows them with their sizes beside the manifest, the cluster
+ * still owns them, and the
  * metadata has the log start offset.
  */
 final class LocalRetention {
@@ -158,6 +159,7 @@ final class LocalRetention {
             throw e;
         }
         listingNs = System.nanoTime() - begunNs;
+        stored.store().requireOwner();
         replicated.raiseTo(manifest.startOffset());
         if (local.trimTo(offset).join() instanceof TrimOutcome.Refused refused) {
             throw new IOException("the local segments cannot be deleted: " + refused.message());

@@ -242,8 +242,16 @@ final class ManifestWriter {
             requireLeader();
             return manifest.startingAt(start, clockMs.getAsLong()).reaching(localStart);
         }
-        return followingLog(manifest, localStart)
+        return followingLog(withOwnStart(manifest, localStart), localStart)
                 .startingAt(Math.min(start, local.offsets().highWatermark()), clockMs.getAsLong());
+    }
+
+    /** A cluster reports each deletion to its metadata first. A later start in the manifest is that of a copy of the cluster. */
+    private Manifest withOwnStart(Manifest manifest, long localStart) throws IOException {
+        return replicated.isAvailable()
+                        && manifest.startOffset() > replicated.known().orElse(localStart)
+                ? manifest.startingNoLaterThan(replicated.latest().orElse(localStart))
+                : manifest;
     }
 
     private Manifest withPages(Head head) throws IOException {
@@ -265,7 +273,7 @@ final class ManifestWriter {
     }
 
     /**
-     * Returns the failure for a manifest of a higher epoch. If a recovery or a rejoin has given its writer up, this leader resigns so
+     * Returns the failure for a manifest of a higher epoch. If the operator has given its writer up, this leader resigns so
      * that the next one can claim the manifest. Otherwise the writer may still run, and its uploads must stay.
      */
     private IOException fencedBy(Manifest found) {
@@ -273,7 +281,7 @@ final class ManifestWriter {
         long localStart = local.offsets().localStartOffset();
         OffsetRange remoteOnly = new OffsetRange(replicated.known().orElse(localStart), localStart);
         if (local.config().tiering().needsRepair()
-                || found.stamp().writtenMs() < replicated.rivalGivenUpMs()
+                || found.stamp().writtenMs() < replicated.takenOverMs()
                         && found.preserves(remoteOnly, local.agreedEnd(found))) {
             // The writer's history may use the epochs that follow its own. Half of all epochs are left to elections.
             int skip =

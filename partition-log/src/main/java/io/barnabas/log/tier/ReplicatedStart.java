@@ -30,8 +30,8 @@ record ReplicatedStart(TieredStorage node, String directory, int partition, int 
         return known();
     }
 
-    long rivalGivenUpMs() {
-        return starts().rivalGivenUpMs();
+    long takenOverMs() {
+        return starts().takenOverMs();
     }
 
     /** Whether an offset has yet to be reported. */

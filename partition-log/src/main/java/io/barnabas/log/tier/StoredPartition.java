@@ -39,7 +39,7 @@ import java.util.zip.CheckedOutputStream;
  * @param directory the partition's directory in the store, ending with {@code /}
  */
 public record StoredPartition(ObjectStore store, String directory) {
-    private static final String MANIFEST = "manifest";
+    public static final String MANIFEST = "manifest";
 
     /** @param topicDirectory as {@link LogConfig.Tiering#directory} */
     public static StoredPartition of(ObjectStore store, String topicDirectory, int partition) {

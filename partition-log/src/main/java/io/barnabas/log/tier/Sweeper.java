@@ -239,7 +239,9 @@ final class Sweeper {
         Set<SegmentName> garbage = new HashSet<>(SweepRule.garbage(
                 manifest, compared.objects().notSharedWith(manifest).toList()));
         garbage.removeAll(compared.uploading());
-        if (!local.config().holdsDeletions() && expiryMs.getAsLong() - condemnedMs >= graceMs(config)) {
+        if (!local.config().holdsDeletions()
+                && stored.store().allowsDeletion()
+                && expiryMs.getAsLong() - condemnedMs >= graceMs(config)) {
             List<SegmentName> due = garbage.stream()
                     .filter(condemned::contains)
                     .filter(name -> SweepRule.replacements(manifest, name).stream()

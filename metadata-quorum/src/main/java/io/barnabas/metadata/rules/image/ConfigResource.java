@@ -28,4 +28,8 @@ public sealed interface ConfigResource {
     /** The last recovery of the metadata quorum; see {@link RecoveryState}. */
     @Tag(6)
     record Recovery() implements ConfigResource {}
+
+    /** See {@link StoredClaim}. */
+    @Tag(7)
+    record Storage() implements ConfigResource {}
 }

@@ -88,6 +88,8 @@ public final class FeatureLevels {
         COMPARISON_TIMES(10, "comparisons of replicas that are not repeated after each restart"),
         /** The manifest of a tiered partition keeps its older segments in separate objects. */
         MANIFEST_PAGES(10, "manifests in pages"),
+        /** Only the cluster that renews the owner object of a directory in the remote storage changes anything there. */
+        STORAGE_OWNERSHIP(10, "protection of the remote storage from clones"),
         /** Probes say whether the sender's metadata disk has stalled. */
         STALL_REPORTS(10, "reports of other nodes' hung metadata disks"),
         /** Replicas store and compare how far compaction has removed tombstones and transaction markers. */

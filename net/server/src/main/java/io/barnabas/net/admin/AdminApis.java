@@ -26,6 +26,7 @@ import io.barnabas.net.admin.message.SetAsideMessages.Query;
 import io.barnabas.net.broker.events.rules.Event;
 import io.barnabas.net.broker.health.rules.Verdict;
 import io.barnabas.net.broker.http.rules.Session;
+import io.barnabas.net.broker.objectstore.rules.OwnershipMessages;
 import io.barnabas.net.feature.balance.rules.BalanceReport;
 import io.barnabas.net.feature.balance.rules.BalanceRequest;
 import io.barnabas.net.feature.balance.rules.NodeLoad;
@@ -176,6 +177,32 @@ public final class AdminApis {
                 public String arguments(VerifyMessages.Replace request) {
                     return request.topic() + ":" + request.partition() + " on node " + request.node() + " from node "
                             + request.source();
+                }
+            });
+
+    // The ownership of the remote storage
+
+    public static final AdminApi<Nothing, OwnershipMessages.Status> STORAGE_STATUS = row(
+            "storage status",
+            carrier(DESCRIBE_LOG_DIRS, 4, 10_300, "owners of the remote storage"),
+            DESCRIBE_CLUSTER,
+            QUORUM_LEADER,
+            new JsonEnvelope<>(Nothing.class, OwnershipMessages.Status.class));
+
+    public static final AdminApi<OwnershipMessages.Order, OwnershipMessages.Effects> STORAGE_ORDER = row(
+            "storage order",
+            carrier(DESCRIBE_LOG_DIRS, 4, 10_301, "owners of the remote storage"),
+            ALTER_CLUSTER,
+            QUORUM_LEADER,
+            new JsonEnvelope<>(OwnershipMessages.Order.class, OwnershipMessages.Effects.class) {
+                @Override
+                public String arguments(OwnershipMessages.Order order) {
+                    return order.action() + " " + order.storageId();
+                }
+
+                @Override
+                public boolean isDryRun(OwnershipMessages.Order order) {
+                    return order.dryRun();
                 }
             });
 

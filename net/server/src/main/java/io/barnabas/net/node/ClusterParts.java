@@ -17,6 +17,7 @@ import io.barnabas.metadata.rules.image.PartitionIds;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.broker.network.NetworkMonitor;
 import io.barnabas.net.broker.network.rules.NetworkState;
+import io.barnabas.net.broker.objectstore.ClusterStorage;
 import io.barnabas.net.broker.objectstore.QuorumLogStarts;
 import io.barnabas.net.common.config.NodeKeys;
 import io.barnabas.net.common.config.TopicConfigs;
@@ -137,6 +138,11 @@ final class ClusterParts {
 
     PartitionHost openPartitions(DataDirectories directories, MetadataQuorum quorum, ReplicaLinks links)
             throws IOException, NodeStartException {
+        ClusterStorage.Member member =
+                new ClusterStorage.Member(quorum, config.nodeId(), context.incarnation(), context.clock()::nowMs);
+        for (Task task : context.storage().join(member).all()) {
+            context.stopSteps().add(task.name(), context.tasks().start(task, "storage-owner")::interrupt);
+        }
         ReplicaHost host = ReplicaHost.open(new PartitionHostConfig(
                 config.nodeId(),
                 directories.logDirectories(),

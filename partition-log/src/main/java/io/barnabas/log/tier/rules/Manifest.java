@@ -274,6 +274,22 @@ public record Manifest(
                 .reaching(offset);
     }
 
+    /** Returns this manifest without the expiry of the records from an offset on. Those that it no longer lists are a hole. */
+    public Manifest startingNoLaterThan(long offset) {
+        if (offset >= startOffset()) {
+            return this;
+        }
+        List<EarlierStart> earlier =
+                start.earlier().stream().filter(one -> one.offset() < offset).toList();
+        long movedMs = earlier.size() < start.earlier().size()
+                ? start.earlier().get(earlier.size()).sinceMs()
+                : start.movedMs();
+        PagedSegments all = segments.editedUpTo(
+                startOffset(), page -> page.map(one -> one.toOffset() > offset ? one.expiredAt(0) : one));
+        return new Manifest(
+                stamp, new Start(offset, movedMs, earlier), endOffset, cleanedTo, all, abandoned, compactions, epochs);
+    }
+
     /** Returns this manifest as it is written below feature level 5, which knows only the last move of the start. */
     public Manifest withoutEarlierStarts() {
         return new Manifest(

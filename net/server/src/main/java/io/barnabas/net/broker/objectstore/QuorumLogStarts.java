@@ -9,6 +9,7 @@ import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.RecoveryState;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.Causes;
+import io.barnabas.net.broker.objectstore.rules.StorageClaim;
 import java.io.IOException;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionException;
@@ -35,7 +36,15 @@ public record QuorumLogStarts(MetadataQuorum quorum) implements TieredLogStarts 
 
     @Override
     public long rivalGivenUpMs() {
-        return RecoveryState.of(quorum.image()).rejoinedMs();
+        StorageClaim.Decision decision = StorageLayout.claim(quorum.image()).decision();
+        return Math.max(
+                RecoveryState.of(quorum.image()).rejoinedMs(), decision.forkId().isEmpty() ? 0 : decision.doneMs());
+    }
+
+    @Override
+    public long takenOverMs() {
+        return Math.max(
+                rivalGivenUpMs(), StorageLayout.claim(quorum.image()).decision().doneMs());
     }
 
     @Override

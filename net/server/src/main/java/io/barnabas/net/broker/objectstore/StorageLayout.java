@@ -5,9 +5,11 @@ import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeOverrides;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.StorageGenerations;
+import io.barnabas.metadata.rules.image.StoredClaim;
 import io.barnabas.metadata.rules.image.TieredLogState;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.metadata.rules.image.TopicNames;
+import io.barnabas.net.broker.objectstore.rules.StorageClaim;
 import io.barnabas.net.common.config.DynamicKeys;
 import io.barnabas.net.common.config.TopicConfigs;
 import java.util.HashMap;
@@ -20,6 +22,7 @@ import java.util.OptionalLong;
  *
  * <pre>
  *   STORAGE_ID/cluster.json
+ *   STORAGE_ID/owner, objections/ and earlier/
  *   STORAGE_ID/topics/NAME/TOPIC_ID.GENERATION/PARTITION/manifest, and the segments beside it
  * </pre>
  *
@@ -31,6 +34,10 @@ public final class StorageLayout {
     /** The directory of all topics. */
     public static final String TOPICS = "topics/";
 
+    /** The directory of the markers of unused topic directories. */
+    public static final String DELETED = "deleted/";
+    /** The manual's page on the ownership of a directory. */
+    public static final String CLONES_PAGE = "docs/operate/clones.md";
     /** The key of the storage id among the settings of all nodes. */
     public static final String ID = "storage.id";
 
@@ -47,6 +54,11 @@ public final class StorageLayout {
     /** Returns the storage id; empty when the cluster never had a URL. */
     public static Optional<String> id(MetadataImage image) {
         return Optional.ofNullable(NodeOverrides.ofAll(image).get(ID));
+    }
+
+    /** Returns the claim to the present directory. */
+    public static StorageClaim claim(MetadataImage image) {
+        return StorageClaim.of(id(image).orElse(""), StoredClaim.of(image));
     }
 
     /** Returns a topic's directory within the cluster's objects; empty when the topic is not uploaded. */

@@ -122,7 +122,7 @@ public final class StorageSetup {
     }
 
     /** Writes the marker of a new directory, and returns the directory's name. Nothing else ever writes a marker. */
-    private static String claim(ObjectStore store, String clusterId) throws IOException {
+    static String claim(ObjectStore store, String clusterId) throws IOException {
         Instant now = Instant.now();
         String id = DAY.format(now) + "-" + UUID.randomUUID().toString().substring(0, 8);
         String marker = JsonNodeFactory.instance

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The result of comparing a stopped node's metadata with the newest backup in the remote storage.
@@ -47,6 +48,11 @@ public record BackupComparison(List<String> notes, List<String> differences) {
             notes.add("The metadata backups cannot be read, and were not compared: " + Causes.message(e));
         }
         return new BackupComparison(List.copyOf(notes), differences);
+    }
+
+    public BackupComparison withFirstNote(String note) {
+        return new BackupComparison(
+                Stream.concat(Stream.of(note), notes.stream()).toList(), differences);
     }
 
     private static Optional<MetadataBackup> newest(

@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
 final class BackupSweeper {
 
     private static final Logger LOG = LoggerFactory.getLogger(BackupSweeper.class);
-    private static final String DELETED = "deleted/";
+    private static final String DELETED = StorageLayout.DELETED;
     private static final Pattern TOPIC_DIRECTORY =
             Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}\\.\\d{1,18}/");
     private static final long RELIST_MS = Duration.ofDays(1).toMillis();
@@ -113,7 +113,7 @@ final class BackupSweeper {
                         .isPresent()) {
             thinned.forEach(name -> obsolete.add(BackupDirectory.keyOf(name)));
         }
-        if (!obsolete.isEmpty()) {
+        if (!obsolete.isEmpty() && objects.allowsDeletion()) {
             objects.delete(obsolete);
         }
     }
@@ -260,8 +260,9 @@ final class BackupSweeper {
         return true;
     }
 
-    private boolean isDue(String directory, Marker marker, MetadataImage image) {
+    private boolean isDue(String directory, Marker marker, MetadataImage image) throws IOException {
         return !DeletionHold.coversCluster(image)
+                && objects.allowsDeletion()
                 && clockMs.getAsLong() - marker.noticedMs() >= retentionMs(image)
                 && !isUsed(directory, image);
     }

@@ -211,7 +211,8 @@ final class BackupWriter {
                 Stream.of(new BackupEntry.Settings(BackupEntry.Settings.GROUP, id, values));
             case ConfigResource.ClientMetrics(String name) ->
                 Stream.of(new BackupEntry.Settings(BackupEntry.Settings.CLIENT_METRICS, name, values));
-            case ConfigResource.Node _, ConfigResource.Topic _, ConfigResource.Recovery _ -> Stream.empty();
+            case ConfigResource.Node _, ConfigResource.Topic _, ConfigResource.Recovery _, ConfigResource.Storage _ ->
+                Stream.empty();
         };
     }
 

@@ -12,6 +12,7 @@ import io.barnabas.metadata.rules.image.PartitionIds;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.RecoveryState;
 import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.broker.objectstore.OwnerWatch;
 import io.barnabas.net.feature.backup.BackupComparison;
 import io.barnabas.net.node.data.DataDirectories;
 import io.barnabas.net.node.data.DataDirectory;
@@ -54,6 +55,7 @@ public final class QuorumRecovery implements AutoCloseable {
     private final SurvivorSearch search;
     private final CallerWatch callers;
     private final Set<Integer> declaredLost;
+    private OwnerWatch storageOwner = OwnerWatch.UNKNOWN;
 
     private QuorumRecovery(NodeConfig config, DataDirectories directories, Set<Integer> declaredLost)
             throws IOException {
@@ -117,7 +119,12 @@ public final class QuorumRecovery implements AutoCloseable {
     /** Asks all known nodes, and returns what a recovery would do. Changes nothing. */
     public RecoveryPlan plan() throws IOException, InterruptedException {
         QuorumSurvey survey = survey(search.ask(addresses(), callers));
-        return plan(survey, rewind(survey), BackupComparison.of(metadata.image(), metadata.lastTerm()));
+        storageOwner = OwnerWatch.beforeRecovery(metadata.image());
+        BackupComparison backup = BackupComparison.of(metadata.image(), metadata.lastTerm());
+        return plan(
+                survey,
+                rewind(survey),
+                storageOwner.warning().map(backup::withFirstNote).orElse(backup));
     }
 
     /** Returns the places where nodes may be, the most likely first. */
@@ -279,7 +286,7 @@ public final class QuorumRecovery implements AutoCloseable {
                 only(addresses, nodes.shutOut().keySet()),
                 metadata.lastIndex() + QuorumRecoveryRules.SKIPPED_INDEXES,
                 new SecureRandom().nextLong());
-        recovered = QuorumRecoveryRules.withRewind(recovered, rewind);
+        recovered = storageOwner.appliedTo(QuorumRecoveryRules.withRewind(recovered, rewind));
 
         RecoveryFiles files = RecoveryFiles.of(directories);
         RecoveryEpoch next =

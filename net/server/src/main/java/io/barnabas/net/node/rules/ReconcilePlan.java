@@ -13,6 +13,7 @@ import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.PartitionMembers;
 import io.barnabas.metadata.rules.image.ReplicaName;
 import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.broker.objectstore.StorageLayout;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -128,6 +129,9 @@ public record ReconcilePlan(List<Action> actions) {
         return !incarnation(before, nodeId).equals(incarnation(after, nodeId))
                 || before.featureLevel() != after.featureLevel()
                 || DeletionHold.differs(before, after)
+                || !StorageLayout.claim(before)
+                        .view()
+                        .equals(StorageLayout.claim(after).view())
                 || !addresses(before).equals(addresses(after))
                 || !NodeOverrides.ofAll(before).equals(NodeOverrides.ofAll(after))
                 || !NodeOverrides.of(before, nodeId).equals(NodeOverrides.of(after, nodeId));

@@ -1,0 +1,155 @@
+package io.barnabas.net.broker.objectstore;
+
+import io.barnabas.log.store.ObjectStore;
+import io.barnabas.metadata.rules.image.NodeInfo;
+import io.barnabas.metadata.rules.image.NodeOverrides;
+import io.barnabas.net.broker.objectstore.rules.OwnerObjection;
+import io.barnabas.net.broker.objectstore.rules.OwnerRecord;
+import io.barnabas.net.broker.objectstore.rules.OwnershipJson;
+import io.barnabas.net.broker.objectstore.rules.StorageClaim;
+import io.barnabas.net.broker.objectstore.rules.StorageClaim.Standing;
+import io.barnabas.net.broker.objectstore.rules.StorageClaim.State;
+import io.barnabas.net.common.config.DynamicKeys;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Renews the {@link StorageClaim} on the leader of the metadata quorum, or objects to another owner. For one thread. */
+final class ClaimRenewal {
+
+    /** A conditional write does not fence deletions. An overtaken cluster has this long to object before they begin. */
+    static final Duration HOLD = Duration.ofHours(1);
+
+    private static final Logger LOG = LoggerFactory.getLogger(ClaimRenewal.class);
+    private static final long LONGEST_PERIOD_MS = 15_000;
+    private static final int MOST_NAMED = 3;
+
+    private final Ownership ownership;
+    private final ObjectStore objects;
+    private final LongSupplier clockNs;
+    private List<Long> holds = List.of();
+    private long holdsSeenNs;
+    private long dueNs;
+
+    ClaimRenewal(Ownership ownership, LongSupplier clockNs) {
+        this.ownership = ownership;
+        this.objects = ownership.objects();
+        this.clockNs = clockNs;
+        this.dueNs = clockNs.getAsLong();
+    }
+
+    /** Runs on every node, so that a change of the leader does not extend a hold. */
+    void tick() throws IOException {
+        StorageClaim claim = ownership.claim();
+        long nowNs = clockNs.getAsLong();
+        if (!claim.last().holds().equals(holds)) {
+            holds = claim.last().holds();
+            holdsSeenNs = nowNs;
+        }
+        boolean isConfirmed = ownership.isConfirmed();
+        if (claim.state() == State.FORKING
+                || !(nowNs - dueNs >= 0 || isAwaited(claim))
+                || !ownership.leadsQuorum()
+                || ownership.registration().isEmpty()) {
+            return;
+        }
+        Ownership.Found found = Ownership.Found.in(objects);
+        boolean isForeign = claim.standing(found.owner()) == Standing.FOREIGN;
+        if (isForeign && claim.state() == State.TAKING) {
+            ownership.commit(claim, claim.taking(found.owner(), claim.conflict().undone()));
+        } else if (isForeign || claim.state() == State.OVERTAKEN) {
+            object(claim, found.owner(), isConfirmed);
+        } else {
+            renew(claim, found, isConfirmed);
+        }
+        dueNs = nowNs + TimeUnit.MILLISECONDS.toNanos(periodMs());
+    }
+
+    /** Whether a command, or a node that has started, waits for the next renewal. */
+    private boolean isAwaited(StorageClaim claim) {
+        return claim.state() == State.TAKING
+                || (claim.state() != State.OVERTAKEN
+                        && ownership.image().nodes().values().stream()
+                                .anyMatch(node -> node.epoch() > claim.last().index()));
+    }
+
+    private long periodMs() {
+        return Math.min(
+                LONGEST_PERIOD_MS, DynamicKeys.STORAGE_BACKUP_INTERVAL_MS.in(NodeOverrides.ofAll(ownership.image())));
+    }
+
+    private void renew(StorageClaim claim, Ownership.Found found, boolean isConfirmed) throws IOException {
+        StorageClaim renewing = claim.pending().exists() ? claim : drawn(claim, isConfirmed);
+        ownership.commit(claim, renewing);
+        if (renewing.standing(found.owner()) != Standing.RENEWED
+                && objects.replace(OwnerRecord.KEY, found.version(), OwnershipJson.bytes(renewing.pending()))
+                        .isEmpty()) {
+            throw new IOException("another writer has changed the object " + OwnerRecord.KEY);
+        }
+        ownership.commit(renewing, renewing.renewed());
+    }
+
+    private StorageClaim drawn(StorageClaim claim, boolean isConfirmed) throws IOException {
+        List<String> objectors = objectors();
+        boolean mayEnd = objectors.isEmpty() && clockNs.getAsLong() - holdsSeenNs >= HOLD.toNanos();
+        OwnerRecord next = new OwnerRecord(
+                claim.last().counter() + 1,
+                UUID.randomUUID().toString(),
+                ownership.nowMs(),
+                periodMs(),
+                nodes(),
+                ownership.image().index(),
+                claim.nextHolds(!isConfirmed, mayEnd));
+        return claim.renewing(next, objectors);
+    }
+
+    private List<String> objectors() throws IOException {
+        List<String> objectors = new ArrayList<>();
+        for (String key : StoredContent.sizesIn(objects, OwnerObjection.DIRECTORY).keySet().stream()
+                .sorted()
+                .limit(MOST_NAMED)
+                .toList()) {
+            objectors.add(objects.get(key)
+                    .flatMap(stored -> OwnershipJson.read(stored.bytes(), OwnerObjection.class))
+                    .map(OwnerObjection::nodes)
+                    .orElse("an unknown address"));
+        }
+        return objectors;
+    }
+
+    /** The commit comes first: it fails on a former leader, which has only missed a renewal. */
+    private void object(StorageClaim claim, OwnerRecord owner, boolean isConfirmed) throws IOException {
+        boolean isKnown = claim.state() == State.OVERTAKEN;
+        String id = isKnown ? claim.conflict().id() : UUID.randomUUID().toString();
+        boolean wasRunning = isKnown ? claim.conflict().wasRunning() : isConfirmed;
+        ownership.commit(claim, claim.overtakenBy(owner, id, wasRunning));
+        if (!isKnown) {
+            LOG.warn(
+                    "a copy of this cluster at {} owns the directory {} in the remote storage; run 'barnabas status'",
+                    owner.nodes(),
+                    claim.storageId());
+        }
+        String key = OwnerObjection.DIRECTORY + id;
+        if (objects.get(key).isEmpty()) {
+            objects.replace(
+                    key,
+                    Optional.empty(),
+                    OwnershipJson.bytes(new OwnerObjection(nodes(), claim.last().renewedMs(), wasRunning)));
+        }
+    }
+
+    private String nodes() {
+        return ownership.image().nodes().values().stream()
+                .limit(MOST_NAMED)
+                .map(NodeInfo::metadataAddress)
+                .collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,87 @@
+package io.barnabas.net.broker.objectstore;
+
+import io.barnabas.net.Causes;
+import io.barnabas.tasks.Task;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The tasks that maintain the ownership. They start with the partitions, because a recovery uploads before its node serves. */
+public final class ClaimTasks {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ClaimTasks.class);
+    private static final Duration TICK = Duration.ofMillis(250);
+    private static final Duration AFTER_FAILURE = Duration.ofSeconds(2);
+
+    private final ClusterStorage storage;
+    private final Job renewal = new Job("renewing the ownership of the remote storage", ownership -> {
+        ClaimRenewal steps = new ClaimRenewal(ownership, System::nanoTime);
+        return () -> {
+            synchronized (ownership) {
+                steps.tick();
+            }
+        };
+    });
+    private final Job work = new Job(
+            "completing a change of the remote storage's owner",
+            ownership -> new ClaimWork(ownership, Ownership.LEASE.plusSeconds(2))::tick);
+
+    private interface Step {
+        void run() throws IOException;
+    }
+
+    ClaimTasks(ClusterStorage storage) {
+        this.storage = storage;
+    }
+
+    /** Each needs a thread. */
+    public List<Task> all() {
+        return List.of(
+                renewal.task().hangsAfter(Duration.ofHours(1)), work.task().hangsAfter(Duration.ofDays(30)));
+    }
+
+    /** Why the last attempt of a task on this node failed. */
+    Optional<String> failure() {
+        return renewal.failure.or(() -> work.failure);
+    }
+
+    /** A task whose state begins anew in each directory. Uploads and backups already report a store that fails. */
+    private final class Job {
+
+        private final String name;
+        private final Function<Ownership, Step> steps;
+        private Optional<Ownership> ownership = Optional.empty();
+        private Step step = () -> {};
+        private volatile Optional<String> failure = Optional.empty();
+
+        Job(String name, Function<Ownership, Step> steps) {
+            this.name = name;
+            this.steps = steps;
+        }
+
+        Task task() {
+            return new Task(name, () -> failure.isPresent() ? AFTER_FAILURE : TICK, this::run);
+        }
+
+        private void run() {
+            Optional<Ownership> now = storage.ownership().filter(Ownership::isEnabled);
+            if (!now.equals(ownership)) {
+                ownership = now;
+                step = now.map(steps).orElse(() -> {});
+            }
+            try {
+                step.run();
+                failure = Optional.empty();
+            } catch (IOException e) {
+                if (failure.isEmpty() && !Thread.currentThread().isInterrupted()) {
+                    LOG.warn("{} failed and will be retried: {}", name, Causes.message(e));
+                }
+                failure = Optional.of(Causes.message(e));
+            }
+        }
+    }
+}

@@ -1,0 +1,63 @@
+package io.barnabas.net.broker.objectstore;
+
+import io.barnabas.log.store.ObjectStore;
+import io.barnabas.metadata.rules.image.FeatureLevels;
+import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.metadata.rules.image.StoredClaim;
+import io.barnabas.net.broker.objectstore.rules.OwnerRecord;
+import io.barnabas.net.broker.objectstore.rules.OwnershipJson;
+import io.barnabas.net.broker.objectstore.rules.StorageClaim;
+import java.io.IOException;
+import java.util.Optional;
+
+/**
+ * The result of watching whether the owner of a directory still renews its claim.
+ *
+ * @param owner its last record
+ */
+public record OwnerWatch(OwnerRecord owner, boolean isRunning) {
+
+    public static final OwnerWatch UNKNOWN = new OwnerWatch(OwnerRecord.NONE, false);
+
+    private static final long POLL_MS = 500;
+
+    /** Waits for the next renewal, or until it is overdue. */
+    static OwnerWatch of(ObjectStore objects, long nowMs) throws IOException {
+        OwnerRecord first = Ownership.Found.in(objects).owner();
+        for (long leftMs = first.msUntilSilent(nowMs); leftMs > 0; leftMs -= POLL_MS) {
+            Ownership.pause(POLL_MS);
+            OwnerRecord next = Ownership.Found.in(objects).owner();
+            if (!next.equals(first)) {
+                return new OwnerWatch(next, true);
+            }
+        }
+        return new OwnerWatch(first, false);
+    }
+
+    /** Watches the directory of a stopped node's cluster. If the store fails, the nodes find out later who owns it. */
+    public static OwnerWatch beforeRecovery(MetadataImage image) {
+        Optional<ObjectStore> objects = new ClusterStorage().at(image);
+        try {
+            return objects.isPresent() ? of(objects.get(), System.currentTimeMillis()) : UNKNOWN;
+        } catch (IOException e) {
+            return UNKNOWN;
+        }
+    }
+
+    /** Returns the warning for the plan of a recovery, if it needs one. */
+    public Optional<String> warning() {
+        return isRunning
+                ? Optional.of("THE CLUSTER STILL HAS A QUORUM at " + owner.nodes()
+                        + ", and renews its claim to the remote storage. Continue only in a rehearsal."
+                        + " The recovered cluster will not upload or delete there; see " + StorageLayout.CLONES_PAGE)
+                : Optional.empty();
+    }
+
+    /** Returns recovered metadata that succeeds a stopped owner, whose last renewals the survivor may have missed. */
+    public MetadataImage appliedTo(MetadataImage recovered) {
+        StorageClaim claim = StorageLayout.claim(recovered);
+        boolean succeeds =
+                !isRunning && recovered.has(FeatureLevels.Feature.STORAGE_OWNERSHIP) && claim.maySucceed(owner);
+        return succeeds ? StoredClaim.with(recovered, OwnershipJson.text(claim.succeeding(owner))) : recovered;
+    }
+}

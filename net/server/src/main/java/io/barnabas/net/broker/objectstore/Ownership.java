@@ -1,0 +1,187 @@
+package io.barnabas.net.broker.objectstore;
+
+import io.barnabas.log.store.ObjectStore;
+import io.barnabas.metadata.rules.CommandResult;
+import io.barnabas.metadata.rules.MetadataCommand;
+import io.barnabas.metadata.rules.image.FeatureLevels;
+import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.metadata.rules.image.NodeInfo;
+import io.barnabas.metadata.rules.image.StoredClaim;
+import io.barnabas.net.Causes;
+import io.barnabas.net.broker.objectstore.rules.OwnerRecord;
+import io.barnabas.net.broker.objectstore.rules.OwnershipJson;
+import io.barnabas.net.broker.objectstore.rules.StorageClaim;
+import io.barnabas.net.broker.objectstore.rules.StorageClaim.Standing;
+import io.barnabas.net.broker.objectstore.rules.StorageClaim.State;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/** One node's view of its cluster's {@link StorageClaim} to one directory. For any thread. */
+final class Ownership {
+
+    /** A node writes for this long after it has seen its cluster's record. */
+    static final Duration LEASE = Duration.ofSeconds(3);
+
+    private static final Duration FIRST_RENEWAL = Duration.ofSeconds(10);
+    private static final long POLL_MS = 50;
+
+    private final ClusterStorage.Member member;
+    private final StorageUrl root;
+    private final String storageId;
+    private final ObjectStore objects;
+    private final AtomicReference<@Nullable Long> firstWriteNs = new AtomicReference<>();
+    private volatile boolean isConfirmed;
+    private volatile long leaseEndNs = System.nanoTime();
+
+    /** The record in the store; a damaged one counts as missing. */
+    record Found(OwnerRecord owner, Optional<String> version) {
+
+        static Found in(ObjectStore objects) throws IOException {
+            Optional<ObjectStore.Versioned> stored = objects.get(OwnerRecord.KEY);
+            if (stored.isEmpty()) {
+                ObjectStore.requireMarker(objects);
+            }
+            return new Found(
+                    stored.flatMap(object -> OwnershipJson.read(object.bytes(), OwnerRecord.class))
+                            .orElse(OwnerRecord.NONE),
+                    stored.map(ObjectStore.Versioned::version));
+        }
+    }
+
+    Ownership(ClusterStorage.Member member, StorageUrl root, String storageId, ObjectStore objects) {
+        this.member = member;
+        this.root = root;
+        this.storageId = storageId;
+        this.objects = objects;
+    }
+
+    /** The directory's objects, without any check of the ownership. */
+    ObjectStore objects() {
+        return objects;
+    }
+
+    StorageUrl root() {
+        return root;
+    }
+
+    MetadataImage image() {
+        return member.quorum().image();
+    }
+
+    long nowMs() {
+        return member.clockMs().getAsLong();
+    }
+
+    boolean leadsQuorum() {
+        return member.quorum().status().leader() == member.nodeId();
+    }
+
+    boolean isEnabled() {
+        return image().has(FeatureLevels.Feature.STORAGE_OWNERSHIP);
+    }
+
+    /** @throws IOException when the cluster has moved to another directory */
+    StorageClaim claim() throws IOException {
+        StorageClaim claim = StorageLayout.claim(image());
+        if (!claim.storageId().equals(storageId)) {
+            throw new IOException("the cluster no longer uses the directory " + storageId);
+        }
+        return claim;
+    }
+
+    /** Returns the registration of this process; empty while the metadata has none, or that of an earlier process. */
+    Optional<NodeInfo> registration() {
+        return image().node(member.nodeId()).filter(node -> node.incarnation().equals(member.incarnation()));
+    }
+
+    /** Whether the cluster has renewed its claim with a token that was drawn after this process started. */
+    boolean isConfirmed() throws IOException {
+        long index = claim().last().index();
+        if (registration().filter(node -> node.epoch() <= index).isPresent()) {
+            isConfirmed = true;
+        }
+        return isConfirmed;
+    }
+
+    /**
+     * Fails unless this node may write, and returns the claim.
+     *
+     * @param asksStore whether to ask the store even during the lease
+     */
+    StorageClaim require(boolean asksStore) throws IOException {
+        firstWriteNs.compareAndSet(null, System.nanoTime());
+        while (claim().state() == State.OWNER && !isConfirmed()) {
+            if (System.nanoTime() - Objects.requireNonNull(firstWriteNs.get()) > FIRST_RENEWAL.toNanos()) {
+                Found.in(objects);
+                throw new IOException("the leader of the metadata quorum has not been able to write " + storageId + "/"
+                        + OwnerRecord.KEY + " since this node started; see its log");
+            }
+            pause(POLL_MS);
+        }
+        return require(State.OWNER, asksStore);
+    }
+
+    /** Fails unless the cluster is in a state, and the store has its record. */
+    StorageClaim require(State state, boolean asksStore) throws IOException {
+        long beginNs = System.nanoTime();
+        if (claim().state() == state && (asksStore || beginNs - leaseEndNs >= 0)) {
+            OwnerRecord found = Found.in(objects).owner();
+            if (claim().standing(found) == Standing.FOREIGN) {
+                leaseEndNs = beginNs;
+                // This node may not have applied the last renewal yet.
+                propose(MetadataCommand.NOTHING);
+                if (claim().standing(found) == Standing.FOREIGN) {
+                    throw refusal(State.OVERTAKEN);
+                }
+            }
+            leaseEndNs = beginNs + LEASE.toNanos();
+        }
+        StorageClaim claim = claim();
+        if (claim.state() != state) {
+            throw refusal(claim.state());
+        }
+        return claim;
+    }
+
+    private IOException refusal(State state) {
+        return new IOException(
+                state == State.OVERTAKEN
+                        ? "another copy of this cluster owns the directory " + storageId
+                        : "the ownership of the directory " + storageId + " is changing");
+    }
+
+    /** Replaces the claim, and fails if it has changed. That also stops a former leader of the quorum. */
+    void commit(StorageClaim before, StorageClaim after) throws IOException {
+        MetadataImage image = image();
+        if (!StorageLayout.claim(image).equals(before)) {
+            throw new IOException(StoredClaim.CHANGED);
+        } else if (!after.equals(before)) {
+            propose(new MetadataCommand.ReplaceStorageClaim(StoredClaim.of(image), OwnershipJson.text(after)));
+        }
+    }
+
+    void propose(MetadataCommand command) throws IOException {
+        try {
+            if (member.quorum().propose(command).join() instanceof CommandResult.Refused refused) {
+                throw new IOException(refused.message());
+            }
+        } catch (CompletionException e) {
+            throw new IOException("the metadata quorum does not respond: " + Causes.message(e), e);
+        }
+    }
+
+    static void pause(long ms) throws InterruptedIOException {
+        try {
+            Thread.sleep(ms);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("the node is stopping");
+        }
+    }
+}

@@ -1,0 +1,138 @@
+package io.barnabas.net.broker.objectstore;
+
+import io.barnabas.metadata.rules.MetadataCommand;
+import io.barnabas.metadata.rules.image.DeletionHold;
+import io.barnabas.metadata.rules.image.RecoveryState;
+import io.barnabas.net.Causes;
+import io.barnabas.net.admin.AdminException;
+import io.barnabas.net.broker.objectstore.rules.OwnerObjection;
+import io.barnabas.net.broker.objectstore.rules.OwnerRecord;
+import io.barnabas.net.broker.objectstore.rules.OwnershipMessages;
+import io.barnabas.net.broker.objectstore.rules.OwnershipMessages.Action;
+import io.barnabas.net.broker.objectstore.rules.StorageClaim;
+import io.barnabas.net.broker.objectstore.rules.StorageClaim.Standing;
+import io.barnabas.net.broker.objectstore.rules.StorageClaim.State;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+
+/** Checks and stores an operator's decision about the cluster's directory. {@link ClaimTasks} carry it out. Every call blocks. */
+public record OwnershipOrders(ClusterStorage storage) {
+
+    private Ownership ownership() {
+        Ownership ownership =
+                storage.ownership().orElseThrow(() -> AdminException.refused("this cluster has no storage.url"));
+        if (!ownership.isEnabled()) {
+            throw AdminException.refused(
+                    "directories have owners once all nodes run this release: run 'barnabas upgrade finish'");
+        }
+        return ownership;
+    }
+
+    public OwnershipMessages.Status status() {
+        Ownership ownership = ownership();
+        try {
+            StorageClaim claim = ownership.claim();
+            boolean owns = claim.state() == State.OWNER
+                    && ownership.isConfirmed()
+                    && claim.standing(Ownership.Found.in(ownership.objects()).owner()) != Standing.FOREIGN;
+            return new OwnershipMessages.Status(
+                    claim.storageId(),
+                    claim.state(),
+                    owns,
+                    storage.tasks().failure().orElse(""));
+        } catch (IOException e) {
+            throw AdminException.unavailable(Causes.message(e));
+        }
+    }
+
+    public OwnershipMessages.Effects order(OwnershipMessages.Order order) {
+        Ownership ownership = ownership();
+        try {
+            synchronized (ownership) {
+                ownership.propose(MetadataCommand.NOTHING);
+                StorageClaim claim = ownership.claim();
+                OwnerRecord found = Ownership.Found.in(ownership.objects()).owner();
+                if (!claim.storageId().equals(order.storageId())) {
+                    return new OwnershipMessages.Effects(List.of());
+                }
+                return new OwnershipMessages.Effects(
+                        order.action() == Action.FORK
+                                ? fork(ownership, claim, found, order)
+                                : takeOver(ownership, claim, found, order));
+            }
+        } catch (IOException e) {
+            throw AdminException.unavailable(Causes.message(e));
+        }
+    }
+
+    private static List<String> fork(
+            Ownership ownership, StorageClaim claim, OwnerRecord found, OwnershipMessages.Order order)
+            throws IOException {
+        if (claim.state() == State.FORKING) {
+            return List.of();
+        } else if (claim.state() == State.TAKING || claim.state() == State.SETTLING) {
+            throw AdminException.refused("a take-over is in progress; 'barnabas storage take-over' waits for it");
+        }
+        if (!order.dryRun()) {
+            String forkId = StorageSetup.claim(
+                    ownership.root().open(), ownership.image().clusterId());
+            ownership.commit(claim, claim.forking(claim.undoable(found), new StorageClaim.Decision(0, forkId)));
+        }
+        return List.of(
+                "This cluster copies the uploads of its topics from " + claim.storageId()
+                        + " to a new directory, and uploads nothing until that is done. Earlier backups and deleted topics are not copied.");
+    }
+
+    private static List<String> takeOver(
+            Ownership ownership, StorageClaim claim, OwnerRecord found, OwnershipMessages.Order order)
+            throws IOException {
+        boolean isForeign = claim.standing(found) == Standing.FOREIGN;
+        boolean isUndisputed = claim.state() == State.OWNER
+                && !isForeign
+                && ownership.objects().list(OwnerObjection.DIRECTORY).isEmpty();
+        if (isUndisputed || claim.state() == State.TAKING || claim.state() == State.SETTLING) {
+            return List.of();
+        }
+        boolean wasRunning = claim.state() == State.OWNER
+                ? ownership.isConfirmed()
+                : claim.conflict().wasRunning();
+        if (isForeign
+                && !wasRunning
+                && OwnerWatch.of(ownership.objects(), ownership.nowMs()).isRunning()) {
+            throw AdminException.refused(
+                    "the owner of " + claim.storageId() + " is still running at " + found.nodes()
+                            + ". If this cluster is a clone, run 'barnabas storage fork'. Otherwise stop the other cluster first");
+        }
+        List<Long> undone = isForeign ? undone(claim.undoable(found), order.action()) : List.of();
+        if (!order.dryRun()) {
+            if (isForeign && undone.isEmpty()) {
+                // This cluster's settings may be older than the uploads that it takes.
+                ownership.propose(new MetadataCommand.AlterConfigs(
+                        RecoveryState.RESOURCE, Map.of(DeletionHold.UNCONFIRMED, "true"), List.of()));
+            }
+            ownership.commit(claim, claim.taking(found, undone));
+        }
+        if (!isForeign) {
+            return List.of("This cluster keeps " + claim.storageId()
+                    + ". In an hour it resumes deleting objects, including those that other copies of it still need.");
+        }
+        return List.of(
+                "The cluster at " + found.nodes() + " loses the directory " + claim.storageId() + ".",
+                undone.isEmpty()
+                        ? "Its uploads stay. Nothing expires until you confirm this cluster's settings."
+                        : "All that it has uploaded since this cluster last owned the directory is set aside, and deleted in an hour.");
+    }
+
+    private static List<Long> undone(List<Long> undoable, Action action) {
+        if (action == Action.TAKE_OVER && !undoable.isEmpty()) {
+            throw AdminException.refused(
+                    "choose what happens to the other cluster's uploads: '--uploads discard' if it is a clone of this one, or '--uploads keep' if this cluster was started from old copies of its disks");
+        } else if (action == Action.TAKE_OVER_AND_DISCARD && undoable.isEmpty()) {
+            throw AdminException.refused(
+                    "the other cluster's uploads cannot be discarded: this cluster is an older copy of it, or it has run for an hour without an objection. See "
+                            + StorageLayout.CLONES_PAGE);
+        }
+        return action == Action.TAKE_OVER_AND_DISCARD ? undoable : List.of();
+    }
+}

@@ -1,0 +1,138 @@
+package io.barnabas.net.broker.objectstore;
+
+import io.barnabas.log.store.ObjectStore;
+import io.barnabas.log.store.ObjectStore.Versioned;
+import io.barnabas.log.tier.StoredPartition;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.utils.Utils;
+
+/**
+ * The objects by which an owner's writes can be undone. Before its first change of {@code KEY} during a hold, the owner copies
+ * the object to {@code earlier/HOLD/KEY}. An empty copy means that there was none. Every method may be repeated.
+ */
+final class UndoRecords {
+
+    private static final String DIRECTORY = "earlier/";
+    private static final byte[] ABSENT = {};
+
+    private final ObjectStore objects;
+    /** The newest hold in which this node has saved each replaceable object. */
+    private final Map<String, Long> saved = new ConcurrentHashMap<>();
+
+    /** Fails when the work must stop. */
+    interface Guard {
+        void check() throws IOException;
+    }
+
+    UndoRecords(ObjectStore objects) {
+        this.objects = objects;
+    }
+
+    /** Whether an object can change. All others are written once. */
+    static boolean isReplaceable(String key) {
+        return key.endsWith("/" + StoredPartition.MANIFEST) || key.startsWith(StorageLayout.DELETED);
+    }
+
+    private static String keyOf(long hold, String key) {
+        return DIRECTORY + hold + "/" + key;
+    }
+
+    void beforeWrite(List<Long> holds, String key) throws IOException {
+        if (holds.isEmpty()) {
+            saved.clear();
+        } else if (!isReplaceable(key)) {
+            objects.put(keyOf(holds.getLast(), key), ObjectStore.Content.of(ABSENT));
+        } else if (!holds.getLast().equals(saved.get(key))) {
+            byte[] present =
+                    objects.get(key).map(found -> Utils.toArray(found.bytes())).orElse(ABSENT);
+            objects.replace(keyOf(holds.getLast(), key), Optional.empty(), present);
+            saved.put(key, holds.getLast());
+        }
+    }
+
+    /** Returns a replaceable object as it was before some holds, given how it was just read. */
+    Optional<Versioned> before(List<Long> holds, String key, Optional<Versioned> present) throws IOException {
+        for (long hold : holds) {
+            Optional<Versioned> earlier = objects.get(keyOf(hold, key));
+            if (earlier.isPresent()) {
+                return earlier.filter(found -> found.bytes().hasRemaining());
+            }
+        }
+        return present;
+    }
+
+    /** Returns the keys of a directory's objects that were created during a hold. */
+    Set<String> createdIn(long hold, String directory) throws IOException {
+        return objects.list(keyOf(hold, directory)).stream()
+                .filter(earlier -> earlier.size() == 0)
+                .map(earlier -> directory + earlier.name())
+                .collect(Collectors.toSet());
+    }
+
+    /** Undoes the writes of some holds. It saves what it changes under the newest hold, so it can be undone in turn. */
+    void undo(List<Long> holds, long newest, Guard guard) throws IOException {
+        for (long hold : holds.reversed()) {
+            undo(hold, "", newest, guard);
+        }
+    }
+
+    private void undo(long hold, String directory, long newest, Guard guard) throws IOException {
+        Map<String, Long> present = StoredContent.sizesIn(objects, directory);
+        Map<String, Long> savedBefore = StoredContent.sizesIn(objects, keyOf(newest, directory));
+        for (ObjectStore.Listed earlier : objects.list(keyOf(hold, directory))) {
+            String key = directory + earlier.name();
+            guard.check();
+            if (key.endsWith("/")) {
+                undo(hold, key, newest, guard);
+                continue;
+            }
+            if (isReplaceable(key)) {
+                beforeWrite(List.of(newest), key);
+            } else if (!savedBefore.containsKey(keyOf(newest, key))) {
+                objects.put(keyOf(newest, key), new StoredContent(objects, key, present.getOrDefault(key, 0L)));
+            }
+            restore(keyOf(hold, key), earlier.size(), key);
+        }
+    }
+
+    private void restore(String earlier, long size, String key) throws IOException {
+        if (size == 0) {
+            objects.delete(List.of(key));
+        } else if (isReplaceable(key)) {
+            StoredContent.overwrite(
+                    objects, key, objects.get(earlier).orElseThrow(() -> new IOException(earlier + " is missing")));
+        } else {
+            objects.put(key, new StoredContent(objects, earlier, size));
+        }
+    }
+
+    /** Deletes the records of the holds up to a counter. Later ones belong to a new start. */
+    void deleteUpTo(long counter) throws IOException {
+        for (ObjectStore.Listed hold : objects.list(DIRECTORY)) {
+            if (hold.name().matches("\\d{1,18}/") && Long.parseLong(hold.name().replace("/", "")) <= counter) {
+                deleteAll(DIRECTORY + hold.name());
+            }
+        }
+    }
+
+    private void deleteAll(String directory) throws IOException {
+        List<String> keys = new ArrayList<>();
+        for (ObjectStore.Listed listed : objects.list(directory)) {
+            if (listed.name().endsWith("/")) {
+                deleteAll(directory + listed.name());
+            } else {
+                keys.add(directory + listed.name());
+            }
+        }
+        if (!keys.isEmpty()) {
+            objects.delete(keys);
+        }
+    }
+}

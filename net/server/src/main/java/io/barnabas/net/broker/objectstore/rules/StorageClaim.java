@@ -1,0 +1,183 @@
+package io.barnabas.net.broker.objectstore.rules;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * What a cluster's metadata knows about the ownership of its directory. A renewal commits a pending record, writes it to the
+ * store on the condition that the last one is still there, and commits the result. Of two copies of a cluster, only one succeeds.
+ *
+ * <pre>
+ *   OWNER -> OVERTAKEN -> TAKING -> SETTLING -> OWNER
+ *                      -> FORKING -> OWNER of another directory
+ * </pre>
+ *
+ * @param pending stays until the store shows its outcome, because a write without a response may still take effect
+ * @param objectors the nodes of the clusters that object to this owner
+ */
+public record StorageClaim(
+        String storageId,
+        State state,
+        OwnerRecord last,
+        OwnerRecord pending,
+        List<String> objectors,
+        Conflict conflict,
+        Decision decision) {
+
+    /** A node that keeps restarting extends the newest hold once there are so many. */
+    private static final int MAX_HOLDS = 100;
+
+    public enum State {
+        OWNER,
+        OVERTAKEN,
+        /** The next renewal replaces the record of any owner. */
+        TAKING,
+        /** The former owner's last writes are awaited, and perhaps undone. */
+        SETTLING,
+        /** The objects are being copied to another directory. */
+        FORKING
+    }
+
+    /** The meaning of the record that is in the store. */
+    public enum Standing {
+        RENEWED,
+        UNCHANGED,
+        /** It is missing or older, as in a copy of the bucket. */
+        BEHIND,
+        FOREIGN
+    }
+
+    /**
+     * The conflict with another owner.
+     *
+     * @param id the name of this cluster's objection
+     * @param undone the other's holds whose writes this cluster does not see
+     */
+    public record Conflict(String id, String ownerNodes, boolean wasRunning, List<Long> undone) {
+
+        static final Conflict NONE = new Conflict("", "", false, List.of());
+
+        Conflict undoing(List<Long> holds) {
+            return new Conflict(id, ownerNodes, wasRunning, holds);
+        }
+    }
+
+    /**
+     * The last take-over or fork.
+     *
+     * @param doneMs when it was finished; 0 until then
+     * @param forkId the storage id of the fork; empty for a take-over
+     */
+    public record Decision(long doneMs, String forkId) {
+
+        static final Decision NONE = new Decision(0, "");
+    }
+
+    /** Returns the claim to a directory, given the text that the metadata has. */
+    public static StorageClaim of(String storageId, String stored) {
+        Decision origin = Decision.NONE;
+        if (!stored.isEmpty()) {
+            StorageClaim claim = OwnershipJson.read(stored, StorageClaim.class).orElseThrow();
+            if (claim.storageId.equals(storageId)) {
+                return claim;
+            } else if (claim.decision.forkId().equals(storageId)) {
+                origin = claim.decision;
+            }
+        }
+        return new StorageClaim(
+                storageId, State.OWNER, OwnerRecord.NONE, OwnerRecord.NONE, List.of(), Conflict.NONE, origin);
+    }
+
+    public Standing standing(OwnerRecord found) {
+        if (pending.exists() && found.token().equals(pending.token())) {
+            return Standing.RENEWED;
+        } else if (found.token().equals(last.token())) {
+            return Standing.UNCHANGED;
+        }
+        return found.counter() < last.counter() ? Standing.BEHIND : Standing.FOREIGN;
+    }
+
+    /** Whether an owner may delete objects. */
+    public boolean allowsDeletion() {
+        return state == State.OWNER && last.holds().isEmpty() && objectors.isEmpty();
+    }
+
+    /** Returns a value that changes whenever leaders have to read their manifests again. */
+    public List<Object> view() {
+        return List.of(state, conflict.undone(), decision);
+    }
+
+    /**
+     * Returns the holds of the next renewal.
+     *
+     * @param isStart whether the cluster may have just started, and so may be a copy
+     * @param mayEnd whether the newest hold has lasted its time, and no cluster objects
+     */
+    public List<Long> nextHolds(boolean isStart, boolean mayEnd) {
+        if (state == State.TAKING || (isStart && last.exists() && last.holds().size() < MAX_HOLDS)) {
+            return Stream.concat(last.holds().stream(), Stream.of(last.counter() + 1))
+                    .toList();
+        }
+        return mayEnd && !isStart && state == State.OWNER ? List.of() : last.holds();
+    }
+
+    /** Returns the holds that cover all writes of other owners since this cluster's last renewal; none if some are not covered. */
+    public List<Long> undoable(OwnerRecord found) {
+        if (state != State.OWNER && state != State.OVERTAKEN) {
+            return conflict.undone();
+        }
+        List<Long> later =
+                found.holds().stream().filter(hold -> hold > last.counter()).toList();
+        boolean isCovered = last.exists()
+                && !later.isEmpty()
+                && later.getFirst() <= Math.max(last.counter(), pending.counter()) + 1;
+        return isCovered && standing(found) == Standing.FOREIGN ? later : List.of();
+    }
+
+    public StorageClaim renewing(OwnerRecord next, List<String> presentObjectors) {
+        return new StorageClaim(storageId, state, last, next, presentObjectors, conflict, decision);
+    }
+
+    public StorageClaim renewed() {
+        State next = state == State.TAKING ? State.SETTLING : state;
+        return new StorageClaim(storageId, next, pending, OwnerRecord.NONE, objectors, conflict, decision);
+    }
+
+    /** A cluster that has just started may be an old copy, so it must see the newer uploads. A running one keeps seeing its own. */
+    public StorageClaim overtakenBy(OwnerRecord found, String objectionId, boolean wasRunning) {
+        Conflict next = new Conflict(objectionId, found.nodes(), wasRunning, wasRunning ? undoable(found) : List.of());
+        return new StorageClaim(storageId, State.OVERTAKEN, last, pending, List.of(), next, decision);
+    }
+
+    /** Whether the owner may be this cluster's own lost future. One that has overtaken it while it ran is not. */
+    public boolean maySucceed(OwnerRecord found) {
+        return standing(found) == Standing.FOREIGN
+                && (state == State.OWNER || state == State.OVERTAKEN)
+                && !conflict.wasRunning();
+    }
+
+    /** Returns the claim of a recovered cluster, which continues after the last renewal of the lost one. */
+    public StorageClaim succeeding(OwnerRecord found) {
+        return new StorageClaim(
+                storageId, State.OWNER, found.inherited(), OwnerRecord.NONE, List.of(), Conflict.NONE, decision);
+    }
+
+    /** Begins a take-over. If it undoes any holds, it also undoes those that the other owner has begun since. */
+    public StorageClaim taking(OwnerRecord found, List<Long> undone) {
+        List<Long> all = found.holds().stream()
+                .filter(hold -> !undone.isEmpty() && hold >= undone.getFirst())
+                .toList();
+        OwnerRecord newest = standing(found) == Standing.BEHIND ? last : found.inherited();
+        return new StorageClaim(
+                storageId, State.TAKING, newest, OwnerRecord.NONE, List.of(), conflict.undoing(all), Decision.NONE);
+    }
+
+    public StorageClaim settled(long nowMs) {
+        return new StorageClaim(
+                storageId, State.OWNER, last, pending, List.of(), Conflict.NONE, new Decision(nowMs, ""));
+    }
+
+    public StorageClaim forking(List<Long> undone, Decision fork) {
+        return new StorageClaim(storageId, State.FORKING, last, pending, List.of(), conflict.undoing(undone), fork);
+    }
+}

@@ -1,0 +1,59 @@
+package io.barnabas.net.feature.tier;
+
+import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.net.broker.health.rules.Finding;
+import io.barnabas.net.broker.health.rules.Severity;
+import io.barnabas.net.broker.objectstore.StorageLayout;
+import io.barnabas.net.broker.objectstore.rules.StorageClaim;
+import java.util.List;
+
+/** Reports that two copies of a cluster claim one directory in the remote storage. */
+final class OwnershipFindings {
+
+    private static final String SEE = ". See " + StorageLayout.CLONES_PAGE;
+
+    private OwnershipFindings() {}
+
+    static List<Finding> of(MetadataImage image) {
+        if (StorageLayout.url(image).isEmpty()) {
+            return List.of();
+        }
+        StorageClaim claim = StorageLayout.claim(image);
+        String directory = "the directory " + claim.storageId() + " in the remote storage";
+        return switch (claim.state()) {
+            case OWNER ->
+                claim.objectors().isEmpty()
+                        ? List.of()
+                        : List.of(Finding.of(
+                                Severity.WARNING,
+                                Finding.Kind.STORAGE_OBJECTION,
+                                "Another copy of this cluster, at " + String.join(" and at ", claim.objectors())
+                                        + ", claims " + directory
+                                        + ". This cluster owns it, but deletes nothing there until you decide.",
+                                "If this cluster is the original, stop the other and run 'barnabas storage take-over'. If it is a clone, run 'barnabas storage fork'"
+                                        + SEE));
+            case OVERTAKEN ->
+                List.of(Finding.of(
+                        Severity.ERROR,
+                        Finding.Kind.STORAGE_OVERTAKEN,
+                        "Another copy of this cluster, at " + claim.conflict().ownerNodes()
+                                + (claim.conflict().wasRunning()
+                                        ? ", has taken " + directory + " while this cluster was running."
+                                        : ", has used " + directory
+                                                + " since this cluster last ran, so these disks may be clones or old copies.")
+                                + " Nothing is uploaded or backed up, and records stay on the disks.",
+                        "If this cluster replaces the other, run 'barnabas storage take-over'. If it is a clone, run 'barnabas storage fork'"
+                                + SEE));
+            case TAKING, SETTLING -> List.of(unfinished("take-over", directory));
+            case FORKING -> List.of(unfinished("fork", directory));
+        };
+    }
+
+    private static Finding unfinished(String command, String directory) {
+        return Finding.of(
+                Severity.WARNING,
+                Finding.Kind.REMOTE_STORAGE,
+                "Uploads wait for the " + command + " of " + directory + ".",
+                "'barnabas storage " + command + "' waits for it, and shows what holds it up");
+    }
+}

@@ -1,0 +1,289 @@
+package io.barnabas.net.broker.objectstore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.barnabas.log.store.ObjectStore;
+import io.barnabas.metadata.rules.MetadataCommand;
+import io.barnabas.metadata.rules.image.ConfigResource;
+import io.barnabas.metadata.rules.image.Endpoint;
+import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.metadata.rules.image.StoredClaim;
+import io.barnabas.net.broker.connection.testing.FakeQuorum;
+import io.barnabas.net.broker.objectstore.rules.OwnerObjection;
+import io.barnabas.net.broker.objectstore.rules.OwnerRecord;
+import io.barnabas.net.broker.objectstore.rules.OwnershipJson;
+import io.barnabas.net.broker.objectstore.rules.StorageClaim;
+import io.barnabas.net.broker.objectstore.rules.StorageClaim.State;
+import io.barnabas.seeds.Seeds;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.utils.Utils;
+import org.junit.jupiter.api.Test;
+
+/** Copies of a one-node cluster that share a store. */
+class OwnershipTest {
+
+    private static final String MANIFEST = "topics/t/id.0/0/manifest";
+    private static final String SEGMENT = "topics/t/id.0/0/segment";
+
+    private LossyStore bucket = new LossyStore();
+    private long nowNs;
+
+    /** A process with its own copy of the metadata. */
+    private final class Cluster {
+        final FakeQuorum quorum = new FakeQuorum();
+        final Ownership ownership;
+        final ClaimRenewal renewal;
+        final ObjectStore store;
+
+        Cluster(String claim, long index) {
+            UUID incarnation = UUID.randomUUID();
+            quorum.apply(new MetadataCommand.InitClusterAtLevel("c", 10));
+            quorum.apply(new MetadataCommand.AlterConfigs(
+                    new ConfigResource.AllNodes(), Map.of(StorageLayout.ID, "id"), List.of()));
+            do {
+                quorum.apply(new MetadataCommand.ReplaceStorageClaim("", claim));
+            } while (quorum.image().index() < index);
+            quorum.apply(new MetadataCommand.RegisterNode(
+                    "c",
+                    1,
+                    incarnation,
+                    List.of(new Endpoint("PLAINTEXT", "h", 1)),
+                    "h:2",
+                    "h:3",
+                    Optional.empty(),
+                    new UUID(0, 0)));
+            ownership = new Ownership(
+                    new ClusterStorage.Member(quorum, 1, incarnation, () -> 5),
+                    StorageUrl.parse("file:///unused"),
+                    "id",
+                    bucket);
+            renewal = new ClaimRenewal(ownership, () -> nowNs);
+            store = new OwnedStore(ownership);
+        }
+
+        Cluster copy() {
+            return new Cluster(StoredClaim.of(quorum.image()), quorum.image().index());
+        }
+
+        Cluster tick() throws IOException {
+            nowNs += Duration.ofSeconds(15).toNanos();
+            renewal.tick();
+            new ClaimWork(ownership, Duration.ZERO).tick();
+            return this;
+        }
+
+        StorageClaim claim() {
+            return StorageLayout.claim(quorum.image());
+        }
+
+        boolean owns() throws IOException {
+            return claim().state() == State.OWNER
+                    && ownership.isConfirmed()
+                    && claim().standing(owner()) != StorageClaim.Standing.FOREIGN;
+        }
+
+        void upload(String text) throws IOException {
+            store.put(SEGMENT + text, ObjectStore.Content.of(Utils.utf8(text)));
+            StoredContent.overwrite(store, MANIFEST, new ObjectStore.Versioned(ByteBuffer.wrap(Utils.utf8(text)), ""));
+        }
+
+        void takeBack() throws IOException {
+            assertThat(claim().undoable(owner())).isNotEmpty();
+            ownership.commit(claim(), claim().taking(owner(), claim().undoable(owner())));
+            tick();
+        }
+    }
+
+    private Cluster founded() throws IOException {
+        Cluster cluster = new Cluster("", 0).tick();
+        cluster.upload("a");
+        return cluster;
+    }
+
+    private OwnerRecord owner() throws IOException {
+        return Ownership.Found.in(bucket).owner();
+    }
+
+    private Map<String, String> objectsIn(String directory) {
+        return bucket.texts.entrySet().stream()
+                .filter(object -> object.getKey().startsWith(directory))
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    @Test
+    void anOldCopyChangesNothingAndItsObjectionStopsDeletions() throws IOException {
+        Cluster original = founded();
+        Cluster clone = original.copy();
+        assertThat(original.tick().store.allowsDeletion()).isTrue();
+
+        clone.tick();
+        nowNs += 2 * ClaimRenewal.HOLD.toNanos();
+
+        assertThatThrownBy(() -> clone.upload("b")).hasMessageContaining("another copy");
+        assertThatThrownBy(() -> clone.store.delete(List.of(MANIFEST))).hasMessageContaining("another copy");
+        assertThatThrownBy(() -> original.tick().store.delete(List.of(MANIFEST)))
+                .hasMessageContaining("suspended");
+        assertThat(clone.claim().undoable(owner())).isEmpty();
+        assertThat(objectsIn("topics/")).isEqualTo(Map.of(MANIFEST, "a", SEGMENT + "a", "a"));
+    }
+
+    @Test
+    void theOriginalUndoesTheWritesOfAFreshCloneAndThatCanBeUndoneToo() throws IOException {
+        Cluster original = founded();
+        Map<String, String> originals = objectsIn("topics/");
+        Cluster clone = original.copy().tick();
+        clone.upload("b");
+
+        assertThatThrownBy(original.store::requireOwner).hasMessageContaining("another copy");
+        assertThatThrownBy(() -> original.store.get(MANIFEST)).hasMessageContaining("another copy");
+        assertThat(Utils.utf8(original.tick().store.get(MANIFEST).orElseThrow().bytes()))
+                .isEqualTo("a");
+        clone = clone.copy().tick().tick();
+        nowNs += 2 * ClaimRenewal.HOLD.toNanos();
+        clone.tick().upload("c");
+        Map<String, String> clones = objectsIn("topics/");
+
+        original.takeBack();
+        assertThat(original.owns()).isTrue();
+        assertThat(objectsIn("topics/")).isEqualTo(originals);
+        assertThat(objectsIn("objections/")).isEmpty();
+        clone.tick().takeBack();
+        assertThat(objectsIn("topics/")).isEqualTo(clones);
+    }
+
+    @Test
+    void aTakeBackThatFailsAtAnyRequestIsResumedAfterARestart() throws IOException {
+        for (int failing = 1; ; failing++) {
+            bucket = new LossyStore();
+            Cluster original = founded();
+            Map<String, String> originals = objectsIn("topics/");
+            original.copy().tick().upload("b");
+            StorageClaim overtaken = original.tick().claim();
+            original.ownership.commit(overtaken, overtaken.taking(owner(), overtaken.undoable(owner())));
+            AtomicInteger left = new AtomicInteger(failing);
+            bucket.losesRequest = () -> left.decrementAndGet() == 0;
+            try {
+                original.tick();
+                assertThat(failing).isGreaterThan(10);
+                return;
+            } catch (IOException interrupted) {
+                assertThat(original.copy().tick().tick().owns()).isTrue();
+                assertThat(objectsIn("topics/")).isEqualTo(originals);
+            }
+        }
+    }
+
+    @Test
+    void deletionsResumeAnHourAfterAStart() throws IOException {
+        Cluster restarted = founded().copy().tick().tick();
+        restarted.upload("b");
+        nowNs += ClaimRenewal.HOLD.minusMinutes(1).toNanos();
+        assertThat(restarted.tick().store.allowsDeletion()).isFalse();
+        assertThat(objectsIn("earlier/")).hasSize(2);
+
+        nowNs += Duration.ofMinutes(1).toNanos();
+        assertThat(restarted.tick().store.allowsDeletion()).isTrue();
+        assertThat(objectsIn("earlier/")).isEmpty();
+    }
+
+    @Test
+    void aMissingDamagedOrOldRecordIsWrittenAgain() throws IOException {
+        Cluster cluster = founded();
+        String old = bucket.texts.remove(OwnerRecord.KEY);
+        assertThat(cluster.tick().claim().last()).isEqualTo(owner());
+        for (String wrong : List.of(old, "", "{}", "null")) {
+            bucket.texts.put(OwnerRecord.KEY, wrong);
+            assertThat(cluster.tick().claim().last()).isEqualTo(owner());
+        }
+    }
+
+    @Test
+    void aRecoverySucceedsOnlyAnOwnerThatHasStopped() throws IOException {
+        Cluster lost = founded();
+        MetadataImage stale = lost.quorum.image();
+        lost.tick().tick();
+        for (boolean isRunning : List.of(true, false)) {
+            String claim = StoredClaim.of(new OwnerWatch(owner(), isRunning).appliedTo(stale));
+            assertThat(new Cluster(claim, stale.index()).tick().owns()).isEqualTo(!isRunning);
+        }
+    }
+
+    @Test
+    void throughLostRequestsResponsesAndRestartsExactlyOneCopyOwnsTheDirectory() throws Exception {
+        Seeds.run("ownership", 60, random -> {
+            bucket = new LossyStore();
+            List<Cluster> all = new ArrayList<>(List.of(founded()));
+            int most = random.nextInt(1, 5);
+            for (int step = 0; step < 60; step++) {
+                int chosen = random.nextInt(all.size());
+                Cluster cluster = all.get(chosen);
+                int action = random.nextInt(8);
+                if (action == 0) {
+                    all.set(chosen, cluster.copy());
+                } else if (action == 1 && all.size() < most) {
+                    all.add(cluster.copy());
+                } else {
+                    bucket.losesRequest = () -> random.nextInt(8) == 0;
+                    bucket.losesResponse = () -> random.nextInt(3) == 0;
+                    try {
+                        cluster.tick();
+                    } catch (IOException e) {
+                        assertThat(e).hasMessage("no response");
+                    }
+                    bucket.losesRequest = () -> false;
+                    bucket.losesResponse = () -> false;
+                }
+                assertThat(owners(all)).isLessThanOrEqualTo(1);
+            }
+            for (Cluster cluster : all) {
+                cluster.tick().tick();
+            }
+            assertThat(owners(all)).isEqualTo(1);
+        });
+    }
+
+    private static int owners(List<Cluster> all) throws IOException {
+        int owners = 0;
+        for (Cluster cluster : all) {
+            owners += cluster.owns() ? 1 : 0;
+        }
+        return owners;
+    }
+
+    /** Later releases read these texts. */
+    @Test
+    void theStoredFormsAreAsReleased() {
+        OwnerRecord last = new OwnerRecord(1, "t", 2, 3, "n", 4, List.of(1L));
+        String owner = "{'counter':1,'token':'t','renewedMs':2,'periodMs':3,'nodes':'n','index':4,'holds':[1]}";
+        Map<Record, String> forms = Map.of(
+                new OwnerObjection("n", 2, true),
+                "{'nodes':'n','ownedUntilMs':2,'wasRunning':true}",
+                new StorageClaim(
+                        "id",
+                        State.FORKING,
+                        last,
+                        last,
+                        List.of("o"),
+                        new StorageClaim.Conflict("c", "n", true, List.of(2L)),
+                        new StorageClaim.Decision(5, "f")),
+                "{'storageId':'id','state':'FORKING','last':" + owner + ",'pending':" + owner + ",'objectors':['o'],"
+                        + "'conflict':{'id':'c','ownerNodes':'n','wasRunning':true,'undone':[2]},"
+                        + "'decision':{'doneMs':5,'forkId':'f'}}");
+        forms.forEach((value, text) -> {
+            assertThat(OwnershipJson.text(value)).isEqualTo(text.replace('\'', '"'));
+            assertThat(OwnershipJson.read(text.replace('\'', '"'), value.getClass())
+                            .orElseThrow())
+                    .isEqualTo(value);
+        });
+    }
+}
