@@ -65,7 +65,7 @@ class ClonedClusterTest {
                 assertThat(loser.run("storage", "take-over", "--yes").err()).contains("is still running");
                 succeed(loser.run("storage", "fork", "--yes"));
                 recover(loser);
-                assertThat(loser.read(orders)).isEqualTo(all);
+                assertThat(loser.read(orders)).isEqualTo(shared);
                 loser.write(orders, System.currentTimeMillis(), "rehearsal", "rehearsal");
                 loser.awaitUploaded(orders);
                 await().atMost(TIMEOUT).untilAsserted(() -> succeed(original.status()));
