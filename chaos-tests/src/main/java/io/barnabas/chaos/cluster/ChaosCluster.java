@@ -48,10 +48,17 @@ public final class ChaosCluster implements AutoCloseable {
 
     private final Options options;
 
-    private String clusterId = ClusterId.random();
+    private String clusterId;
     private final Thread atExit = new Thread(this::end, "chaos-cluster-end");
 
-    private ChaosCluster(Options options, Path launcher, Network network, List<ChaosNode> nodes, boolean ownDisks) {
+    private ChaosCluster(
+            Options options,
+            Path launcher,
+            Network network,
+            List<ChaosNode> nodes,
+            boolean ownDisks,
+            String clusterId) {
+        this.clusterId = clusterId;
         this.options = options;
         this.launcher = launcher;
         this.network = network;
@@ -110,16 +117,27 @@ public final class ChaosCluster implements AutoCloseable {
 
     /** As {@link #start(Options, Consumer)}, with an action on each member before its first start. */
     public static ChaosCluster start(Options options, Consumer<ChaosNode> beforeStart, Consumer<String> tell) {
+        ChaosCluster cluster = install(options, ClusterId.random());
+        try {
+            cluster.members.forEach(id -> beforeStart.accept(cluster.node(id)));
+            cluster.startMembers(tell);
+            return cluster;
+        } catch (RuntimeException e) {
+            cluster.close();
+            throw e;
+        }
+    }
+
+    /** Creates the network and the formatted disks of a cluster, without starting a node. */
+    public static ChaosCluster install(Options options, String clusterId) {
         Network network = network(options);
         List<ChaosNode> nodes = new ArrayList<>();
         boolean ownDisks = options.diskMb() > 0 && (options.namespaces() ? network.hasLinks() : HostRights.isRoot());
         Path launcher = launcher(options.home());
-        ChaosCluster cluster = new ChaosCluster(options, launcher, network, nodes, ownDisks);
+        ChaosCluster cluster = new ChaosCluster(options, launcher, network, nodes, ownDisks, clusterId);
         Runtime.getRuntime().addShutdownHook(cluster.atExit);
         try {
             cluster.prepare();
-            cluster.members.forEach(id -> beforeStart.accept(cluster.node(id)));
-            cluster.startMembers(tell);
             return cluster;
         } catch (RuntimeException e) {
             cluster.close();
@@ -199,6 +217,10 @@ public final class ChaosCluster implements AutoCloseable {
         node(id).write(properties(id, addresses));
         node(id).format(clusterId);
         members.add(id);
+    }
+
+    public String clusterId() {
+        return clusterId;
     }
 
     /** Returns whether there is an id for another node. */

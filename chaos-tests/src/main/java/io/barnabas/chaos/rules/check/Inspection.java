@@ -10,6 +10,7 @@ public enum Inspection {
     REPORTS("whatever is reported as healthy, current or done is confirmed"),
     REPLICAS("all in-sync replicas of a partition give a consumer the same result"),
     FALSE_ALARMS("the cluster reports no difference between equal replicas"),
+    DEAD_LETTERS("each rejected job has a dead letter that is kept, and is redriven once"),
     PROCESSES("no node runs out of memory, or ends for a reason that the plan does not explain"),
     INTERNAL_ERRORS("no node logs an internal error");
 

@@ -40,6 +40,17 @@ public enum Action {
     /** A new client writes to the standby, before it writes to the right cluster. */
     WRITE_TO_STANDBY(Kind.MISTAKE, Need.STANDBY),
 
+    /** Recovers a snapshot of node 1 as a cluster that can reach only the bucket, and shortens its retention. */
+    START_CLONE(Kind.MISTAKE, Need.TIERING),
+
+    /** A staging cluster with the same cluster id and topic names uploads to the bucket. */
+    SHARE_BUCKET(Kind.SIDE_TASK, Need.TIERING),
+    /** Restores the backup into a new cluster. */
+    RESTORE_CLUSTER(Kind.SIDE_TASK, Need.TIERING),
+    /** Writes jobs to a queue, whose worker turns them into dead letters. */
+    REJECT_JOBS(Kind.SIDE_TASK),
+    REDRIVE(Kind.SIDE_TASK),
+
     JOIN(Kind.OPERATION),
     DECOMMISSION(Kind.OPERATION, Need.NODES),
     MOVE(Kind.OPERATION, Need.TOPIC, Need.NODES),
@@ -81,6 +92,7 @@ public enum Action {
     RECONNECT_STANDBY(Kind.SEQUEL, Need.STANDBY),
     RETURN_DISK(Kind.SEQUEL, Need.NODES),
     RESTORE_COPY(Kind.SEQUEL, Need.NODES),
+    STOP_CLONE(Kind.SEQUEL, Need.TIERING),
     APPLY(Kind.SEQUEL),
     REVERSE(Kind.SEQUEL, Need.STANDBY);
 
@@ -90,6 +102,8 @@ public enum Action {
         LASTING_FAULT,
         MISTAKE,
         OPERATION,
+        /** Uses its own cluster or topic, and is drawn only with the steps that give it a meaning. */
+        SIDE_TASK,
         /** Has an effect only once in a plan. */
         FAILOVER,
         /** Is drawn only before other actions. */
@@ -162,6 +176,7 @@ public enum Action {
                     case ISOLATE_STANDBY -> RECONNECT_STANDBY;
                     case EMPTY_MOUNT -> RETURN_DISK;
                     case COPY_DISK -> RESTORE_COPY;
+                    case START_CLONE -> STOP_CLONE;
                     case EXPORT -> APPLY;
                     case FAIL_OVER, SWITCH_OVER -> REVERSE;
                     default -> null;
@@ -175,6 +190,7 @@ public enum Action {
             case ADD_PARTITIONS -> List.of("4", "16");
             case LOSE_DIRECTORY -> List.of("replicas", "journal", "index", "metadata", "partitions");
             case WRONG_CLOCK -> List.of("ahead", "behind");
+            case REJECT_JOBS -> List.of("many", "large");
             case BURST -> List.of("topics", "groups", "producers");
             case FAIL_OVER -> List.of("restart-producers", "forget-producers");
             default -> List.of();
@@ -191,6 +207,7 @@ public enum Action {
                                 DECOMMISSION,
                                 RECREATE_TOPIC,
                                 RESTORE_TOPIC,
+                                RESTORE_CLUSTER,
                                 REVERSE,
                                 FINISH_UPGRADE)
                         .contains(this);
@@ -198,6 +215,7 @@ public enum Action {
 
     /** Whether an operator can go on without waiting for the command. */
     boolean canRunInBackground() {
-        return EnumSet.of(MOVE, SET_REPLICAS, ADD_PARTITIONS, BALANCE, APPLY).contains(this);
+        return EnumSet.of(MOVE, SET_REPLICAS, ADD_PARTITIONS, BALANCE, APPLY, REDRIVE)
+                .contains(this);
     }
 }

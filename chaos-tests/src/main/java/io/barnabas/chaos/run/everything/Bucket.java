@@ -9,13 +9,53 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.HashSet;
-import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 
-/** A shared directory as remote storage, which can be unmounted. */
-record Bucket(Path directory) {
+/** A shared directory as remote storage, which can be unmounted. For one thread. */
+final class Bucket {
+    private final Path directory;
+    private Optional<String> storageId = Optional.empty();
+    private boolean hasClone;
+
+    Bucket(Path directory) {
+        this.directory = directory;
+    }
+
+    /** Returns the settings with which a cluster uses the bucket. */
+    Map<String, String> settings() {
+        return Map.of("storage.url", url(), "storage.backup.interval.ms", "1000");
+    }
+
+    /** Returns the name of the cluster's directory. It must have been found before another cluster uses the bucket. */
+    Optional<String> storageId() {
+        if (storageId.isEmpty()) {
+            storageId = directories()
+                    .filter(one -> new File(one, "cluster.json").exists())
+                    .map(File::getName)
+                    .findFirst();
+        }
+        return storageId;
+    }
+
+    private Stream<File> directories() {
+        return Stream.of(directory.toFile(), unmounted())
+                .flatMap(place -> Stream.ofNullable(place.listFiles(File::isDirectory)))
+                .flatMap(Stream::of);
+    }
+
+    void noteClone() {
+        hasClone = true;
+    }
+
+    /** Whether a clone of the cluster has had access. */
+    boolean hasClone() {
+        return hasClone;
+    }
 
     String url() {
         return "file://" + directory;
@@ -39,12 +79,22 @@ record Bucket(Path directory) {
         }
     }
 
-    /** Returns the keys of the records in all objects. */
+    /** Returns the keys of the records in the cluster's objects. */
     Set<String> keys() {
+        return keysIn(directories().filter(one -> !isOfOther(one)));
+    }
+
+    Set<String> keysOfOthers() {
+        return keysIn(directories().filter(this::isOfOther));
+    }
+
+    private boolean isOfOther(File one) {
+        return storageId.filter(id -> !id.equals(one.getName())).isPresent();
+    }
+
+    private static Set<String> keysIn(Stream<File> directories) {
         Set<String> keys = new HashSet<>();
-        for (Path place : List.of(directory, unmounted().toPath())) {
-            StoredKeys.forEachFile(place.toFile(), ".segment", object -> read(object, keys));
-        }
+        directories.forEach(one -> StoredKeys.forEachFile(one, ".segment", object -> read(object, keys)));
         return keys;
     }
 

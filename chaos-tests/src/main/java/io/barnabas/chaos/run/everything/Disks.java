@@ -57,12 +57,12 @@ final class Disks {
     /** Copies the disk of a node that is stopped or frozen, unless the copy exists. */
     void takeCopy(int node, String name) {
         if (!hasCopy(node, name)) {
-            HostCommand.run(
-                    "cp",
-                    "-a",
-                    cluster.node(node).data().toString(),
-                    copy(node, name).toString());
+            copyTo(node, copy(node, name));
         }
+    }
+
+    void copyTo(int node, Path directory) {
+        HostCommand.run("cp", "-a", cluster.node(node).data() + "/.", directory.toString());
     }
 
     void restoreCopy(int node, String name) {

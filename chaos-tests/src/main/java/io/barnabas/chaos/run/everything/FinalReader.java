@@ -175,7 +175,7 @@ final class FinalReader {
             if (clusters.hasFailedOver() || isDeleted(original)) {
                 continue;
             }
-            try (LogReader reader = clusters.primary().reader(ledger, true)) {
+            try (LogReader reader = restored.site().reader(ledger, true)) {
                 Map<TopicPartition, Long> found = reader.ends(restored.name()::equals);
                 failures.addAll(reader.read(found, List.of(), LogReader.TIMEOUT));
                 if (found.isEmpty() || found.size() != restored.ends().size()) {

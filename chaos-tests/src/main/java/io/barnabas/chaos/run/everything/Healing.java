@@ -218,11 +218,14 @@ final class Healing {
         }
     }
 
-    /** Claims the directory in the bucket. The other writer was this cluster, before a recovery or the return of old disks. */
+    /** Claims the directory in the bucket. Without a clone, the other writer was this cluster before it lost metadata. */
     private void takeOver() throws InterruptedException {
         Terminal.Result result = site.terminal().run(TAKE_OVER + " --yes", Terminal.Wait.LONG);
         if (result.exit() != 0 && result.output().contains("--uploads")) {
-            site.terminal().run(TAKE_OVER + " --yes --uploads keep", Terminal.Wait.LONG);
+            site.terminal()
+                    .run(
+                            TAKE_OVER + " --yes --uploads " + (site.bucket().hasClone() ? "discard" : "keep"),
+                            Terminal.Wait.LONG);
         }
     }
 

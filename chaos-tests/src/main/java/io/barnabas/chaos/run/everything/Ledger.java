@@ -14,6 +14,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 
@@ -39,10 +41,21 @@ final class Ledger extends FactRecorder {
     /**
      * A topic that a restore has reported as restored.
      *
+     * @param site the cluster that has the topic
      * @param ends the end offsets in its report, by the partitions of the original
      * @param uploaded the keys that were only in the bucket before the restore, and that it must therefore include
      */
-    record Restored(String name, String original, Map<TopicPartition, Long> ends, Set<String> uploaded) {}
+    record Restored(Site site, String name, String original, Map<TopicPartition, Long> ends, Set<String> uploaded) {
+        static Restored of(Site site, String name, String original, String report, Set<String> uploaded) {
+            Map<TopicPartition, Long> ends = Pattern.compile("(?m)^" + name + " +(\\d+) +\\d+ +(\\d+)")
+                    .matcher(report)
+                    .results()
+                    .collect(Collectors.toMap(
+                            row -> new TopicPartition(original, Integer.parseInt(row.group(1))),
+                            row -> Long.parseLong(row.group(2))));
+            return new Restored(site, name, original, ends, uploaded);
+        }
+    }
 
     Ledger(Recorder recorder) {
         super(recorder);

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.IntConsumer;
 
 /** The nodes' processes and the faults of their machines. It notices the nodes that end by themselves. For one thread. */
 final class Machines {
@@ -200,6 +201,14 @@ final class Machines {
     void thaw(int node) {
         frozen.remove(node);
         cluster.node(node).thaw();
+    }
+
+    /** Frees the disks of some nodes, and acts on each while none of them can write, as for a snapshot. */
+    void whileFrozen(List<Integer> nodes, IntConsumer action) {
+        nodes.forEach(this::freeDisk);
+        nodes.forEach(this::freeze);
+        nodes.forEach(action::accept);
+        nodes.forEach(this::thaw);
     }
 
     void fillDisk(int node) {

@@ -21,7 +21,6 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.common.TopicPartition;
 
 /** Runs the commands of a plan's operations, and confirms the results that they report. For one thread. */
 final class Operations {
@@ -222,16 +221,15 @@ final class Operations {
         for (Terminal.Wait wait : Terminal.Wait.USUAL.in(step.manner())) {
             Terminal.Result result = site.terminal().run(command, wait);
             if (result.exit() == 0) {
-                Map<TopicPartition, Long> ends = Pattern.compile("(?m)^" + name + " +(\\d+) +\\d+ +(\\d+)")
-                        .matcher(result.output())
-                        .results()
-                        .collect(Collectors.toMap(
-                                row -> new TopicPartition(step.topic(), Integer.parseInt(row.group(1))),
-                                row -> Long.parseLong(row.group(2))));
-                ledger.restored.add(new Ledger.Restored(name, step.topic(), ends, uploaded));
+                ledger.restored.add(Ledger.Restored.of(site, name, step.topic(), result.output(), uploaded));
                 return;
             }
         }
+    }
+
+    /** Redrives the dead letters. {@link FailingJobs#check} judges the result. */
+    void redrive(PlanStep step) throws InterruptedException {
+        succeeds(first, step, FailingJobs.REDRIVE);
     }
 
     /** Waits for the commands in the background. */

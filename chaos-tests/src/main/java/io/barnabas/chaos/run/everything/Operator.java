@@ -27,12 +27,22 @@ final class Operator {
     private final Topics topics;
     private final Operations operations;
     private final PassingClients passingClients;
+    private final OtherClusters others;
+    private final FailingJobs jobs;
     private final Site site;
     private final ChaosCluster cluster;
     private final Machines machines;
     private final Disks disks;
 
-    Operator(RandomPlan plan, Clusters clusters, Clients clients, Topics topics) {
+    Operator(
+            RandomPlan plan,
+            Clusters clusters,
+            Clients clients,
+            Topics topics,
+            OtherClusters others,
+            FailingJobs jobs) {
+        this.others = others;
+        this.jobs = jobs;
         this.clients = clients;
         this.plan = plan;
         this.clusters = clusters;
@@ -65,6 +75,7 @@ final class Operator {
             }
         }
         operations.finish();
+        others.stopClones();
     }
 
     private void carryOut(PlanStep step) throws InterruptedException {
@@ -74,6 +85,13 @@ final class Operator {
             case UNMOUNT_BUCKET -> site.bucket().unmount();
             case MOUNT_BUCKET -> site.bucket().mount();
             case HANG_DISK, SLOW_DISK, READ_ONLY_DISK -> new LastingFault(clusters, step).inject();
+            case COPY_DISK -> machines.whileFrozen(step.nodes(), node -> disks.takeCopy(node, SNAPSHOT));
+            case START_CLONE -> others.startClone();
+            case STOP_CLONE -> others.stopClones();
+            case SHARE_BUCKET -> others.shareBucket();
+            case RESTORE_CLUSTER -> others.restoreCluster(step.manner());
+            case REJECT_JOBS -> jobs.add(step.value().equals("large"));
+            case REDRIVE -> operations.redrive(step);
             case JOIN -> machines.join();
             case MOVE -> operations.move(step);
             case SET_REPLICAS -> operations.setReplicas(step);
@@ -156,12 +174,6 @@ final class Operator {
                 machines.startOnEmptyDisk(node);
             }
             case RETURN_DISK -> restore(node, REAL_DISK);
-            case COPY_DISK -> {
-                machines.freeDisk(node);
-                machines.freeze(node);
-                disks.takeCopy(node, SNAPSHOT);
-                machines.thaw(node);
-            }
             case RESTORE_COPY -> {
                 clusters.ledger().expectLoss();
                 if (restore(node, SNAPSHOT)) {

@@ -23,13 +23,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 
 /** Runs one plan on new clusters, and judges it. */
 public final class PlanRun {
 
     private static final int DISK_MB = 512;
-    private static final int STANDBY_DISK_MB = 1024;
+    private static final int SINGLE_DISK_MB = 1024;
     private static final Duration GROWTH = Duration.ofSeconds(90);
 
     /** The nodes live too briefly, and share too few processors, to gain from the optimizing compiler or a parallel collector. */
@@ -100,20 +101,16 @@ public final class PlanRun {
                 return;
             }
         }
-        ChaosCluster.Options second = new ChaosCluster.Options(
-                home,
-                directory.resolve(Standby.NAME),
-                1,
-                0,
-                true,
-                STANDBY_DISK_MB,
-                settings,
-                Optional.empty(),
-                _ -> QUICK_START);
+        ChaosCluster.Options second = singleNode(directory.resolve(Standby.NAME));
         try (ClusterPair pair = ClusterPair.start(first, second, Duration.ZERO, _ -> {})) {
             grow(pair.first());
             runOn(Clusters.of(pair, directory, recorder, tell));
         }
+    }
+
+    private ChaosCluster.Options singleNode(Path directory) {
+        return new ChaosCluster.Options(
+                home, directory, 1, 0, true, SINGLE_DISK_MB, settings, Optional.empty(), _ -> QUICK_START);
     }
 
     private ChaosCluster.Options firstCluster(Path directory) {
@@ -157,10 +154,13 @@ public final class PlanRun {
     private void runOn(Clusters clusters) throws IOException, InterruptedException {
         Ledger ledger = clusters.ledger();
 
-        try (Clients clients = new Clients(plan, clusters)) {
+        OtherClusters others = new OtherClusters(plan, clusters, this::singleNode);
+        try (others;
+                Clients clients = new Clients(plan, clusters)) {
+            FailingJobs jobs = new FailingJobs(clusters);
             Topics topics = new Topics(plan, clusters, clients);
             topics.prepare();
-            new Operator(plan, clusters, clients, topics).run();
+            new Operator(plan, clusters, clients, topics, others, jobs).run();
             if (clusters.heal(topics)) {
                 if (clusters.hasFailedOver()) {
                     clients.restartAll();
@@ -168,6 +168,7 @@ public final class PlanRun {
                 ledger.endExcuses(Excuse.Kind.FAILOVER, Excuse.Kind.CHOSEN_RECOVERY, Excuse.Kind.ADVISED_RECOVERY);
                 topics.resolveDeletions();
                 new FinalReader(plan, clusters, topics).read(clients);
+                jobs.check();
             }
             clients.stop(Clients.Role.values());
             topics.noteExpiry();
@@ -180,6 +181,10 @@ public final class PlanRun {
         ledger.note(clusters.countCopies());
         ledger.note(new Fact.Checkpoint());
         clusters.all().forEach(site -> ledger.note(site.machines().unexplainedEnds()));
-        Inspections.finish(clusters.all().stream().map(Site::cluster).toList(), ledger.unresolved, ledger.recorder());
+        Inspections.finish(
+                Stream.concat(clusters.all().stream().map(Site::cluster), others.all().stream())
+                        .toList(),
+                ledger.unresolved,
+                ledger.recorder());
     }
 }

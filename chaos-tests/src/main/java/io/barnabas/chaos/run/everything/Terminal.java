@@ -90,6 +90,14 @@ final class Terminal {
         return run(command, cluster.commandLine(words(command, "--bootstrap-server", cluster.address(node))), wait);
     }
 
+    /** As {@link #runAt}, on that node's machine. */
+    Result runInside(int node, String command) throws InterruptedException {
+        return run(
+                command,
+                cluster.commandLineOn(node, words(command, "--bootstrap-server", cluster.address(node))),
+                Wait.USUAL);
+    }
+
     /** Runs a command in a manner, and returns whether its last run exited with 0. */
     boolean succeeds(String command, PlanStep.Manner manner) throws InterruptedException {
         boolean hasSucceeded = false;

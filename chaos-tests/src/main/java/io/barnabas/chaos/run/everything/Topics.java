@@ -1,5 +1,6 @@
 package io.barnabas.chaos.run.everything;
 
+import io.barnabas.chaos.rules.everything.Action;
 import io.barnabas.chaos.rules.everything.Aging;
 import io.barnabas.chaos.rules.everything.PlanStep;
 import io.barnabas.chaos.rules.everything.PlanTopic;
@@ -88,6 +89,9 @@ final class Topics {
                 insist(clusters.first(), admin -> create(topic, admin));
             }
         }
+        if (plan.has(Action.REJECT_JOBS)) {
+            insist(clusters.first(), FailingJobs::create);
+        }
         clients.start();
         if (!plan.topicsWith(PlanTopic.Feature.LATE).isEmpty()) {
             Thread.sleep(HEAD_START);
@@ -117,8 +121,7 @@ final class Topics {
 
     private void configure(Site site, Admin admin) throws InterruptedException, ExecutionException {
         if (!plan.topicsWith(PlanTopic.Feature.TIERING).isEmpty()) {
-            Map<String, String> storage =
-                    new TreeMap<>(Map.of("storage.url", site.bucket().url(), "storage.backup.interval.ms", "1000"));
+            Map<String, String> storage = new TreeMap<>(site.bucket().settings());
             storage.putAll(plan.aging().storageSettings());
             set(admin, ConfigResource.Type.BROKER, "", storage);
         }
@@ -176,7 +179,7 @@ final class Topics {
         }
     }
 
-    private static boolean creates(NewTopic topic, Admin admin) throws InterruptedException, ExecutionException {
+    static boolean creates(NewTopic topic, Admin admin) throws InterruptedException, ExecutionException {
         try {
             admin.createTopics(List.of(topic)).all().get();
             return true;
@@ -188,7 +191,7 @@ final class Topics {
         }
     }
 
-    private static void set(Admin admin, ConfigResource.Type type, String name, Map<String, String> settings)
+    static void set(Admin admin, ConfigResource.Type type, String name, Map<String, String> settings)
             throws InterruptedException, ExecutionException {
         List<AlterConfigOp> changes = settings.entrySet().stream()
                 .map(setting -> new AlterConfigOp(

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -95,6 +96,15 @@ public final class LogReader implements AutoCloseable {
      * @return a sentence for each partition whose end was not reached
      */
     public List<String> read(Map<TopicPartition, Long> ends, List<Write> expected, Duration timeout) {
+        return read(ends, expected, timeout, _ -> {});
+    }
+
+    /** As {@link #read(Map, List, Duration)}, with an action on each record. */
+    public List<String> read(
+            Map<TopicPartition, Long> ends,
+            List<Write> expected,
+            Duration timeout,
+            Consumer<ConsumerRecord<String, byte[]>> action) {
         if (ends.isEmpty()) {
             return List.of();
         }
@@ -104,6 +114,7 @@ public final class LogReader implements AutoCloseable {
         long deadlineNs = System.nanoTime() + timeout.toNanos();
         while (!(unfinished.isEmpty() && expected.stream().allMatch(this::has)) && System.nanoTime() - deadlineNs < 0) {
             for (ConsumerRecord<String, byte[]> record : consumer.poll(POLL)) {
+                action.accept(record);
                 long number = recorder.numberOf(record);
                 numbers.add(number);
                 entries.add(new LogContent.Entry(
