@@ -10,16 +10,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.utils.Utils;
 
 /**
  * The objects by which an owner's writes can be undone. Before its first change of {@code KEY} during a hold, the owner copies
- * the object to {@code earlier/HOLD/KEY}. An empty copy means that there was none. Every method may be repeated.
+ * the object to {@code earlier/HOLD/KEY.undo}. An empty copy means that there was none. Every method may be repeated.
  */
 final class UndoRecords {
 
     private static final String DIRECTORY = "earlier/";
+    private static final String SUFFIX = ".undo";
     private static final byte[] ABSENT = {};
 
     private final ObjectStore objects;
@@ -41,7 +43,16 @@ final class UndoRecords {
     }
 
     private static String keyOf(long hold, String key) {
-        return DIRECTORY + hold + "/" + key;
+        return DIRECTORY + hold + "/" + key + (key.isEmpty() || key.endsWith("/") ? "" : SUFFIX);
+    }
+
+    /** Lists the records and directories of a hold under their original names. */
+    private List<ObjectStore.Listed> list(long hold, String directory) throws IOException {
+        return objects.list(keyOf(hold, directory)).stream()
+                .filter(listed -> listed.name().endsWith("/") || listed.name().endsWith(SUFFIX))
+                .map(listed -> new ObjectStore.Listed(
+                        listed.name().replaceFirst(Pattern.quote(SUFFIX) + "$", ""), listed.size()))
+                .toList();
     }
 
     void beforeWrite(List<Long> holds, String key) throws IOException {
@@ -70,7 +81,7 @@ final class UndoRecords {
 
     /** Returns the keys of a directory's objects that were created during a hold. */
     Set<String> createdIn(long hold, String directory) throws IOException {
-        return objects.list(keyOf(hold, directory)).stream()
+        return list(hold, directory).stream()
                 .filter(earlier -> earlier.size() == 0)
                 .map(earlier -> directory + earlier.name())
                 .collect(Collectors.toSet());
@@ -86,7 +97,7 @@ final class UndoRecords {
     private void undo(long hold, String directory, long newest, Guard guard) throws IOException {
         Map<String, Long> present = StoredContent.sizesIn(objects, directory);
         Map<String, Long> savedBefore = StoredContent.sizesIn(objects, keyOf(newest, directory));
-        for (ObjectStore.Listed earlier : objects.list(keyOf(hold, directory))) {
+        for (ObjectStore.Listed earlier : list(hold, directory)) {
             String key = directory + earlier.name();
             guard.check();
             if (key.endsWith("/")) {
