@@ -239,7 +239,7 @@ class GoldenMetadataTest {
                         new MetadataCommand.SetDelegationTokenExpiry("id", "User:anna", 5, -1),
                         new MetadataCommand.RemoveExpiredDelegationTokens(5),
                         new MetadataCommand.ReportTieredLog(ID, 1, 4, "20261225-3fa9c2d1.0", 600, true),
-                        new MetadataCommand.ReplaceStorageClaim("old", "new"),
+                        new MetadataCommand.ReplaceStorageClaim("old", "new", Optional.of(5L)),
                         new MetadataCommand.ChangeQuotas(List.of(
                                 new MetadataCommand.QuotaChange(PAYER, "request_percentage", Optional.of(1.5)))),
                         new MetadataCommand.SetReplicationFactors(Map.of(ID, 3)),

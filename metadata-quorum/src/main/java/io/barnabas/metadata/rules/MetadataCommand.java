@@ -184,10 +184,21 @@ public sealed interface MetadataCommand {
             @Tag(2) Map<String, String> set,
             @Tag(3) List<String> unset) implements MetadataCommand {}
 
-    /** Replaces the claim to the remote storage, if it is still the expected one. */
+    /**
+     * Replaces the claim to the remote storage, if it is still the expected one.
+     *
+     * @param historySeed random, if the cluster is an old copy. It then begins a history that continues after the uploads
+     */
     @Tag(130)
     record ReplaceStorageClaim(
-            @Tag(1) String expected, @Tag(2) String claim) implements MetadataCommand {}
+            @Tag(1) String expected,
+            @Tag(2) String claim,
+            @Tag(3) Optional<Long> historySeed) implements MetadataCommand {
+
+        public ReplaceStorageClaim(String expected, String claim) {
+            this(expected, claim, Optional.empty());
+        }
+    }
 
     /** Reports elected leaders of partitions; a report with an epoch not above the known one is ignored. */
     @Tag(11)

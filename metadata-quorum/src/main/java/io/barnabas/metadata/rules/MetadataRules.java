@@ -67,7 +67,7 @@ public final class MetadataRules {
                 TieredLogRules.afterRecovery(ReassignmentRules.recover(image, recover, index), recover);
             case MetadataCommand.ContinuePartitions chosen -> ContinuationRules.apply(image, chosen, index);
             case MetadataCommand.ReportTieredLog report -> TieredLogRules.report(image, report);
-            case MetadataCommand.ReplaceStorageClaim replace -> TieredLogRules.replaceClaim(image, replace);
+            case MetadataCommand.ReplaceStorageClaim replace -> TieredLogRules.replaceClaim(image, replace, index);
             case MetadataCommand.ChangeMembers change -> MembershipRules.change(image, change, index);
             case MetadataCommand.RenewReplica renew -> MembershipRules.renew(image, renew, index);
             case MetadataCommand.RenewCoordinators renew -> renewCoordinators(image, renew, index);

@@ -85,10 +85,25 @@ final class TieredLogRules {
     }
 
     /** A repeated command succeeds. */
-    static Outcome replaceClaim(MetadataImage image, MetadataCommand.ReplaceStorageClaim replace) {
+    static Outcome replaceClaim(MetadataImage image, MetadataCommand.ReplaceStorageClaim replace, long index) {
         String present = StoredClaim.of(image);
-        return present.equals(replace.expected()) || present.equals(replace.claim())
-                ? new Outcome.Changed(StoredClaim.with(image, replace.claim()), new CommandReply.Done())
-                : new Outcome.Refused(Refusal.INVALID_REQUEST, StoredClaim.CHANGED);
+        if (present.equals(replace.claim())) {
+            return new Outcome.Changed(image, new CommandReply.Done());
+        } else if (!present.equals(replace.expected())) {
+            return new Outcome.Refused(Refusal.INVALID_REQUEST, StoredClaim.CHANGED);
+        }
+        MetadataImage next = StoredClaim.with(image, replace.claim());
+        if (replace.historySeed().isEmpty()) {
+            return new Outcome.Changed(next, new CommandReply.Done());
+        }
+        for (TopicInfo topic : image.topics().values()) {
+            if (mayBeUploaded(topic)) {
+                for (PartitionInfo partition : topic.partitions()) {
+                    next = next.withPartition(topic.id(), needingRepair(partition));
+                }
+            }
+        }
+        return HistoryRules.apply(
+                next, new MetadataCommand.BeginHistory(replace.historySeed().get(), new HistoryCause.Restore()), index);
     }
 }

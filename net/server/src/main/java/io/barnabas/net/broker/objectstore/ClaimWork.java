@@ -97,7 +97,8 @@ final class ClaimWork {
         synchronized (ownership) {
             ownership.commit(
                     claim,
-                    claim.forking(claim.conflict().undone(), new StorageClaim.Decision(ownership.nowMs(), forkId)));
+                    claim.forking(claim.conflict().undone(), new StorageClaim.Decision(ownership.nowMs(), forkId)),
+                    claim.conflict().seesNewerUploads());
             if (!claim.conflict().id().isEmpty()) {
                 objects.delete(
                         List.of(OwnerObjection.DIRECTORY + claim.conflict().id()));

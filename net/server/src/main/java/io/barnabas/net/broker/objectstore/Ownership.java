@@ -15,6 +15,7 @@ import io.barnabas.net.broker.objectstore.rules.StorageClaim.Standing;
 import io.barnabas.net.broker.objectstore.rules.StorageClaim.State;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -158,11 +159,17 @@ final class Ownership {
 
     /** Replaces the claim, and fails if it has changed. That also stops a former leader of the quorum. */
     void commit(StorageClaim before, StorageClaim after) throws IOException {
+        commit(before, after, false);
+    }
+
+    /** @param isOldCopy whether the logs must continue after the uploads, and the ids after those that may have been used */
+    void commit(StorageClaim before, StorageClaim after, boolean isOldCopy) throws IOException {
+        Optional<Long> seed = isOldCopy ? Optional.of(new SecureRandom().nextLong()) : Optional.empty();
         MetadataImage image = image();
         if (!StorageLayout.claim(image).equals(before)) {
             throw new IOException(StoredClaim.CHANGED);
         } else if (!after.equals(before)) {
-            propose(new MetadataCommand.ReplaceStorageClaim(StoredClaim.of(image), OwnershipJson.text(after)));
+            propose(new MetadataCommand.ReplaceStorageClaim(StoredClaim.of(image), OwnershipJson.text(after), seed));
         }
     }
 

@@ -104,14 +104,15 @@ public record OwnershipOrders(ClusterStorage storage) {
                     "the owner of " + claim.storageId() + " is still running at " + found.nodes()
                             + ". If this cluster is a clone, run 'barnabas storage fork'. Otherwise stop the other cluster first");
         }
-        List<Long> undone = isForeign ? undone(claim.undoable(found), order.action()) : List.of();
+        boolean keeps = isForeign && keeps(order.action(), wasRunning);
+        List<Long> undone = isForeign && !keeps ? claim.undoable(found) : List.of();
         if (!order.dryRun()) {
             if (isForeign && undone.isEmpty()) {
                 // This cluster's settings may be older than the uploads that it takes.
                 ownership.propose(new MetadataCommand.AlterConfigs(
                         RecoveryState.RESOURCE, Map.of(DeletionHold.UNCONFIRMED, "true"), List.of()));
             }
-            ownership.commit(claim, claim.taking(found, undone));
+            ownership.commit(claim, claim.taking(found, undone), keeps);
         }
         if (!isForeign) {
             return List.of("This cluster keeps " + claim.storageId()
@@ -119,20 +120,27 @@ public record OwnershipOrders(ClusterStorage storage) {
         }
         return List.of(
                 "The cluster at " + found.nodes() + " loses the directory " + claim.storageId() + ".",
-                undone.isEmpty()
-                        ? "Its uploads stay. Nothing expires until you confirm this cluster's settings."
-                        : "All that it has uploaded since this cluster last owned the directory is set aside, and deleted in an hour.");
+                effectOnUploads(keeps, !undone.isEmpty()));
     }
 
-    private static List<Long> undone(List<Long> undoable, Action action) {
-        if (action == Action.TAKE_OVER && !undoable.isEmpty()) {
+    private static String effectOnUploads(boolean keeps, boolean isUndone) {
+        if (keeps) {
+            return "Tiered partitions are offline until they continue after its uploads. Other records that this cluster has at those offsets are set aside.";
+        }
+        return isUndone
+                ? "All that it has uploaded since this cluster last owned the directory is set aside, and deleted in an hour."
+                : "What it has deleted or compacted cannot be brought back. Its newer records stay for storage.backup.retention.ms, and their offsets are used again.";
+    }
+
+    /** Only the operator knows whether a cluster that was overtaken before its start is the original or an old copy. */
+    private static boolean keeps(Action action, boolean wasRunning) {
+        if (action == Action.TAKE_OVER && !wasRunning) {
             throw AdminException.refused(
                     "choose what happens to the other cluster's uploads: '--uploads discard' if it is a clone of this one, or '--uploads keep' if this cluster was started from old copies of its disks");
-        } else if (action == Action.TAKE_OVER_AND_DISCARD && undoable.isEmpty()) {
+        } else if (action == Action.TAKE_OVER_AND_KEEP && wasRunning) {
             throw AdminException.refused(
-                    "the other cluster's uploads cannot be discarded: this cluster is an older copy of it, or it has run for an hour without an objection. See "
-                            + StorageLayout.CLONES_PAGE);
+                    "this cluster was running when it was overtaken, so the other's uploads do not continue its logs. To keep them, first run 'barnabas storage fork' on the other cluster");
         }
-        return action == Action.TAKE_OVER_AND_DISCARD ? undoable : List.of();
+        return action == Action.TAKE_OVER_AND_KEEP;
     }
 }

@@ -57,6 +57,11 @@ public record StorageClaim(
 
         static final Conflict NONE = new Conflict("", "", false, List.of());
 
+        /** Whether the cluster was overtaken before its start, and has no view of its own manifests. */
+        public boolean seesNewerUploads() {
+            return !id.isEmpty() && !wasRunning && undone.isEmpty();
+        }
+
         Conflict undoing(List<Long> holds) {
             return new Conflict(id, ownerNodes, wasRunning, holds);
         }
