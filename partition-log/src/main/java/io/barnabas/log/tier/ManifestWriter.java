@@ -300,12 +300,14 @@ final class ManifestWriter {
                 Math.max(localStart, local.offsets().logEndOffset()));
         requireLeader();
         if (agreed < manifest.endOffset()) {
-            LOG.warn(
-                    "{}: the log was recovered without {}, which remote storage still has. To restore"
-                            + " them within storage.backup.retention.ms, run 'barnabas restore --until' with a"
-                            + " time before now",
-                    local.name(),
-                    new OffsetRange(agreed, manifest.endOffset()));
+            if (current == null) {
+                LOG.warn(
+                        "{}: the log was recovered without {}, which remote storage still has. To restore"
+                                + " them within storage.backup.retention.ms, run 'barnabas restore --until' with a"
+                                + " time before now",
+                        local.name(),
+                        new OffsetRange(agreed, manifest.endOffset()));
+            }
             return manifest.abandonedFrom(agreed, clockMs.getAsLong());
         }
         if (manifest.stamp().leaderEpoch() < epoch

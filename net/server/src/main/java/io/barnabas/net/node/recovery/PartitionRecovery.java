@@ -12,6 +12,8 @@ import io.barnabas.net.broker.PartitionEnds;
 import io.barnabas.net.broker.health.HealthCheck;
 import io.barnabas.net.broker.health.rules.Cause;
 import io.barnabas.net.broker.health.rules.PartitionHealth;
+import io.barnabas.net.broker.objectstore.StorageLayout;
+import io.barnabas.net.broker.objectstore.rules.StorageClaim;
 import io.barnabas.net.common.security.access.Access;
 import io.barnabas.net.node.recovery.rules.Loss;
 import io.barnabas.net.node.recovery.rules.PartitionChoice;
@@ -115,8 +117,12 @@ final class PartitionRecovery {
     /** Waits for the partitions, but not without limit. */
     Result await() throws InterruptedException, ExecutionException {
         List<PartitionHealth> offline = awaitLeaders();
-        List<String> failures =
-                new ArrayList<>(offline.stream().map(this::failure).toList());
+        List<String> failures = new ArrayList<>(offline.stream()
+                .map(partition -> waitsForOwnership(nameOf(partition))
+                        ? partition.topic() + ":" + partition.partition()
+                                + " stays offline while another copy of this cluster owns the remote storage. In a rehearsal, start the node and run 'barnabas storage fork'"
+                        : failure(partition))
+                .toList());
         Set<TopicPartition> online = new LinkedHashSet<>();
         for (TopicInfo topic : image().topics().values()) {
             topic.partitions()
@@ -190,6 +196,7 @@ final class PartitionRecovery {
             List<PartitionHealth> offline = health.verdict(Access.OPEN).get().unavailable();
             List<PartitionHealth> due = offline.stream()
                     .filter(partition -> offlineDirectory(nameOf(partition)).isEmpty())
+                    .filter(partition -> !waitsForOwnership(nameOf(partition)))
                     .toList();
             long copying = choices.values().stream().filter(this::isCopying).count();
             if (due.size() + copying < fewest) {
@@ -212,6 +219,15 @@ final class PartitionRecovery {
             }
             Thread.sleep(PAUSE);
         }
+    }
+
+    /** Whether a partition needs the remote storage, which another copy of the cluster owns, as in a rehearsal. */
+    private boolean waitsForOwnership(TopicPartition name) {
+        return image().topic(name.topic())
+                        .flatMap(topic -> topic.partition(name.partition()))
+                        .filter(PartitionInfo::needsRepairFromBucket)
+                        .isPresent()
+                && StorageLayout.claim(image()).state() == StorageClaim.State.OVERTAKEN;
     }
 
     private boolean isCopying(PartitionChoice choice) {
