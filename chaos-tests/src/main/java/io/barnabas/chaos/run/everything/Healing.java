@@ -47,7 +47,7 @@ final class Healing {
 
     /** Commands that change nothing, that the operator would have to complete, or that are meant for a clone. */
     private static final Pattern NO_REMEDY = Pattern.compile(
-            "(\\S+ )?(status|list|describe|export|start)\\b.*|node decommission|partition move|storage fork.*");
+            "(\\S+ )?(status|list|describe|export|start)\\b.*|node decommission|partition move|restore|storage fork.*");
 
     private final Site site;
     private final Ledger ledger;
@@ -148,6 +148,12 @@ final class Healing {
             JsonNode findings = status.json().path("findings");
             lastStatus =
                     findings.isEmpty() ? status.output().strip() : String.join(" ", findings.findValuesAsText("text"));
+            // An objection is only a warning, but it stops all deletions in the bucket.
+            if (status.exit() == 0 && findings.findValuesAsText("kind").contains("storage_objection")) {
+                takeOver();
+                Thread.sleep(PAUSE);
+                continue;
+            }
             if (status.exit() == 0) {
                 List<String> aborts = site.recoveries().abortCommands();
                 if (aborts.isEmpty()) {
