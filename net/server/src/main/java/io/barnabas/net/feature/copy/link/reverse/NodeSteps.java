@@ -39,10 +39,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -52,6 +54,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
@@ -216,6 +219,7 @@ final class NodeSteps implements ReverseSteps {
         List<PartitionTruncation> truncations = new ArrayList<>();
         Map<UUID, List<Long>> endOffsets = new HashMap<>();
         boolean storesEnds = image.has(FeatureLevels.Feature.DELETED_TOPICS);
+        Set<String> staying = withOlderRecords(points);
         for (UUID id : link.mirrors().keySet()) {
             TopicInfo topic = image.topic(id).orElseThrow();
             List<Found> found = IntStream.range(0, topic.partitions().size())
@@ -224,7 +228,8 @@ final class NodeSteps implements ReverseSteps {
             if (found.stream().noneMatch(Found::removesRecords)) {
                 continue;
             }
-            if (storesEnds) {
+            // Without end offsets, removed records never count as mirrored back, and stay set aside.
+            if (storesEnds && !staying.contains(topic.name())) {
                 endOffsets.put(id, found.stream().map(Found::endOffset).toList());
             }
             if (!TruncationRules.needsNewId(topic)) {
@@ -257,6 +262,27 @@ final class NodeSteps implements ReverseSteps {
         if (!truncations.isEmpty()) {
             Waiting.propose(broker, new LinkCommand.TruncatePartitions(link.ref(), truncations, endOffsets));
         }
+    }
+
+    /** Returns the topics from which a truncation removes records that are neither saved nor on the new primary. */
+    private Set<String> withOlderRecords(Map<TopicPartition, Found> points) throws IOException {
+        ReverseMachine machine = machine();
+        Set<String> truncated = points.entrySet().stream()
+                .filter(point -> point.getValue().removesRecords())
+                .map(point -> point.getKey().topic())
+                .collect(Collectors.toSet());
+        Set<String> topics = new HashSet<>();
+        for (Map.Entry<TopicPartition, Found> point : points.entrySet()) {
+            TopicInfo topic = topic(point.getKey());
+            long from = TruncationRules.needsNewId(topic) ? 0 : point.getValue().offset();
+            if (truncated.contains(topic.name())
+                    && !ScheduleTopics.isSchedule(topic)
+                    && from < point.getValue().endOffset()
+                    && machine.starts(point.getKey()).hasOlderRecordsFrom(from)) {
+                topics.add(topic.name());
+            }
+        }
+        return topics;
     }
 
     @Override

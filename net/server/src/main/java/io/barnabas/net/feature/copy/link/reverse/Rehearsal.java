@@ -139,7 +139,7 @@ final class Rehearsal {
                 topic -> begins(topic, LogStarts::hasOlderRecords),
                 "The new primary lacks old records that the old cluster still has. These records"
                         + " are not saved. Those that it has deleted since the failover are deleted on the old cluster too."
-                        + " Others are lost when the new primary deletes later ones, or if their partition is emptied");
+                        + " Others are deleted when the new primary deletes later ones. All stay set aside if their partition is emptied");
         note(
                 notes,
                 topic -> begins(topic, LogStarts::isTailDeleted),

@@ -14,6 +14,11 @@ public record LogStarts(long old, long primary, long fork) {
 
     /** Whether the old cluster has offsets below the fork offset that the new primary has deleted. */
     public boolean hasOlderRecords() {
-        return old < Math.min(primary, fork);
+        return hasOlderRecordsFrom(0);
+    }
+
+    /** Whether a truncation to an offset removes such offsets. */
+    public boolean hasOlderRecordsFrom(long offset) {
+        return Math.max(old, offset) < Math.min(primary, fork);
     }
 }
