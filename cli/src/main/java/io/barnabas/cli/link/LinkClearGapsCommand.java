@@ -16,6 +16,7 @@ import picocli.CommandLine.Spec;
         description = {
             "Stop reporting gaps, which are records that the source deleted before they were mirrored.",
             "The records remain missing, and the node logs still list them. New gaps are reported as usual.",
+            "If the source has returned with older metadata, the link now mirrors that metadata.",
             "A divergence, a missing start of a log and records that only the standby has stay until they are resolved, or"
                     + " until you run this command after a failover."
         },

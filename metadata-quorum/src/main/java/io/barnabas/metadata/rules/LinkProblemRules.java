@@ -72,7 +72,7 @@ final class LinkProblemRules {
                                         !link.ownsTopics() || !gap.cause().isRechecked()));
             }
         }
-        return done(image.withLink(cleared));
+        return done(image.withLink(cleared.withItems(List.of(), List.of(Link.SOURCE_REVERTED))));
     }
 
     private static Outcome tooEarly() {

@@ -86,6 +86,8 @@ public final class FeatureLevels {
         NETWORK_PROBES(9, "detection of failed routes between nodes"),
         /** A leader stores when it last compared the replicas of its partition. */
         COMPARISON_TIMES(10, "comparisons of replicas that are not repeated after each restart"),
+        /** Topics store their {@link GivenUpOffsets}, and links the position of their source's metadata. */
+        SOURCE_LOSSES(10, "standbys that keep what their source has lost"),
         /** The manifest of a tiered partition keeps its older segments in separate objects. */
         MANIFEST_PAGES(10, "manifests in pages"),
         /** Only the cluster that renews the owner object of a directory in the remote storage changes anything there. */

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.pcollections.HashTreePMap;
 import org.pcollections.PMap;
 import org.pcollections.TreePSet;
@@ -38,6 +39,12 @@ public record Link(
 
     /** The prefix of the {@link #items} that stand for the committed offsets of a group. */
     public static final String GROUP_OFFSETS = "group-offsets:";
+
+    /** The prefix of the item with the last known position of the source's metadata. */
+    public static final String SOURCE_POSITION = "source-position:";
+
+    /** The item that replaces that position when the source has gone back, until an operator clears the gaps. */
+    public static final String SOURCE_REVERTED = SOURCE_POSITION + "reverted";
 
     public Link {
         mirrors = persistent(mirrors);
@@ -99,6 +106,11 @@ public record Link(
     /** Whether only this link may write to its mirror topics, which is so until the failover. */
     public boolean ownsTopics() {
         return state != State.FAILED_OVER;
+    }
+
+    /** Returns the items that another cluster may take over. */
+    public Set<String> broughtItems() {
+        return items.stream().filter(key -> !key.startsWith(SOURCE_POSITION)).collect(Collectors.toSet());
     }
 
     /** Whether the link has brought the committed offsets of a group. */

@@ -41,6 +41,7 @@ import io.barnabas.net.feature.copy.link.message.LinkSpec;
 import io.barnabas.net.feature.copy.link.message.LinkView;
 import io.barnabas.net.feature.copy.link.message.ReverseMessages;
 import io.barnabas.net.feature.copy.link.message.SourceProbe;
+import io.barnabas.net.feature.copy.link.message.SourceState;
 import io.barnabas.net.feature.copy.link.status.rules.LinkStatus;
 import io.barnabas.net.feature.copy.link.status.rules.NodeLinkReport;
 import io.barnabas.net.feature.find.rules.FindQuestion;
@@ -323,6 +324,10 @@ public final class AdminApis {
             PER_TOPIC,
             ANY_NODE,
             new ReportEnvelopes.IntactTopics());
+
+    /** Asks a link's source for its state. Apache Kafka and earlier releases answer without it. */
+    public static final AdminApi<SourceState.Question, Optional<SourceState>> SOURCE_STATE = row(
+            "source state", carrier(METADATA, 12, 10_340, "links"), PER_TOPIC, ANY_NODE, new ReportEnvelopes.Source());
 
     /** Asks a link's source whether its settings await confirmation after a recovery of the quorum. */
     public static final AdminApi<Nothing, Boolean> UNCONFIRMED_RECOVERY = row(

@@ -5,6 +5,7 @@ import io.barnabas.metadata.rules.codec.RecordCodec;
 import io.barnabas.net.admin.message.Nothing;
 import io.barnabas.net.broker.health.rules.Verdict;
 import io.barnabas.net.feature.balance.rules.NodeLoad;
+import io.barnabas.net.feature.copy.link.message.SourceState;
 import io.barnabas.net.feature.copy.link.status.rules.NodeLinkReport;
 import java.util.List;
 import java.util.Objects;
@@ -17,7 +18,7 @@ import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.protocol.Errors;
 
-/** The formats of the requests for a report. None has a place for a refusal. */
+/** The formats of the requests for a report. None has a place for the reason of a refusal. */
 final class ReportEnvelopes {
 
     private ReportEnvelopes() {}
@@ -142,6 +143,43 @@ final class ReportEnvelopes {
         @Override
         public Optional<Set<String>> readAnswer(Field from) {
             return from.text().map(names -> names.lines().collect(Collectors.toSet()));
+        }
+
+        @Override
+        public boolean extendsResponse() {
+            return true;
+        }
+    }
+
+    /** JSON in both directions. A refusal is an empty field, since a missing one means that the source has no such state. */
+    static final class Source implements Envelope<SourceState.Question, Optional<SourceState>> {
+
+        @Override
+        public void writeRequest(SourceState.Question question, Field to) {
+            to.putJson(question);
+        }
+
+        @Override
+        public SourceState.Question readRequest(Field from) {
+            return from.json(SourceState.Question.class).orElseThrow(Field::unreadable);
+        }
+
+        @Override
+        public void writeAnswer(Optional<SourceState> answer, Field to) {
+            answer.ifPresent(to::putJson);
+        }
+
+        @Override
+        public void writeRefusal(AdminException refusal, Field request, Field to) {
+            to.put("");
+        }
+
+        @Override
+        public Optional<Optional<SourceState>> readAnswer(Field from) {
+            if (from.text().filter(String::isEmpty).isPresent()) {
+                throw AdminException.unavailable("the source cannot read its metadata");
+            }
+            return Optional.of(from.json(SourceState.class));
         }
 
         @Override

@@ -8,6 +8,7 @@ import io.barnabas.metadata.rules.access.AccessRule;
 import io.barnabas.metadata.rules.access.QuotaEntity;
 import io.barnabas.metadata.rules.image.ConfigResource;
 import io.barnabas.metadata.rules.image.FeatureLevels;
+import io.barnabas.metadata.rules.image.GivenUpOffsets;
 import io.barnabas.metadata.rules.image.GroupShards;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.PartitionInfo;
@@ -191,7 +192,7 @@ final class BackupWriter {
                         .mapToInt(partition -> partition.replicas().size())
                         .min()
                         .orElse(1),
-                without(topic.configs(), StorageLayout.GENERATION),
+                without(GivenUpOffsets.removedFrom(topic.configs()), StorageLayout.GENERATION),
                 StorageLayout.directoryOf(image, topic).orElse(""),
                 ends);
     }

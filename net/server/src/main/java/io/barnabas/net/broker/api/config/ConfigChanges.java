@@ -6,6 +6,7 @@ import io.barnabas.metadata.rules.group.GroupOverrides;
 import io.barnabas.metadata.rules.image.ConfigResource;
 import io.barnabas.metadata.rules.image.DeletionHold;
 import io.barnabas.metadata.rules.image.FeatureLevels;
+import io.barnabas.metadata.rules.image.GivenUpOffsets;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.NodeOverrides;
@@ -15,6 +16,7 @@ import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.Causes;
 import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.PartitionEnds;
 import io.barnabas.net.broker.api.Proposals;
 import io.barnabas.net.broker.api.topic.ScheduleSettings;
 import io.barnabas.net.broker.api.topic.TopicReadiness;
@@ -42,6 +44,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource.Type;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
@@ -174,16 +177,34 @@ final class ConfigChanges {
                     .or(() -> StorageLayout.validationError(image, topic.configs(), after))
                     .or(() -> ScheduleSettings.validationError(image, access, topic.name(), alter.set()))
                     .map(validationError -> done(Errors.INVALID_CONFIG, validationError))
-                    .orElseGet(() -> propose(
-                            new MetadataCommand.AlterConfigs(
-                                    new ConfigResource.Topic(topic.name()),
-                                    StorageLayout.withGeneration(alter.set(), image, topic.configs(), after),
-                                    known(alter.unset(), TopicConfigs.all())),
-                            validateOnly))
+                    .orElseGet(() -> withGivenUpOffsets(
+                                    topic, StorageLayout.withGeneration(alter.set(), image, topic.configs(), after))
+                            .thenCompose(set -> propose(
+                                    new MetadataCommand.AlterConfigs(
+                                            new ConfigResource.Topic(topic.name()),
+                                            set,
+                                            known(alter.unset(), TopicConfigs.all())),
+                                    validateOnly)))
                     .thenCompose(result ->
                             result.equals(Result.DONE) && !validateOnly && TopicConfigs.DELAY_ENABLE.in(alter.set())
                                     ? awaitSchedule(topic.name()).thenApply(_ -> result)
                                     : CompletableFuture.completedFuture(result));
+        });
+    }
+
+    /** A new generation gives up the uploaded records. Replicas begin at different offsets, so the end is the bound. */
+    private CompletableFuture<Map<String, String>> withGivenUpOffsets(TopicInfo topic, Map<String, String> set) {
+        if (!set.containsKey(StorageLayout.GENERATION)) {
+            return CompletableFuture.completedFuture(set);
+        }
+        List<TopicPartition> partitions = topic.partitions().stream()
+                .map(one -> new TopicPartition(topic.name(), one.partition()))
+                .toList();
+        return new PartitionEnds(broker).atLeaders(partitions).thenApply(ends -> {
+            Map<String, String> all = new HashMap<>(set);
+            partitions.forEach(id -> all.putAll(GivenUpOffsets.raising(
+                    broker.quorum().image(), topic, id.partition(), ends.getOrDefault(id, Long.MAX_VALUE))));
+            return all;
         });
     }
 

@@ -1,8 +1,13 @@
 package io.barnabas.net.broker.api.record;
 
 import io.barnabas.log.PartitionReplica;
+import io.barnabas.log.RemoteStatus;
 import io.barnabas.log.TrimOutcome;
+import io.barnabas.metadata.rules.CommandResult;
+import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.access.Operation;
+import io.barnabas.metadata.rules.image.ConfigResource;
+import io.barnabas.metadata.rules.image.GivenUpOffsets;
 import io.barnabas.metadata.rules.image.MirrorGap;
 import io.barnabas.metadata.rules.image.ScheduleTopics;
 import io.barnabas.metadata.rules.image.TopicInfo;
@@ -99,10 +104,38 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
                 yield CompletableFuture.completedFuture(null);
             }
             case Partitions.Lookup.Led led ->
-                trim(led.replica(), offset)
+                storeLoss(led, offset)
+                        .thenCompose(isStored ->
+                                isStored ? trim(led.replica(), offset) : CompletableFuture.completedFuture(null))
                         .completeOnTimeout(null, Math.max(timeoutMs, LEAST_TIMEOUT_MS), TimeUnit.MILLISECONDS)
                         .thenAccept(outcome -> fill(answer, outcome));
         };
+    }
+
+    /**
+     * Stores the {@link GivenUpOffsets} before a partition with unreadable objects is trimmed, so that a standby keeps its
+     * records. Returns whether the trim may go on.
+     */
+    private CompletableFuture<Boolean> storeLoss(Partitions.Lookup.Led led, long offset) {
+        PartitionReplica replica = led.replica();
+        boolean isLoss = replica.remoteStatus()
+                .filter(remote -> remote.cause() == RemoteStatus.Cause.MISSING_SEGMENTS
+                        || remote.readFailure().isPresent())
+                .isPresent();
+        long end = replica.offsets().highWatermark();
+        Map<String, String> set = isLoss && offset <= end
+                ? GivenUpOffsets.raising(
+                        broker.quorum().image(),
+                        led.topic(),
+                        replica.partition(),
+                        offset == PartitionReplica.HIGH_WATERMARK ? end : offset)
+                : Map.of();
+        return set.isEmpty()
+                ? CompletableFuture.completedFuture(true)
+                : broker.quorum()
+                        .propose(new MetadataCommand.AlterConfigs(
+                                new ConfigResource.Topic(led.topic().name()), set, List.of()))
+                        .handle((result, _) -> result instanceof CommandResult.Accepted);
     }
 
     /** Only its link trims a mirror topic, except for the records that it keeps although the source no longer has them. */

@@ -58,7 +58,7 @@ public final class DescribeUserScramCredentialsHandler
     private static List<BroughtItems> broughtFrom(MetadataImage image, String clusterId) {
         return image.links().all().stream()
                 .filter(link -> link.source().clusterId().equals(clusterId))
-                .map(link -> new BroughtItems(link.id().toString(), !link.ownsTopics(), link.items()))
+                .map(link -> new BroughtItems(link.id().toString(), !link.ownsTopics(), link.broughtItems()))
                 .toList();
     }
 

@@ -21,7 +21,6 @@ import io.barnabas.net.feature.copy.link.message.LinkRequest;
 import io.barnabas.net.feature.copy.link.message.LinkView;
 import io.barnabas.net.feature.copy.link.report.LinkReporters;
 import io.barnabas.net.feature.copy.link.reverse.ReverseRequests;
-import io.barnabas.net.feature.copy.link.status.IntactTopics;
 import io.barnabas.net.feature.copy.link.status.LinkSurvey;
 import io.barnabas.net.feature.copy.link.status.NodeLinkReports;
 import io.barnabas.net.feature.copy.link.status.rules.LinkStatus;
@@ -131,8 +130,9 @@ public final class LinkFeature implements Feature {
         admin.serve(
                 AdminApis.NODE_LINK_REPORT,
                 (_, id) -> CompletableFuture.completedFuture(NodeLinkReports.of(broker, reporters, id)));
-        MetadataBarrier barrier = new MetadataBarrier(broker.quorum());
-        admin.serve(AdminApis.INTACT_TOPICS, (_, topics) -> IntactTopics.answer(broker, barrier, topics));
+        SourceAnswers answers = new SourceAnswers(broker, new MetadataBarrier(broker.quorum()));
+        admin.serve(AdminApis.INTACT_TOPICS, (_, topics) -> answers.intact(topics));
+        admin.serve(AdminApis.SOURCE_STATE, (context, question) -> answers.state(context.access(), question));
         admin.serve(
                 AdminApis.UNCONFIRMED_RECOVERY,
                 (_, _) -> CompletableFuture.completedFuture(

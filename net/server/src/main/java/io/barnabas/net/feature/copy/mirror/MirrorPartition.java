@@ -125,7 +125,7 @@ public final class MirrorPartition {
     }
 
     /**
-     * The offset below which the source is known to have deleted its records on purpose, or below which none was copied. A start
+     * The offset below which the source was seen deleting its records, or below which none was copied. A start
      * offset that rose between two attempts does not count: the source may have restarted without its oldest segments.
      */
     public synchronized long deletedBelow() {

@@ -4,14 +4,16 @@ import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.rules.LogConfig;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.MirrorGap.Cause;
+import io.barnabas.net.feature.copy.link.message.SourceState;
 import io.barnabas.net.feature.copy.link.source.SourceClients;
-import io.barnabas.net.feature.copy.link.status.IntactTopics;
+import io.barnabas.net.feature.copy.link.source.SourceQuestions;
 import io.barnabas.net.feature.copy.mirror.MirrorPartition;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -28,8 +30,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Compares the log start offsets of mirror partitions with those of the source.
  *
- * <p>Records that only the mirror has are deleted if the source was seen deleting them, or if it says that it never recovered
- * the topic. Records that only the source has are a gap, unless they are past the
+ * <p>Records that only the mirror has are deleted if the source was seen deleting them and has not given them up as
+ * lost, or if it says that the topic never lost records. Records that only the source has are a gap, unless they are past the
  * topic's retention: the clusters delete whole segments, which end at different offsets.
  *
  * <p>Belongs to the thread of {@link LinkFetchers}, except {@link #isPending}. It never waits for the source.
@@ -61,10 +63,20 @@ final class StartOffsets {
     }
 
     /** The start offsets of a partition in both clusters. */
-    private record Starts(LocalCopy copy, State state, long start, long sourceStart) {
+    private record Starts(LocalCopy copy, State state, long start, long sourceStart, long deletedBelow) {
 
         TopicPartition id() {
             return copy.partition().id();
+        }
+
+        void confirm(Optional<SourceState> source, Set<String> intactTopics) {
+            state.asked = sourceStart;
+            if (intactTopics.contains(id().topic()) && !hasOriginals()) {
+                state.confirmed = sourceStart;
+            } else if (deletedBelow
+                    > source.map(known -> known.givenUpBelow(id())).orElse(0L)) {
+                state.confirmed = Math.max(state.confirmed, deletedBelow);
+            }
         }
 
         /** Whether the copy begins with records that its source may never have had. */
@@ -110,7 +122,8 @@ final class StartOffsets {
                         gaps.copy(),
                         states.computeIfAbsent(gaps.copy(), _ -> new State()),
                         gaps.copy().replica().offsets().logStartOffset(),
-                        progress.sourceStart());
+                        progress.sourceStart(),
+                        gaps.copy().partition().deletedBelow());
                 if (mayTrim
                         && keepsRecords(gaps, starts, progress.end())
                         && (isRepeated || starts.state().asked < starts.sourceStart())) {
@@ -136,8 +149,10 @@ final class StartOffsets {
             gaps.resolve(Cause.KEPT_START);
             return false;
         }
-        long safe = Math.min(
-                target, Math.max(state.confirmed, gaps.copy().partition().deletedBelow()));
+        long unquestioned = gaps.copy().isSchedule()
+                ? starts.deletedBelow()
+                : gaps.copy().partition().emptyBelow();
+        long safe = Math.min(target, Math.max(state.confirmed, unquestioned));
         trims.trim(gaps.copy(), safe);
         if (safe < target && state.asked >= target) {
             gaps.record(Cause.KEPT_START, Math.max(safe, starts.start()), target);
@@ -179,23 +194,28 @@ final class StartOffsets {
 
     /** Never fails. A question without an answer is repeated later. */
     private CompletableFuture<Runnable> ask(List<Starts> longer, List<Starts> shorter) {
-        CompletableFuture<Set<String>> intact = longer.isEmpty()
-                ? CompletableFuture.completedFuture(Set.of())
-                : IntactTopics.among(
-                        longer.stream().map(one -> one.id().topic()).collect(Collectors.toSet()), link);
+
         CompletableFuture<Set<TopicPartition>> lacking = shorter.isEmpty()
                 ? CompletableFuture.completedFuture(Set.of())
                 : CompletableFuture.supplyAsync(() -> lackingUnexpiredRecords(shorter), Thread::startVirtualThread)
                         .exceptionally(_ -> Set.of());
-        return intact.thenCombine(lacking, (topics, partitions) -> () -> {
-            for (Starts one : longer) {
-                one.state().asked = one.sourceStart();
-                if (topics.contains(one.id().topic()) && !one.hasOriginals()) {
-                    one.state().confirmed = one.sourceStart();
-                }
-            }
+        return confirmDeletions(longer).thenCombine(lacking, (confirmations, partitions) -> () -> {
+            confirmations.run();
             shorter.forEach(one -> one.state().missingBelow = partitions.contains(one.id()) ? one.start() : 0);
         });
+    }
+
+    private CompletableFuture<Runnable> confirmDeletions(List<Starts> longer) {
+        if (longer.isEmpty()) {
+            return CompletableFuture.completedFuture(() -> {});
+        }
+        Set<String> topics = longer.stream().map(one -> one.id().topic()).collect(Collectors.toSet());
+        CompletableFuture<Set<String>> intact = longer.stream().allMatch(one -> one.deletedBelow() >= one.sourceStart())
+                ? CompletableFuture.completedFuture(Set.of())
+                : SourceQuestions.intactAmong(topics, link);
+        CompletableFuture<Runnable> answered = SourceQuestions.stateOf(topics, link)
+                .thenCombine(intact, (source, names) -> () -> longer.forEach(one -> one.confirm(source, names)));
+        return answered.exceptionally(_ -> () -> {});
     }
 
     private Set<TopicPartition> lackingUnexpiredRecords(List<Starts> questions) {

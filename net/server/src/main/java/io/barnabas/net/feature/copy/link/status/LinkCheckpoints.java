@@ -4,6 +4,7 @@ import io.barnabas.metadata.rules.LinkCommand;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.net.broker.Broker;
+import io.barnabas.net.feature.copy.link.source.SourceQuestions;
 import io.barnabas.net.feature.copy.link.status.rules.CheckpointRule;
 import io.barnabas.net.feature.copy.link.status.rules.LinkLayout;
 import io.barnabas.net.feature.copy.link.status.rules.LinkStatus;
@@ -75,7 +76,7 @@ public final class LinkCheckpoints {
         if (complete.isEmpty()) {
             return CompletableFuture.completedFuture(null);
         }
-        return IntactTopics.among(complete.keySet(), link)
+        return SourceQuestions.intactAmong(complete.keySet(), link)
                 .thenApply(intact -> complete.entrySet().stream()
                         .filter(topic -> intact.contains(topic.getKey()))
                         .map(Map.Entry::getValue)

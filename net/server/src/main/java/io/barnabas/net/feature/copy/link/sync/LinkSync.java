@@ -96,6 +96,7 @@ final class LinkSync {
     private final Standby standby;
     private final TopicTask topicTask;
     private final OffsetGate gate;
+    private final SourceHistory history;
     private final SourceUsers users = new SourceUsers();
     private final RunningTask topics;
     private final RunningTask offsets;
@@ -110,6 +111,7 @@ final class LinkSync {
     LinkSync(Broker broker, Link link) {
         this.link = link;
         this.standby = new Standby(broker, link.ref());
+        this.history = new SourceHistory(standby);
         this.topicTask = new TopicTask(standby, link);
         this.gate = new OffsetGate(standby, topicTask);
         this.topics = start(broker, "topics", OFTEN, isRequested -> run(Part.TOPICS, isRequested, topicTask::run));
@@ -154,6 +156,7 @@ final class LinkSync {
                     begunNs,
                     round.another(guard(Part.GROUP_SETTINGS)),
                     own -> new GroupSettingsTask(standby, echoed, own).run());
+            history.check(round.sourceNode());
         } catch (RuntimeException e) {
             List.of(Part.USERS, Part.ACLS, Part.QUOTAS, Part.GROUP_SETTINGS).forEach(task -> fail(task, e));
         }
@@ -180,7 +183,7 @@ final class LinkSync {
     }
 
     private DeletionGuard guard(Part task) {
-        return guards.computeIfAbsent(task, _ -> new DeletionGuard(standby));
+        return guards.computeIfAbsent(task, _ -> new DeletionGuard(standby, history));
     }
 
     private KnownProblems known(Part task) {
@@ -313,6 +316,7 @@ final class LinkSync {
                             atNs -> ages.put(task.subject, Math.max(0, TimeUnit.NANOSECONDS.toMillis(nowNs - atNs))));
             problems.addAll(state.problems());
         });
+        history.problem().ifPresent(problems::add);
         return new SyncReport(ages, problems.stream().distinct().toList());
     }
 

@@ -283,7 +283,7 @@ final class MirrorTopics implements TopicDestination {
                         standby.ref(),
                         topic.id(),
                         0,
-                        StorageLayout.withGeneration(after, standby.image(), before, after),
+                        after,
                         before.keySet().stream()
                                 .filter(key -> !after.containsKey(key))
                                 .toList()));
@@ -296,8 +296,6 @@ final class MirrorTopics implements TopicDestination {
         Map<String, String> after = new HashMap<>(before);
         applyAccepted(changes, after);
         Map<String, String> node = nodeSettings();
-        return SourceEvidence.keepsLess(TopicConfigs.resolve(before, node), TopicConfigs.resolve(after, node))
-                || (TopicConfigs.REMOTE_STORAGE_ENABLE.in(before, node)
-                        && !TopicConfigs.REMOTE_STORAGE_ENABLE.in(after, node));
+        return SourceEvidence.keepsLess(TopicConfigs.resolve(before, node), TopicConfigs.resolve(after, node));
     }
 }

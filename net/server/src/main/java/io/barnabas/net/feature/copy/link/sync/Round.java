@@ -83,12 +83,17 @@ record Round(
                         "Resolve the problems of the partitions or confirm the source's settings, or fail over if the source has lost data.");
     }
 
-    /** Returns an {@link ItemPlan} without the changes to existing items that the guard holds back. */
+    /** Returns an {@link ItemPlan} without the changes that the guard holds back. */
     <V> ItemPlan plan(
             String noun, Map<String, V> theirs, Map<String, V> here, Set<String> owned, Set<String> untouched) {
         Set<String> changed = ItemPlan.of(theirs, here, owned, untouched).changed();
-        changed.retainAll(here.keySet());
+        Set<String> added = new HashSet<>(changed);
+        added.removeAll(here.keySet());
+        changed.removeAll(added);
         Set<String> kept = new HashSet<>(held(changed));
+        if (!added.isEmpty() && guard.holdsAdditions(sourceNode)) {
+            kept.addAll(added);
+        }
         kept.forEach(name -> reportHeld(noun, name));
         kept.addAll(untouched);
         return ItemPlan.of(theirs, here, owned, kept);

@@ -22,6 +22,7 @@ public record CopySettings(SortedMap<String, Value> wanted, SortedMap<String, Ig
 
     private static final String MIN_ISR = "min.insync.replicas";
     private static final String FOLLOWS = "follows";
+    private static final String TIERED = "remote.storage.enable";
     private static final String INTERNAL_SEGMENT_BYTES = "internal.segment.bytes";
 
     /** Kafka before 3.6 has one limit for timestamps in the past and in the future. */
@@ -84,7 +85,17 @@ public record CopySettings(SortedMap<String, Value> wanted, SortedMap<String, Ig
                             reason -> settings.ignored.put(key, new Ignored(value.text(), reason)),
                             () -> settings.wanted.put(key, value));
         });
+        if (isTiered(copy) && !isTiered(original)) {
+            settings.wanted.remove(TIERED);
+            settings.ignored.put(
+                    TIERED, new Ignored("false", "it would delete the uploaded records, which may be the last copy"));
+        }
         return settings;
+    }
+
+    private static boolean isTiered(Map<String, Value> settings) {
+        Value value = settings.get(TIERED);
+        return value != null && Boolean.parseBoolean(value.text().strip());
     }
 
     /** Kafka 3.6 to 3.9 have both kinds of limit, and use the old one while the new one has its default. */
@@ -129,6 +140,9 @@ public record CopySettings(SortedMap<String, Value> wanted, SortedMap<String, Ig
                 changes.put(key, Optional.empty());
             }
         });
+        if (isTiered(copy)) {
+            changes.remove(TIERED);
+        }
         return changes;
     }
 }

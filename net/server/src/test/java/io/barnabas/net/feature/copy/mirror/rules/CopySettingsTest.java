@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barnabas.net.common.config.TopicConfigs;
 import io.barnabas.net.feature.copy.mirror.rules.CopySettings.Value;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -107,5 +108,14 @@ class CopySettingsTest {
 
         assertThat(changes(Map.of("min.insync.replicas", inherited("1")))).isEmpty();
         assertThat(changes(Map.of("min.insync.replicas", own("1")))).hasSize(1);
+    }
+
+    @Test
+    void aCopyStaysTiered() {
+        copy.put("remote.storage.enable", own("true"));
+        for (Value disabled : List.of(own("false"), inherited("false"))) {
+            assertThat(changes(Map.of("remote.storage.enable", disabled, "remote.log.delete.on.disable", own("true"))))
+                    .doesNotContainKey("remote.storage.enable");
+        }
     }
 }

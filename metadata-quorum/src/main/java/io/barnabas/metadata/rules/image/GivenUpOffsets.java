@@ -1,0 +1,41 @@
+package io.barnabas.metadata.rules.image;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * The offsets below which an operator has accepted a loss of records. A log start offset up to there is no request to delete
+ * other copies of them. They are stored among a topic's settings, under keys that clients can neither see nor change.
+ */
+public final class GivenUpOffsets {
+
+    private static final String PREFIX = "given.up.below.";
+
+    private GivenUpOffsets() {}
+
+    /** Returns the offsets by partition number. */
+    public static Map<Integer, Long> of(TopicInfo topic) {
+        return topic.configs().entrySet().stream()
+                .filter(entry -> entry.getKey().startsWith(PREFIX))
+                .collect(Collectors.toMap(
+                        entry -> Integer.valueOf(entry.getKey().substring(PREFIX.length())),
+                        entry -> Long.valueOf(entry.getValue())));
+    }
+
+    /** Returns the settings that raise a partition's offset; none if it is that high, or cannot be stored at this level. */
+    public static Map<String, String> raising(MetadataImage image, TopicInfo topic, int partition, long offset) {
+        String key = PREFIX + partition;
+        return image.has(FeatureLevels.Feature.SOURCE_LOSSES)
+                        && offset > Long.parseLong(topic.configs().getOrDefault(key, "0"))
+                ? Map.of(key, Long.toString(offset))
+                : Map.of();
+    }
+
+    /** Returns a topic's settings without the offsets. */
+    public static Map<String, String> removedFrom(Map<String, String> configs) {
+        Map<String, String> rest = new HashMap<>(configs);
+        rest.keySet().removeIf(key -> key.startsWith(PREFIX));
+        return rest;
+    }
+}
