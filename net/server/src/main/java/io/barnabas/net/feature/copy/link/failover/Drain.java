@@ -11,17 +11,20 @@ import io.barnabas.net.feature.copy.link.failover.rules.DrainProgress;
 import io.barnabas.net.feature.copy.link.failover.rules.DrainRule;
 import io.barnabas.net.feature.copy.link.failover.rules.FailoverReport;
 import io.barnabas.net.feature.copy.link.failover.rules.FailoverRule;
+import io.barnabas.net.feature.copy.link.failover.rules.IdleWatch;
 import io.barnabas.net.feature.copy.link.report.SyncReport;
 import io.barnabas.net.feature.copy.link.status.rules.LinkStatus;
 import io.barnabas.net.feature.copy.link.status.rules.LinkWords;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
@@ -54,11 +57,12 @@ final class Drain {
     private final Link original;
     private final SourceTopics source;
     private final DrainSession session;
+    private final IdleWatch idle;
     private final Supplier<CompletableFuture<SyncReport>> synchronizer;
     private @Nullable Proposal proposal;
 
     /** What was known when the failover was proposed, which may take effect although its answer is lost. */
-    private record Proposal(LinkStatus status, List<String> notes) {}
+    private record Proposal(LinkStatus status, List<String> losses, List<String> notes) {}
 
     Drain(
             Broker broker,
@@ -72,6 +76,7 @@ final class Drain {
         this.original = link;
         this.source = source;
         this.session = session;
+        this.idle = new IdleWatch(session.order().timeoutMs());
         this.synchronizer = synchronizer;
     }
 
@@ -129,7 +134,9 @@ final class Drain {
         }
         return wasDrained
                 ? report(
-                        link, new Proposal(failover.lastCheckpoint(link), List.of("The link had already failed over.")))
+                        link,
+                        new Proposal(
+                                failover.lastCheckpoint(link), List.of(), List.of("The link had already failed over.")))
                 : failover.repeated(link);
     }
 
@@ -172,13 +179,15 @@ final class Drain {
             session.say("the source changed during the comparison; comparing again");
             return;
         }
+        List<String> allNotes = new ArrayList<>(notes.get());
+        List<String> losses = new ArrayList<>();
+        new DrainedQueues(broker, source, new ComparedStandby(broker), session).copy(ends, losses, allNotes);
         Map<TopicPartition, Long> starts = Failover.starts(failover.findLeaders(link));
         LinkStatus status = checkedStatus(link);
         if (!source.isRefusedEverywhere(closing.closed())
                 || !source.ends(partitions, closing.closed()).equals(ends)) {
             return;
         }
-        List<String> allNotes = new ArrayList<>(notes.get());
         allNotes.addAll(openTopics(closing));
         if (!closing.closed().isEmpty()) {
             allNotes.add(
@@ -186,7 +195,7 @@ final class Drain {
         }
         allNotes.addAll(failover.settleReversal(link, status));
         session.awaitCommand();
-        proposal = new Proposal(status, allNotes);
+        proposal = new Proposal(status, losses, allNotes);
         failover.commit(link, starts, ends);
     }
 
@@ -299,7 +308,7 @@ final class Drain {
     private static List<String> openTopics(SourceTopics.Closing closing) {
         return closing.open().entrySet().stream()
                 .map(open -> "The source cannot reject writes to " + Words.some(open.getValue()) + ", because "
-                        + open.getKey() + ", so a drain waits until these topics receive no writes for one second.")
+                        + open.getKey() + ", so a drain waits until these topics are idle.")
                 .toList();
     }
 
@@ -307,20 +316,32 @@ final class Drain {
     private Map<TopicPartition, Long> copyTheRest(
             Link link, List<TopicPartition> partitions, SourceTopics.Closing closing) {
         Map<TopicPartition, Long> ends = source.ends(partitions, closing.closed());
+        busy(ends, closing);
+        String awaited = "writes to the source to stop";
         while (true) {
             long startNs = System.nanoTime();
             awaitRecords(link, ends, "Copying the remaining records");
-            session.step("writes to the source to stop");
+            session.step(awaited);
             while (System.nanoTime() - startNs < QUIET.toNanos()) {
                 session.pause(Duration.ofMillis(50));
             }
             Map<TopicPartition, Long> later = source.ends(partitions, closing.closed());
-            if (later.equals(ends)) {
+            List<String> busy = busy(later, closing);
+            if (later.equals(ends) && busy.isEmpty()) {
                 return ends;
             }
-            session.waitingFor("writes to the source to stop");
+            awaited = busy.isEmpty()
+                    ? "writes to the source to stop"
+                    : "writes to the source to stop, in topics that it cannot close: " + Words.some(busy);
+            session.waitingFor(awaited);
             ends = later;
         }
+    }
+
+    private List<String> busy(Map<TopicPartition, Long> ends, SourceTopics.Closing closing) {
+        Map<TopicPartition, Long> open = new HashMap<>(ends);
+        open.keySet().removeIf(id -> closing.closed().contains(id.topic()));
+        return idle.busy(open, TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
     }
 
     private FailoverReport report(Link link, Proposal proposed) {
@@ -332,7 +353,7 @@ final class Drain {
             // The report then says that late records cannot be ruled out.
             sourceEnds = Map.of();
         }
-        return Failover.logged(rule.drained(sourceEnds, proposed.notes()));
+        return Failover.logged(rule.drained(sourceEnds, proposed.losses(), proposed.notes()));
     }
 
     private List<String> topics(Link link) {

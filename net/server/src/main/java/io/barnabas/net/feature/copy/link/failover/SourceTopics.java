@@ -1,15 +1,21 @@
 package io.barnabas.net.feature.copy.link.failover;
 
+import io.barnabas.metadata.rules.group.GroupRecord.ShareProgress;
 import io.barnabas.metadata.rules.image.Link;
+import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.admin.report.ReplicaCondition;
 import io.barnabas.net.common.config.DrainMark;
+import io.barnabas.net.common.config.Follows;
+import io.barnabas.net.common.config.RestoreMark;
 import io.barnabas.net.common.kafkaclient.KafkaConnection;
 import io.barnabas.net.feature.copy.compare.ClusterAccess;
 import io.barnabas.net.feature.copy.compare.ClusterException;
 import io.barnabas.net.feature.copy.compare.ClusterReader;
 import io.barnabas.net.feature.copy.compare.ConfiguredCluster;
+import io.barnabas.net.feature.copy.link.message.SourceState;
 import io.barnabas.net.feature.copy.link.source.SourceClients;
+import io.barnabas.net.feature.copy.link.source.SourceQuestions;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -107,6 +113,10 @@ final class SourceTopics implements AutoCloseable {
             String value = values.getOrDefault(topic, Optional.empty()).orElse(null);
             if (value == null) {
                 leaveOpen(closing, topic, "the source is not a Barnabas cluster, or does not return their settings");
+            } else if (Follows.parse(value) instanceof RestoreMark restore) {
+                throw AdminException.refused("the restore of topic '" + topic
+                        + "' at the source is unfinished, so the topic may lack records. " + restore.advice()
+                        + ", or delete the topic in both clusters");
             } else if (value.isEmpty()) {
                 writable.add(topic);
             } else if (value.equals(mark)) {
@@ -248,6 +258,15 @@ final class SourceTopics implements AutoCloseable {
                                                         new TopicPartition(topic.name(), replica.partitionIndex()),
                                                         (_, committed) -> Math.max(committed, end.offset())))))));
         return ends;
+    }
+
+    /** Returns the progress of a share group; empty if the source shows only start offsets. */
+    Optional<List<ShareProgress>> progress(String group) {
+        Node node = cluster.get(admin.describeCluster().nodes()).stream()
+                .findFirst()
+                .orElseThrow(() -> AdminException.unavailable("the source has no live broker"));
+        return SourceQuestions.ask(link, node, AdminApis.SOURCE_STATE, new SourceState.Question(List.of(), group))
+                .map(SourceState::queue);
     }
 
     /** Returns the offsets below which all transactions have ended. */

@@ -86,7 +86,7 @@ public record FailoverRule(
      *
      * @param sourceEnds the source's ends after the failover; one is missing when the source did not answer
      */
-    public FailoverReport drained(Map<TopicPartition, Long> sourceEnds, List<String> notes) {
+    public FailoverReport drained(Map<TopicPartition, Long> sourceEnds, List<String> queueLosses, List<String> notes) {
         List<Partition> rows = partitions.stream()
                 .sorted(ORDER)
                 .map(id -> row(id, sourceEnds.get(id), null, Outcome.DRAINED))
@@ -97,6 +97,7 @@ public record FailoverRule(
             losses.add(missingRecords(rows));
         }
         problems(true).forEach(losses::add);
+        losses.addAll(queueLosses);
         return new FailoverReport(
                 before.name(),
                 before.source(),

@@ -82,12 +82,15 @@ class FailoverRuleTest {
         FailoverRule rule =
                 new FailoverRule(status(0L), List.of(), List.of(FIRST, SECOND), Map.of(FIRST, 9L, SECOND, 4L), OPEN);
 
-        assertThat(rule.drained(Map.of(FIRST, 9L, SECOND, 4L), List.of()).losses())
+        assertThat(rule.drained(Map.of(FIRST, 9L, SECOND, 4L), List.of(), List.of())
+                        .losses())
                 .isEmpty();
-        assertThat(rule.drained(Map.of(FIRST, 9L, SECOND, 5L), List.of()).missingOffsets())
+        assertThat(rule.drained(Map.of(FIRST, 9L, SECOND, 5L), List.of(), List.of())
+                        .missingOffsets())
                 .isOne();
-        assertThat(rule.drained(Map.of(FIRST, 9L), List.of()).missingOffsets()).isNull();
-        assertThat(rule.drained(Map.of(), List.of()).losses())
+        assertThat(rule.drained(Map.of(FIRST, 9L), List.of(), List.of()).missingOffsets())
+                .isNull();
+        assertThat(rule.drained(Map.of(), List.of(), List.of()).losses())
                 .singleElement()
                 .asString()
                 .contains("unknown");
@@ -99,7 +102,8 @@ class FailoverRuleTest {
         FailoverRule rule = new FailoverRule(gap, List.of(), List.of(FIRST), Map.of(FIRST, 9L), OPEN);
 
         assertThat(DrainRule.refusal(gap)).isEmpty();
-        assertThat(rule.drained(Map.of(FIRST, 9L), List.of()).losses()).containsExactly("Trouble. Affected: orders:0.");
+        assertThat(rule.drained(Map.of(FIRST, 9L), List.of(), List.of()).losses())
+                .containsExactly("Trouble. Affected: orders:0.");
         assertThat(rule.report(Outcome.FAILED_OVER, false, List.of()).losses())
                 .contains("Trouble. Affected: orders:0.");
         assertThat(DrainRule.refusal(withProblem(Kind.OPEN_TRANSACTION))).isEmpty();

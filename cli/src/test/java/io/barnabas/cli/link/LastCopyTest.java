@@ -1,0 +1,190 @@
+package io.barnabas.cli.link;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.consumer.AcknowledgeType;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AclBindingFilter;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.utils.Utils;
+import org.awaitility.core.ThrowingRunnable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.util.DefaultLocale;
+
+/** Cases in which one of two linked clusters has something that the other lacks. Each has a link and a topic of its own. */
+@Timeout(value = 5, unit = TimeUnit.MINUTES)
+@Tag("cluster")
+@DefaultLocale("en")
+class LastCopyTest {
+
+    @TempDir
+    static Path bucket;
+
+    @RegisterExtension
+    static final TestCluster SOURCE = new TestCluster(1);
+
+    @RegisterExtension
+    static final TestCluster STANDBY = new TestCluster(1);
+
+    @Test
+    void theStandbyKeepsWhatTheSourceGivesUp() throws Exception {
+        Path objects = Files.createDirectory(bucket.resolve("source"));
+        SOURCE.succeed("config set nodes storage.backup.interval.ms=1000 storage.url=" + objects);
+        STANDBY.succeed("config set nodes storage.url=" + Files.createDirectory(bucket.resolve("standby")));
+        TopicPartition clicks = mirrored("clicks", " --config remote.storage.enable=true --config segment.ms=1");
+        SOURCE.succeed("config set topic:clicks local.retention.ms=1 --yes");
+        eventually(() -> assertThat(SOURCE.admin()
+                        .listOffsets(Map.of(clicks, OffsetSpec.earliestLocal()))
+                        .partitionResult(clicks)
+                        .get()
+                        .offset())
+                .isEqualTo(5));
+        try (Stream<Path> files = Files.walk(objects)) {
+            for (Path file : files.filter(one -> one.toString().matches(".*/clicks/.*/0/\\d[^/]*"))
+                    .toList()) {
+                Files.delete(file);
+            }
+        }
+        Map<String, Object> settings = Map.of("bootstrap.servers", SOURCE.bootstrap());
+        try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+            consumer.assign(List.of(clicks));
+            consumer.seek(clicks, 0);
+            eventually(() -> {
+                consumer.poll(Duration.ofMillis(200));
+                assertThat(SOURCE.run("status").out()).contains("partition trim clicks:0");
+            });
+        }
+
+        SOURCE.succeed("partition trim clicks:0 --before 2 --yes");
+        awaitStatus("clicks", "keeps until they expire: offsets 0 to 1");
+        SOURCE.succeed("config set topic:clicks remote.storage.enable=false remote.log.delete.on.disable=true --yes");
+        awaitStatus("clicks", "keeps until they expire: offsets 0 to 4");
+        assertThat(STANDBY.read(clicks)).hasSize(5);
+
+        SOURCE.write(clicks, 5, 7);
+        eventually(() -> assertThat(STANDBY.read(clicks)).hasSize(7));
+        SOURCE.succeed("partition trim clicks:0 --before 6 --yes");
+        eventually(() -> assertThat(STANDBY.read(clicks)).containsExactly("6=6"));
+        STANDBY.succeed("link delete clicks --yes");
+    }
+
+    @Test
+    void olderMetadataIsMirroredOnlyWhenTheOperatorAcceptsIt() throws Exception {
+        mirrored("rights", "");
+        SOURCE.succeed("acl add revoked read topic:rights");
+        SOURCE.stop();
+        Path data = SOURCE.files().nodes().getFirst().home().resolve("data");
+        Path copy = data.resolveSibling("copy");
+        try (Stream<Path> files = Files.walk(data)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, copy.resolve(data.relativize(file)));
+            }
+        }
+        SOURCE.start();
+        SOURCE.admin().deleteAcls(List.of(AclBindingFilter.ANY)).all().get();
+        SOURCE.succeed("acl add anna read topic:rights");
+        eventually(
+                () -> assertThat(STANDBY.succeed("acl list")).contains("anna").doesNotContain("revoked"));
+
+        SOURCE.stop();
+        STANDBY.stop();
+        Utils.delete(data.toFile());
+        Files.move(copy, data);
+        SOURCE.start();
+        STANDBY.start();
+        awaitStatus("rights", "has returned with older metadata", "These ACLs were deleted");
+        assertThat(STANDBY.succeed("acl list")).contains("anna").doesNotContain("revoked");
+
+        STANDBY.succeed("link clear-gaps rights");
+        eventually(() ->
+                assertThat(STANDBY.succeed("acl list")).contains("revoked").doesNotContain("anna"));
+        STANDBY.succeed("link delete rights --yes");
+    }
+
+    @Test
+    void aDrainNeedsFinishedRestoresAndRepeatsNoFinishedJobs() throws Exception {
+        TopicPartition jobs = mirrored("jobs", "");
+        SOURCE.succeed("config set topic:jobs follows=restore:storage/jobs --yes");
+        assertThat(STANDBY.fail("link failover jobs --drain"))
+                .contains("restore of topic 'jobs' at the source is unfinished");
+        SOURCE.succeed("config unset topic:jobs follows --yes");
+        SOURCE.succeed("config set group:workers share.auto.offset.reset=earliest");
+        work(SOURCE, "4");
+
+        assertThat(STANDBY.succeed("link failover jobs --drain")).contains("Nothing is lost");
+
+        STANDBY.write(jobs, 5, 6);
+        assertThat(work(STANDBY, "5")).containsOnly("1", "5");
+    }
+
+    /** Accepts all jobs up to the last one except job 1, and returns those that were delivered. */
+    private static List<String> work(TestCluster cluster, String last) {
+        List<String> delivered = new ArrayList<>();
+        Map<String, Object> settings = Map.of(
+                "bootstrap.servers",
+                cluster.bootstrap(),
+                "group.id",
+                "workers",
+                "share.acknowledgement.mode",
+                "explicit");
+        try (var worker = new KafkaShareConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+            worker.subscribe(List.of("jobs"));
+            while (!delivered.contains(last)) {
+                worker.poll(Duration.ofMillis(100)).forEach(job -> {
+                    delivered.add(job.value());
+                    worker.acknowledge(job, job.offset() == 1 ? AcknowledgeType.RELEASE : AcknowledgeType.ACCEPT);
+                });
+            }
+            worker.commitSync();
+        }
+        return delivered;
+    }
+
+    @Test
+    void aReverseLeavesRecordsSetAsideThatTheNewPrimaryLacks() throws Exception {
+        TopicPartition stock = mirrored("stock", " --config cleanup.policy=compact,delete");
+        STANDBY.succeed("link failover stock --yes");
+        SOURCE.write(stock, 5, 6);
+        STANDBY.succeed("partition trim stock:0 --before 3 --yes");
+
+        STANDBY.succeed("link reverse stock --yes");
+
+        eventually(() -> assertThat(SOURCE.read(stock)).hasSize(2));
+        SOURCE.succeed("link delete stock --yes");
+        eventually(() -> SOURCE.succeed("set-aside restore stock --as earlier"));
+        assertThat(SOURCE.read(new TopicPartition("earlier", 0))).hasSize(6);
+    }
+
+    private static TopicPartition mirrored(String topic, String options) throws Exception {
+        TopicPartition partition = new TopicPartition(topic, 0);
+        SOURCE.succeed("topic create " + topic + " --partitions 1" + options);
+        SOURCE.write(partition, 0, 5);
+        STANDBY.succeed("link create " + topic + " --topic " + topic + " --from " + SOURCE.bootstrap());
+        eventually(() -> assertThat(STANDBY.read(partition)).hasSize(5));
+        return partition;
+    }
+
+    private static void awaitStatus(String link, String... texts) {
+        eventually(() -> assertThat(STANDBY.run("link status " + link).out()).contains(texts));
+    }
+
+    private static void eventually(ThrowingRunnable check) {
+        await().atMost(Duration.ofMinutes(1)).ignoreExceptions().untilAsserted(check);
+    }
+}
