@@ -28,13 +28,18 @@ record DryRun(Plan plan, Request request, Optional<Target> target, Notes notes) 
      * the target of its own restore, and this is how its backup is watched.
      */
     static DryRun of(Plan plan, Request request, Optional<Target> answered, Notes notes) {
-        if (request.isWholeCluster()
-                && answered.filter(cluster -> isOriginal(cluster, plan)).isPresent()) {
+        if (isOnOriginal(plan, answered)) {
             notes.add("only the backup was checked, because the cluster at "
                     + answered.get().cluster().bootstrap() + " wrote it; a real restore requires an empty cluster");
             return new DryRun(plan, request, Optional.empty(), notes);
         }
         return new DryRun(plan, request, answered, notes);
+    }
+
+    /** Whether a whole cluster's backup is checked against the cluster that wrote it. */
+    static boolean isOnOriginal(Plan plan, Optional<Target> answered) {
+        return plan.cluster().isPresent()
+                && answered.filter(cluster -> isOriginal(cluster, plan)).isPresent();
     }
 
     private static boolean isOriginal(Target cluster, Plan plan) {
@@ -52,7 +57,7 @@ record DryRun(Plan plan, Request request, Optional<Target> target, Notes notes) 
         if (notes.failures().size() > failures) {
             notes.progress("--backup-only checks the backup without contacting a cluster");
         }
-        RetentionWarnings.warn(plan.topics(), plan::setting, notes);
+        RestoredRetention.extensions(plan.topics(), request, plan::setting, notes);
         Comparison schemas = readsRecords ? readRecords() : new Comparison(List.of());
         Set<String> groups = new HashSet<>();
         plan.positions().forEachPage(plan.topics(), page -> page.forEach(group -> groups.add(group.id())));

@@ -1,12 +1,15 @@
 package io.barnabas.cli.restore;
 
+import io.barnabas.cli.follow.Copies;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.net.feature.copy.compare.rules.Comparison;
 import io.barnabas.net.feature.copy.compare.rules.Difference;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.apache.kafka.common.config.TopicConfig;
 
 /** The steps that carry a plan out. Each may be repeated, so a run that was stopped goes on when it is started again. */
 final class Restoration {
@@ -38,7 +41,9 @@ final class Restoration {
         SourceRecords source = new SourceRecords();
         try (RecordCopy records = new RecordCopy(target, topics::requireSame, notes)) {
             Verification verification = new Verification(plan.topics(), plan.positions(), target, source, notes);
-            RetentionWarnings.warn(unfinished, verification::setting, notes);
+            RestoredRetention.extensions(unfinished, request, verification::setting, notes)
+                    .forEach((name, ms) -> target.set(
+                            Copies.resource(name), Map.of(TopicConfig.RETENTION_MS_CONFIG, ms.toString()), false));
             long begunNs = System.nanoTime();
             long bytes = records.copy(
                     Plan.partitionsOf(unfinished),

@@ -12,6 +12,7 @@ import io.barnabas.net.Causes;
 import io.barnabas.net.broker.objectstore.StorageUrl;
 import io.barnabas.net.common.config.TopicConfigs;
 import io.barnabas.net.feature.backup.read.BackupStore;
+import io.barnabas.net.feature.backup.read.StoredCluster;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.LinkedHashMap;
@@ -97,7 +98,7 @@ public final class RestoreCommand implements Runnable {
     @Option(
             names = "--backup-only",
             description = "With --dry-run: do not contact a cluster. Use this option to check the backup of a"
-                    + " running cluster.")
+                    + " running cluster. Without --until, a stale backup fails the check.")
     private boolean backupOnly;
 
     @Option(
@@ -111,6 +112,11 @@ public final class RestoreCommand implements Runnable {
             paramLabel = "STORAGE_ID",
             description = "The backup directory of the cluster to restore, if several clusters share the URL.")
     private @Nullable String storageId;
+
+    @Option(
+            names = "--accept-rollback",
+            description = "Use the backup even if a clone or an older copy of the cluster may have written it.")
+    private boolean acceptsRollback;
 
     @Option(
             names = "--replication-factor",
@@ -143,9 +149,18 @@ public final class RestoreCommand implements Runnable {
         Optional<Admin> admin = backupOnly || quick ? Optional.empty() : connect(notes);
         try (progress) {
             Optional<Target> target = admin.map(connected -> new Target(cluster, connected, retries, lag));
+            long listedMs = System.currentTimeMillis();
             BackupStore store = BackupStore.open(source, retries);
-            Plan plan = new Planner(SourceCluster.find(source, store, request, target, notes), request, notes)
-                    .plan(store.root(), target);
+            StoredCluster stored = SourceCluster.find(source, store, request, target, backupOnly || quick, notes);
+            SourceChecks checks = new SourceChecks(stored, request.untilMs().orElse(Long.MAX_VALUE), notes);
+            checks.noteObjections();
+            if (!acceptsRollback) {
+                checks.requireNoRollback();
+            }
+            Plan plan = new Planner(stored, request, notes).plan(store.root(), target);
+            if (dryRun && until == null && (backupOnly || quick || DryRun.isOnOriginal(plan, target))) {
+                checks.noteStale(plan.topics(), listedMs);
+            }
             Restoration.Done done = dryRun
                     ? DryRun.of(plan, request, target, notes).run(!quick)
                     : Restoration.run(plan, request, target.orElseThrow(), notes);

@@ -25,8 +25,12 @@ final class SourceCluster {
 
     private SourceCluster() {}
 
-    /** @param target empty in a dry run without a cluster */
-    static StoredCluster find(StorageUrl url, BackupStore store, Request request, Optional<Target> target, Notes notes)
+    /**
+     * @param target empty in a dry run without a cluster
+     * @param verifies whether a backup is only verified. An older directory must then not stand in for an unfinished one
+     */
+    static StoredCluster find(
+            StorageUrl url, BackupStore store, Request request, Optional<Target> target, boolean verifies, Notes notes)
             throws IOException {
         List<StoredCluster> all = store.clusters();
         if (all.isEmpty()) {
@@ -35,7 +39,9 @@ final class SourceCluster {
         }
         Optional<String> chosen = request.storageId().map(id -> id.replaceFirst("/$", ""));
         if (chosen.isEmpty()) {
-            chosen = all.size() == 1 ? Optional.of(all.getFirst().id()) : choose(store, request, target, notes);
+            chosen = all.size() == 1
+                    ? Optional.of(all.getFirst().id())
+                    : choose(store, request, target, verifies, notes);
         }
         for (StoredCluster cluster : all) {
             if (chosen.equals(Optional.of(cluster.id()))) {
@@ -57,9 +63,13 @@ final class SourceCluster {
                                 + Notes.time(cluster.backups().getLast().timeMs()));
     }
 
-    private static Optional<String> choose(BackupStore store, Request request, Optional<Target> target, Notes notes)
+    private static Optional<String> choose(
+            BackupStore store, Request request, Optional<Target> target, boolean verifies, Notes notes)
             throws IOException {
-        Optional<String> own = target.flatMap(cluster -> own(store, cluster, request));
+        Optional<StoredCluster> own = target.flatMap(Target::storageId)
+                .flatMap(id -> store.clusters().stream()
+                        .filter(cluster -> cluster.id().equals(id))
+                        .findFirst());
         List<String> names = request.newName().map(List::of).orElse(request.names());
         Set<String> resumed = target.stream()
                 .flatMap(cluster ->
@@ -74,17 +84,24 @@ final class SourceCluster {
             Optional<List<RestoreMark>> marks = request.isWholeCluster()
                     ? marksOfCluster(cluster, untilMs)
                     : marksOfTopics(cluster, request.topics(), untilMs);
-            if (marks.filter(List::isEmpty).isPresent()) {
+            if (verifies
+                    ? request.isWholeCluster() || marks.isPresent()
+                    : marks.filter(List::isEmpty).isPresent()) {
                 complete.add(cluster.id());
             }
-            marks.ifPresent(unfinished -> unfinished.forEach(mark -> originals.add(mark.storageId())));
+            if (own.equals(Optional.of(cluster))) {
+                marks.ifPresent(unfinished -> unfinished.forEach(mark -> originals.add(mark.storageId())));
+            }
         }
         Set<String> preferred = resumed.isEmpty() ? originals : resumed;
         Optional<String> chosen = ClusterChoice.of(
                 store.clusters().stream()
-                        .map(StoredCluster::id)
-                        .map(id -> new ClusterChoice.Candidate(
-                                id, own.equals(Optional.of(id)), preferred.contains(id), complete.contains(id)))
+                        .map(cluster -> new ClusterChoice.Candidate(
+                                cluster.id(),
+                                own.equals(Optional.of(cluster)),
+                                preferred.contains(cluster.id()),
+                                complete.contains(cluster.id()),
+                                own.filter(ours -> ranBeside(cluster, ours)).isPresent()))
                         .toList(),
                 request.isWholeCluster());
         chosen.ifPresent(complete::remove);
@@ -95,9 +112,9 @@ final class SourceCluster {
         return chosen;
     }
 
-    /** Returns the marks of a cluster that is itself an unfinished restore, none for another, and empty without a backup. */
+    /** Returns the marks of a cluster that is itself an unfinished restore, none for another, and empty if it has uploaded nothing. */
     private static Optional<List<RestoreMark>> marksOfCluster(StoredCluster cluster, long untilMs) throws IOException {
-        if (cluster.backups().isEmpty()) {
+        if (cluster.backups().isEmpty() && cluster.topicNames().isEmpty()) {
             return Optional.empty();
         }
         return Optional.of(cluster.backupAt(untilMs, _ -> {}).stream()
@@ -132,15 +149,10 @@ final class SourceCluster {
         return Optional.of(marks);
     }
 
-    /** Returns the newest directory with the target's cluster id. A cluster that was formatted anew may have an old id. */
-    private static Optional<String> own(BackupStore store, Target target, Request request) {
-        if (request.isWholeCluster() && target.storageUrl().isEmpty()) {
-            return Optional.empty();
-        }
-        String clusterId = target.clusterId();
-        return store.clusters().reversed().stream()
-                .filter(cluster -> cluster.clusterId().equals(clusterId))
-                .map(StoredCluster::id)
-                .findFirst();
+    /** Whether a cluster has written a backup since another got its directory, so that the other has not replaced it. */
+    private static boolean ranBeside(StoredCluster cluster, StoredCluster other) {
+        return !cluster.equals(other)
+                && !cluster.backups().isEmpty()
+                && cluster.backups().getLast().timeMs() > other.created().toEpochMilli();
     }
 }

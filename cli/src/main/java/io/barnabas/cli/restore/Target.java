@@ -1,8 +1,12 @@
 package io.barnabas.cli.restore;
 
 import io.barnabas.cli.follow.Copies;
+import io.barnabas.cli.shared.AdminApiClient;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
+import io.barnabas.net.admin.AdminApis;
+import io.barnabas.net.admin.AdminException;
+import io.barnabas.net.admin.message.Nothing;
 import io.barnabas.net.broker.objectstore.StorageUrl;
 import io.barnabas.net.common.config.DynamicKeys;
 import java.util.Collection;
@@ -44,8 +48,18 @@ record Target(ClusterClient cluster, Admin admin, Retries retries, MetadataLag l
         return things.stream().gather(Gatherers.windowFixed(PAGE)).toList();
     }
 
-    String clusterId() {
-        return ask(admin -> admin.describeCluster().clusterId());
+    /** Returns the name of the cluster's directory; empty when it has none, runs an earlier release, or does not tell this user. */
+    Optional<String> storageId() {
+        try {
+            return Optional.of(retries.call(() -> new AdminApiClient(cluster, admin)
+                    .ask(AdminApis.STORAGE_STATUS, Nothing.INSTANCE)
+                    .storageId()));
+        } catch (CommandFailedException e) {
+            if (e.getCause() instanceof AdminException refusal && !refusal.isRetriable()) {
+                return Optional.empty();
+            }
+            throw e;
+        }
     }
 
     List<Node> nodes() {

@@ -111,7 +111,14 @@ final class Verification {
         Set<Item> untrimmable = partitions(topic -> !hasPolicy(topic, TopicConfig.CLEANUP_POLICY_DELETE));
         Set<Item> registry = partitions(Plan.Topic::isRegistry);
         Set<String> openPositions = ids(isOpen).map(Description::positionIn).collect(Collectors.toSet());
+        Set<Item> extended = all.stream()
+                .filter(topic -> RestoredRetention.isExtended(topic, request))
+                .map(topic -> Item.topic(topic.name()))
+                .collect(Collectors.toSet());
         return new Comparison(differences)
+                .expecting(
+                        one -> isGreater(one, TopicConfig.RETENTION_MS_CONFIG, extended),
+                        "the restored records would have expired")
                 .expecting(
                         one -> isGreater(one, Description.START, expiring), "retention has deleted the first records")
                 .expecting(

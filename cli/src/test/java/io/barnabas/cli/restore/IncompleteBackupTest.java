@@ -6,11 +6,15 @@ import static org.awaitility.Awaitility.await;
 
 import io.barnabas.cli.Run;
 import io.barnabas.cli.follow.Copies;
+import io.barnabas.net.feature.backup.rules.BackupEntry;
+import io.barnabas.net.feature.backup.rules.BackupFormat;
+import io.barnabas.net.feature.backup.rules.BackupName;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
@@ -336,6 +340,100 @@ class IncompleteBackupTest {
         assertThat(run.err()).contains("no metadata backup describes later", "Later backups are missing");
     }
 
+    /** Removes the metadata backups, and returns the entries of the newest. */
+    private List<BackupEntry> takeMetadata() throws IOException {
+        List<BackupEntry> entries = new ArrayList<>();
+        BackupFormat.read(Files.newInputStream(objects("metadata", ".gz").getLast()), entries::add);
+        entries.removeIf(BackupEntry.Origin.class::isInstance);
+        remove(source.resolve("metadata"));
+        return entries;
+    }
+
+    private void putMetadata(long timeMs, long term, long index, List<BackupEntry> entries) throws IOException {
+        Path file =
+                Files.createDirectories(source.resolve("metadata")).resolve(new BackupName(timeMs, term, 0).toString());
+        try (BackupFormat.Writer writer = new BackupFormat.Writer(Files.newOutputStream(file), "cluster", timeMs)) {
+            writer.add(new BackupEntry.Origin(index));
+            for (BackupEntry entry : entries) {
+                writer.add(entry);
+            }
+        }
+    }
+
+    @Test
+    void aRollbackIsRefusedUnlessTheOperatorHasChosenIt() throws Exception {
+        long nowMs = System.currentTimeMillis();
+        List<BackupEntry> entries = takeMetadata();
+        // Only the beginning of a large backup is read for its index.
+        entries.add(new BackupEntry.Settings(BackupEntry.Settings.GROUP, noise(20_000), Map.of()));
+        putMetadata(nowMs - 1, 1, 50, entries);
+        putMetadata(nowMs, 2, 30, entries);
+        assertThat(dryRun("--quick").exit()).as("with an owner").isZero();
+
+        Files.delete(source.resolve("owner"));
+        Run refused = fresh.restore(store, "--topic", "in", "--as", "rolled-back");
+
+        assertThat(refused.exit()).isOne();
+        assertThat(refused.err()).contains("goes back from 50 to 30", "--until " + Notes.time(nowMs - 1));
+        assertThat(fresh.admin().listTopics().names().get()).doesNotContain("rolled-back");
+        assertThat(dryRun("--quick", "--until", Notes.time(nowMs - 1)).exit()).isZero();
+        assertThat(dryRun("--quick", "--accept-rollback").exit()).isZero();
+    }
+
+    @Test
+    void theObjectionOfARunningClusterFailsARestoreOfALaterTime() throws Exception {
+        long nowMs = System.currentTimeMillis();
+        Path objection = Files.createDirectories(source.resolve("objections")).resolve("1");
+        String json = "{\"nodes\":\"node1\",\"ownedUntilMs\":" + nowMs + ",\"wasRunning\":%s}";
+        Files.writeString(objection, json.formatted(false));
+        assertThat(dryRun().exit()).isZero();
+
+        Files.writeString(objection, json.formatted(true));
+        Run later = dryRun();
+        assertThat(later.exit()).isOne();
+        assertThat(later.err()).contains("running cluster at node1", "--until " + Notes.time(nowMs));
+        assertThat(dryRun("--until", Notes.time(nowMs)).exit()).isZero();
+
+        Files.writeString(objection, "damaged");
+        assertThat(dryRun().exit()).isOne();
+    }
+
+    @Test
+    void staleMetadataOrRecordsFailAVerification() throws Exception {
+        long nowMs = System.currentTimeMillis();
+        List<BackupEntry> entries = takeMetadata();
+        putMetadata(nowMs - Duration.ofHours(1).toMillis(), 1, 1, entries);
+        Run metadata = dryRun("--backup-only");
+        assertThat(metadata.exit()).isOne();
+        assertThat(metadata.err()).contains("is stale: its newest metadata");
+        assertThat(dryRun("--backup-only", "--until", "now").exit()).isZero();
+
+        putMetadata(nowMs, 1, 2, entries);
+        Run records = dryRun("--quick");
+        assertThat(records.exit()).isOne();
+        assertThat(records.err()).contains("the backup of out is stale");
+        assertThat(dryRun("--quick", "--topic", "in").exit()).isZero();
+    }
+
+    @Test
+    void expiredRecordsGetALongerRetentionAlsoInAResumedRun() throws Exception {
+        List<BackupEntry> entries = takeMetadata();
+        entries.replaceAll(entry -> entry instanceof BackupEntry.Settings
+                ? new BackupEntry.Settings(BackupEntry.Settings.NODES, "", Map.of("log.retention.ms", "1"))
+                : entry);
+        putMetadata(System.currentTimeMillis(), 1, 1, entries);
+
+        Run stopped =
+                fresh.refusedRestore(store, "--topic", "large", "--as", "aged", "--config", "max.message.bytes=10000");
+        Run resumed = fresh.restore(store, "--topic", "large", "--as", "aged", "--config", "max.message.bytes=100000");
+
+        assertThat(stopped.err()).contains("config set topic:aged retention.ms=1", "did not finish");
+        assertThat(resumed.exit()).as("%s", resumed).isZero();
+        assertThat(Duration.ofMillis(Long.parseLong(fresh.setting(Copies.resource("aged"), "retention.ms"))))
+                .isBetween(Duration.ofHours(24), Duration.ofHours(25));
+        assertThat(fresh.read(new TopicPartition("aged", 0))).hasSize(3);
+    }
+
     @Test
     void aClusterWithoutItsMarkerIsStillFound() throws Exception {
         Files.delete(source.resolve("cluster.json"));
@@ -369,6 +467,7 @@ class IncompleteBackupTest {
             assertThat(dryRun("--cluster", own).err()).contains("an unfinished restore", advice);
             assertThat(dryRun("--cluster", own, "--topic", "large").err()).contains(advice + " --topic large/");
             assertThat(dryRun().out()).contains("from " + source.getFileName());
+            assertThat(dryRun("--backup-only").err()).contains("several clusters");
 
             next.admin().deleteTopics(List.of("large")).all().get();
             await().atMost(Duration.ofMinutes(1))
@@ -377,6 +476,19 @@ class IncompleteBackupTest {
 
             assertThat(again.exit()).as(again.out() + again.err()).isZero();
             assertThat(next.read(LARGE)).hasSize(3);
+
+            // A newer directory with the same cluster id and the same topic.
+            next.awaitUploaded(LARGE);
+            OneNode.awaitBackup(store);
+            Path twin = Files.move(source, store.resolve("29990101-00000000"));
+            Files.writeString(
+                    twin.resolve("cluster.json"),
+                    "{\"clusterId\":\"%s\",\"created\":\"2999-01-01T00:00:00Z\"}"
+                            .formatted(
+                                    next.admin().describeCluster().clusterId().get()));
+            assertThat(next.restore(store, "--topic", "large", "--as", "own", "--dry-run")
+                            .out())
+                    .contains("from " + own);
         }
     }
 }

@@ -13,17 +13,24 @@ public final class ClusterChoice {
      * A cluster's directory.
      *
      * @param isOwn whether the cluster that is restored into writes to it
-     * @param isResumed whether unfinished copies, in that cluster or in a backup, were begun from it
+     * @param isResumed whether unfinished copies, in that cluster or in its backup, were begun from it
      * @param hasWanted whether it has the topics that were named, or else a metadata backup, and not only as an unfinished copy
+     * @param isNeighbor whether it belongs to another cluster that has used the store at the same time as that cluster
      */
-    public record Candidate(String id, boolean isOwn, boolean isResumed, boolean hasWanted) {}
+    public record Candidate(String id, boolean isOwn, boolean isResumed, boolean hasWanted, boolean isNeighbor) {}
 
     /** Returns the storage id; empty when the user has to choose. */
     public static Optional<String> of(List<Candidate> all, boolean isWholeCluster) {
         List<Candidate> left = preferring(all, Candidate::hasWanted);
         left = preferring(left, Candidate::isResumed);
         left = preferring(left, candidate -> candidate.isOwn() != isWholeCluster);
-        return left.size() == 1 ? Optional.of(left.getFirst().id()) : Optional.empty();
+        if (left.size() != 1) {
+            return Optional.empty();
+        }
+        // A neighbor's topic may have only its name in common with the one that is wanted.
+        return Optional.of(left.getFirst())
+                .filter(only -> isWholeCluster || only.isResumed() || !only.isNeighbor())
+                .map(Candidate::id);
     }
 
     private static List<Candidate> preferring(List<Candidate> candidates, Predicate<Candidate> better) {

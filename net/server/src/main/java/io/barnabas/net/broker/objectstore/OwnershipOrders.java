@@ -20,20 +20,16 @@ import java.util.Map;
 public record OwnershipOrders(ClusterStorage storage) {
 
     private Ownership ownership() {
-        Ownership ownership =
-                storage.ownership().orElseThrow(() -> AdminException.refused("this cluster has no storage.url"));
-        if (!ownership.isEnabled()) {
-            throw AdminException.refused(
-                    "directories have owners once all nodes run this release: run 'barnabas upgrade finish'");
-        }
-        return ownership;
+        return storage.ownership().orElseThrow(() -> AdminException.refused("this cluster has no storage.url"));
     }
 
+    /** Answers at any feature level, and also if the store fails, because a restore asks for the storage id. */
     public OwnershipMessages.Status status() {
         Ownership ownership = ownership();
         try {
             StorageClaim claim = ownership.claim();
-            boolean owns = claim.state() == State.OWNER
+            boolean owns = ownership.isEnabled()
+                    && claim.state() == State.OWNER
                     && ownership.isConfirmed()
                     && claim.standing(Ownership.Found.in(ownership.objects()).owner()) != Standing.FOREIGN;
             return new OwnershipMessages.Status(
@@ -42,12 +38,17 @@ public record OwnershipOrders(ClusterStorage storage) {
                     owns,
                     storage.tasks().failure().orElse(""));
         } catch (IOException e) {
-            throw AdminException.unavailable(Causes.message(e));
+            StorageClaim claim = StorageLayout.claim(ownership.image());
+            return new OwnershipMessages.Status(claim.storageId(), claim.state(), false, Causes.message(e));
         }
     }
 
     public OwnershipMessages.Effects order(OwnershipMessages.Order order) {
         Ownership ownership = ownership();
+        if (!ownership.isEnabled()) {
+            throw AdminException.refused(
+                    "directories have owners once all nodes run this release: run 'barnabas upgrade finish'");
+        }
         try {
             synchronized (ownership) {
                 ownership.propose(MetadataCommand.NOTHING);

@@ -17,6 +17,7 @@ import java.util.function.Consumer;
 public final class BackupDirectory {
 
     private static final String DIRECTORY = "metadata/";
+    private static final int BEGINNING_BYTES = 4_096;
 
     private final ObjectStore objects;
     private final SortedMap<BackupName, Long> sizes = new TreeMap<>();
@@ -64,5 +65,16 @@ public final class BackupDirectory {
             }
         }
         return Optional.empty();
+    }
+
+    /** Reads a backup's Raft index with one small request; empty if the backup has none, is unreadable or is gone. */
+    public Optional<Long> indexOf(BackupName name) throws IOException {
+        ByteString.Output bytes = ByteString.newOutput();
+        try {
+            objects.read(keyOf(name), 0, Math.min(Objects.requireNonNull(sizes.get(name)), BEGINNING_BYTES), bytes);
+        } catch (NoSuchFileException e) {
+            return Optional.empty();
+        }
+        return BackupFormat.indexIn(bytes.toByteString().newInput());
     }
 }

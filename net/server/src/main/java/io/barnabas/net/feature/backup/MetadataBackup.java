@@ -7,6 +7,7 @@ import io.barnabas.net.feature.backup.rules.BackupName;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /**
@@ -44,5 +45,14 @@ public record MetadataBackup(BackupName name, List<BackupEntry> entries, ByteStr
         } catch (IOException e) {
             throw new IllegalStateException("the same bytes were read before", e);
         }
+    }
+
+    /** The dynamic settings of all nodes. */
+    public Map<String, String> nodeSettings() {
+        return all(BackupEntry.Settings.class).stream()
+                .filter(settings -> settings.resource().equals(BackupEntry.Settings.NODES))
+                .map(BackupEntry.Settings::values)
+                .findFirst()
+                .orElse(Map.of());
     }
 }

@@ -200,11 +200,12 @@ public final class PartitionBackup implements RecordSource {
                 .sum();
     }
 
-    /** Whether retention would delete records that are older than a time. */
-    public boolean hasSegmentBefore(long timeMs) {
+    /** The timestamp by which retention judges the oldest segment; empty if no record has one. */
+    public OptionalLong oldestSegmentMs() {
         return segments()
-                .anyMatch(segment -> segment.maxTimestamp() >= 0
-                        && Math.min(segment.maxTimestamp(), untilMs.orElse(Long.MAX_VALUE)) < timeMs);
+                .filter(segment -> segment.maxTimestamp() >= 0)
+                .mapToLong(segment -> Math.min(segment.maxTimestamp(), untilMs.orElse(Long.MAX_VALUE)))
+                .min();
     }
 
     private Stream<RemoteSegment> segments() {

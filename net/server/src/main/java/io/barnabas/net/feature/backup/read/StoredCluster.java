@@ -1,9 +1,15 @@
 package io.barnabas.net.feature.backup.read;
 
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.util.ByteBufferBackedInputStream;
+import io.barnabas.log.store.ArchivedObjectException;
 import io.barnabas.log.store.ObjectStore;
 import io.barnabas.log.tier.StoredPartition;
 import io.barnabas.metadata.rules.image.TopicNames;
 import io.barnabas.net.broker.objectstore.StorageLayout;
+import io.barnabas.net.broker.objectstore.rules.OwnerObjection;
+import io.barnabas.net.broker.objectstore.rules.OwnerRecord;
 import io.barnabas.net.common.config.TopicConfigs;
 import io.barnabas.net.feature.backup.BackupDirectory;
 import io.barnabas.net.feature.backup.MetadataBackup;
@@ -11,6 +17,7 @@ import io.barnabas.net.feature.backup.rules.BackupChoice;
 import io.barnabas.net.feature.backup.rules.BackupEntry;
 import io.barnabas.net.feature.backup.rules.BackupName;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -83,6 +90,42 @@ public final class StoredCluster {
     /** The metadata backups, oldest first. */
     public List<BackupName> backups() {
         return backups.names();
+    }
+
+    /** See {@link BackupDirectory#indexOf}. An old backup in an archive storage class must not prevent a restore. For any thread. */
+    public Optional<Long> indexOf(BackupName backup) throws IOException {
+        try {
+            return backups.indexOf(backup);
+        } catch (UncheckedIOException e) {
+            if (e.getCause() instanceof ArchivedObjectException) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    /** Whether only one cluster at a time may write here, as from feature level 10 on. */
+    public boolean hasOwner() throws IOException {
+        return objects.list("").stream().anyMatch(listed -> listed.name().equals(OwnerRecord.KEY));
+    }
+
+    /** Returns the objections of the clusters that have lost this directory to another. */
+    public List<OwnerObjection> objections(Consumer<String> damaged) throws IOException {
+        ObjectMapper json = new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+        List<OwnerObjection> objections = new ArrayList<>();
+        for (ObjectStore.Listed listed : objects.list(OwnerObjection.DIRECTORY)) {
+            String key = OwnerObjection.DIRECTORY + listed.name();
+            objects.get(key).ifPresent(object -> {
+                try {
+                    objections.add(
+                            json.readValue(new ByteBufferBackedInputStream(object.bytes()), OwnerObjection.class));
+                } catch (IOException e) {
+                    damaged.accept(
+                            id + "/" + key + " is damaged, so it is unknown whether a clone has written to the backup");
+                }
+            });
+        }
+        return objections;
     }
 
     /** Returns the newest intact backup at or before a time. */

@@ -42,11 +42,6 @@ public record StoredTopic(BackupEntry.Topic entry, Optional<MetadataBackup> back
 
     /** The settings of all nodes at the time of the backup. Those in {@code node.properties} are not backed up. */
     public Map<String, String> nodeSettings() {
-        return backup.stream()
-                .flatMap(intact -> intact.all(BackupEntry.Settings.class).stream())
-                .filter(settings -> settings.resource().equals(BackupEntry.Settings.NODES))
-                .map(BackupEntry.Settings::values)
-                .findFirst()
-                .orElse(Map.of());
+        return backup.map(MetadataBackup::nodeSettings).orElse(Map.of());
     }
 }

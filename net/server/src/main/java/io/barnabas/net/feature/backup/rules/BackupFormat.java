@@ -12,6 +12,8 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -118,6 +120,19 @@ public final class BackupFormat {
             }
             throw new IOException("lines are missing");
         }
+    }
+
+    /** Reads the Raft index from the beginning of a backup, without the checksum; empty if it has none or is unreadable. */
+    public static Optional<Long> indexIn(InputStream beginning) {
+        List<BackupEntry> entries = new ArrayList<>();
+        try {
+            read(beginning, entries::add);
+        } catch (IOException cutOff) {
+            // The origin is the first entry, so the rest is not needed.
+        }
+        return !entries.isEmpty() && entries.getFirst() instanceof BackupEntry.Origin(long index)
+                ? Optional.of(index)
+                : Optional.empty();
     }
 
     private static Optional<BackupEntry> entry(JsonNode line) throws IOException {
