@@ -73,7 +73,7 @@ class RemoteCodecTest {
     void compactionsOfFeatureLevelTenAreWrittenAndRead() throws IOException {
         Manifest compacted = MANIFEST.withCompacted(SEGMENT, 8, 100).withCompacted(SEGMENT, 9, 100);
         String golden =
-                "CAEQBBgJIAcoITAMOAZAHEgUUhoIChAUGAMggKDxwrE0KAEwAjigH0A8SAFQBVoaCAoQFBgDIICg8cKxNCgFMAI4oB9APEgBUAViBAgCEAqqASAICBAJGhoIChAUGAMggKDxwrE0KAEwAjigH0A8SAFQBQAAAHPk9JgK";
+                "CAEQBBgJIAcoITAMOAZAHEgUUhoIChAUGAMggKDxwrE0KAEwAjigH0A8SAFQBVoaCAoQFBgDIICg8cKxNCgFMAI4oB9APEgBUAViBAgCEAqqASAICBAJGhoIChAUGAMggKDxwrE0KAEwAjigH0A8SAFQCAAAAHNb3NTZ";
 
         assertThat(Base64.getEncoder().encodeToString(RemoteCodec.encode(compacted)))
                 .isEqualTo(golden);

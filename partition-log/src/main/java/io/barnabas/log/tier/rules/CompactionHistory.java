@@ -1,5 +1,6 @@
 package io.barnabas.log.tier.rules;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -23,11 +24,15 @@ public record CompactionHistory(List<Period> periods) {
     /** Limits the size of the manifest. Beyond it, the oldest periods are forgotten early. */
     static final int MAX_SEGMENTS = 10_000;
 
+    /** Well below the default {@code delete.retention.ms}, after which a tombstone may be gone. */
+    static final long RECENT_MS = Duration.ofHours(2).toMillis();
+
     /** The times of a period's first and last compaction, and the segments in the order in which they were replaced. */
     public record Period(long firstMs, long lastMs, List<RemoteSegment> segments) {
 
         private Period with(List<RemoteSegment> replaced, long nowMs) {
-            Stream<RemoteSegment> added = replaced.stream().filter(segment -> !covers(segment));
+            Stream<RemoteSegment> added =
+                    replaced.stream().filter(segment -> !covers(segment)).map(segment -> segment.expiredAt(nowMs));
             return new Period(
                     firstMs,
                     Math.max(lastMs, nowMs),
@@ -61,6 +66,17 @@ public record CompactionHistory(List<Period> periods) {
             all.removeFirst();
         }
         return new CompactionHistory(List.copyOf(all));
+    }
+
+    Stream<RemoteSegment> segments() {
+        return periods.stream().flatMap(period -> period.segments().stream());
+    }
+
+    /** Returns the segments that were replaced before a recovery, or so long before the last compaction that they may have deleted keys. */
+    Stream<RemoteSegment> outdated(long recoveredMs) {
+        return segments()
+                .filter(one -> one.expiredMs()
+                        <= Math.max(recoveredMs, periods.getLast().lastMs() - RECENT_MS));
     }
 
     /** Returns the periods with a compaction after a time. */

@@ -219,19 +219,28 @@ public record Manifest(
     /** Returns this manifest with a compacted segment in place of others, which a restore can use for {@code keepMs}. */
     public Manifest withCompacted(RemoteSegment compacted, long nowMs, long keepMs) {
         // A recovery ends a period, because the same offsets have other records afterwards.
-        long closedMs = abandoned.stream()
-                .mapToLong(RemoteSegment::expiredMs)
-                .reduce(nowMs - keepMs / CompactionHistory.PERIODS, Math::max);
+        long closedMs = Math.max(recoveredMs(), nowMs - keepMs / CompactionHistory.PERIODS);
         CompactionHistory history =
                 compactions.with(between(compacted.fromOffset(), compacted.toOffset()), nowMs, closedMs);
         return new Manifest(stamp, start, endOffset, cleanedTo, segments.with(compacted), abandoned, history, epochs);
     }
 
-    /** The objects that only a restore of an earlier time may read: they have other records than the log. */
+    private long recoveredMs() {
+        return abandoned.stream().mapToLong(RemoteSegment::expiredMs).max().orElse(Long.MIN_VALUE);
+    }
+
+    /** The objects that are listed for a restore of an earlier time. */
     public Set<SegmentName> keptForRestore() {
-        return Stream.concat(
-                        abandoned.stream(),
-                        compactions.periods().stream().flatMap(period -> period.segments().stream()))
+        return abandonedAnd(compactions.segments());
+    }
+
+    /** The objects among {@link #keptForRestore} that must not stand in for a lost segment. */
+    public Set<SegmentName> unfitForRepair() {
+        return abandonedAnd(compactions.outdated(recoveredMs()));
+    }
+
+    private Set<SegmentName> abandonedAnd(Stream<RemoteSegment> others) {
+        return Stream.concat(abandoned.stream(), others)
                 .map(RemoteSegment::name)
                 .collect(Collectors.toSet());
     }
@@ -392,7 +401,7 @@ public record Manifest(
         Manifest result = this;
         for (RemoteSegment segment : older.reversed()) {
             List<RemoteSegment> displaced = result.between(segment.fromOffset(), segment.toOffset());
-            result = result.with(segment, List.of());
+            result = result.with(segment.expiredAt(0), List.of());
             for (RemoteSegment one : displaced) {
                 for (RemoteSegment rest :
                         List.of(one.within(0, segment.fromOffset()), one.within(segment.toOffset(), Long.MAX_VALUE))) {

@@ -114,12 +114,12 @@ public final class SweepRule {
 
     /** Returns the objects that fill a manifest's holes, as far as there are any. Of two, the newer one is taken. */
     public static List<Filling> fillings(Manifest manifest, Collection<SegmentName> objects) {
-        Set<SegmentName> kept = manifest.keptForRestore();
+        Set<SegmentName> unfit = manifest.unfitForRepair();
         TreeMap<Long, OffsetRange> holes = new TreeMap<>();
         manifest.holes().forEach(hole -> holes.put(hole.from(), hole));
         List<Filling> fillings = new ArrayList<>();
         for (SegmentName name : objects.stream()
-                .filter(name -> !kept.contains(name))
+                .filter(name -> !unfit.contains(name))
                 .sorted(SegmentName.BY_AGE.reversed())
                 .toList()) {
             List<OffsetRange> touched = holes.headMap(name.nextOffset(), false).descendingMap().values().stream()

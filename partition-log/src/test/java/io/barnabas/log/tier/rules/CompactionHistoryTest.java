@@ -50,7 +50,7 @@ class CompactionHistoryTest {
     }
 
     @Test
-    void aReplacedSegmentIsGarbageOnlyAfterTheRetentionAndFillsNoHole() {
+    void aReplacedSegmentIsGarbageOnlyAfterTheRetention() {
         RemoteSegment original = segment(0, 10, 1);
         Set<SegmentName> objects = Set.of(original.name());
         Manifest manifest = Manifest.empty(0)
@@ -60,9 +60,29 @@ class CompactionHistoryTest {
 
         assertThat(manifest.hasExpired(4)).isFalse();
         assertThat(SweepRule.garbage(manifest.forgetting(4), objects)).isEmpty();
-        assertThat(SweepRule.fillings(manifest.without(_ -> true), objects)).isEmpty();
+
         assertThat(manifest.hasExpired(5)).isTrue();
         assertThat(SweepRule.garbage(manifest.forgetting(5), objects)).isEqualTo(objects);
+    }
+
+    @Test
+    void aReplacedSegmentRepairsItsReplacementUnlessItsTombstonesMayBeGone() {
+        RemoteSegment original = segment(0, 10, 1);
+        RemoteSegment lost = segment(0, 10, 5);
+        Set<SegmentName> objects = Set.of(original.name());
+        Manifest manifest = Manifest.empty(0)
+                .with(original, List.of())
+                .with(segment(10, 20, 2), List.of())
+                .withCompacted(lost, 5, KEEP_MS)
+                .without(lost::equals);
+        long laterMs = 5 + CompactionHistory.RECENT_MS;
+
+        assertThat(SweepRule.fillings(manifest, objects))
+                .map(SweepRule.Filling::name)
+                .containsExactly(original.name());
+        assertThat(SweepRule.fillings(manifest.withCompacted(segment(10, 20, laterMs), laterMs, KEEP_MS), objects))
+                .isEmpty();
+        assertThat(SweepRule.fillings(manifest.abandonedFrom(10, 6), objects)).isEmpty();
     }
 
     @Test

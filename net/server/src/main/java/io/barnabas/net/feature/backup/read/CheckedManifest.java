@@ -59,7 +59,7 @@ record CheckedManifest(
         Set<SegmentName> spare = objects.keySet().stream()
                 .filter(name -> !isBeforeRecovery || name.uploadedMs() <= timeMs)
                 .collect(Collectors.toCollection(HashSet::new));
-        spare.removeAll(now.keptForRestore());
+        spare.removeAll(now.unfitForRepair());
         unreadable.keySet().forEach(segment -> spare.remove(segment.name()));
         spare.removeIf(name -> name.nextOffset() > then.endOffset()
                 && (isBeforeRecovery || name.leaderEpoch() < now.stamp().leaderEpoch()));
