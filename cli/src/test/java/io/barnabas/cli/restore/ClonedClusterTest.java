@@ -68,7 +68,10 @@ class ClonedClusterTest {
                 assertThat(loser.read(orders)).isEqualTo(shared);
                 loser.write(orders, System.currentTimeMillis(), "rehearsal", "rehearsal");
                 loser.awaitUploaded(orders);
-                await().atMost(TIMEOUT).untilAsserted(() -> succeed(original.status()));
+                await().atMost(TIMEOUT)
+                        .untilAsserted(() -> assertThat(original.status().out())
+                                .contains("Remote storage")
+                                .doesNotContain("Another copy"));
             }
             succeed(original.restore(bucket, "--topic", "orders", "--as", "again", "--cluster", storageIdOf(original)));
             assertThat(original.read(new TopicPartition("again", 0))).isEqualTo(all);

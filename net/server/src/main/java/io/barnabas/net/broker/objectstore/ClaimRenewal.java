@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Renews the {@link StorageClaim} on the leader of the metadata quorum, or objects to another owner. For one thread. */
+/** Renews the {@link StorageClaim} or objects to another owner, normally on the quorum's leader. For one thread. */
 final class ClaimRenewal {
 
     /** A conditional write does not fence deletions. An overtaken cluster has this long to object before they begin. */
@@ -38,6 +38,8 @@ final class ClaimRenewal {
     private List<Long> holds = List.of();
     private long holdsSeenNs;
     private long dueNs;
+    private long counter = -1;
+    private long counterSeenNs;
 
     ClaimRenewal(Ownership ownership, LongSupplier clockNs) {
         this.ownership = ownership;
@@ -54,10 +56,16 @@ final class ClaimRenewal {
             holds = claim.last().holds();
             holdsSeenNs = nowNs;
         }
+        if (claim.last().counter() != counter) {
+            counter = claim.last().counter();
+            counterSeenNs = nowNs;
+        }
+        // The leader may be the only node that cannot reach the store.
+        boolean isOverdue = TimeUnit.NANOSECONDS.toMillis(nowNs - counterSeenNs) > periodMs() + OwnerRecord.LATE_MS;
         boolean isConfirmed = ownership.isConfirmed();
         if (claim.state() == State.FORKING
                 || !(nowNs - dueNs >= 0 || isAwaited(claim))
-                || !ownership.leadsQuorum()
+                || !(isOverdue || ownership.leadsQuorum())
                 || ownership.registration().isEmpty()) {
             return;
         }
@@ -99,6 +107,9 @@ final class ClaimRenewal {
 
     private StorageClaim drawn(StorageClaim claim, boolean isConfirmed) throws IOException {
         List<String> objectors = objectors();
+        boolean isStart = !isConfirmed
+                && (claim.last().exists()
+                        || !objects.list(StorageLayout.BACKUPS).isEmpty());
         boolean mayEnd = objectors.isEmpty() && clockNs.getAsLong() - holdsSeenNs >= HOLD.toNanos();
         OwnerRecord next = new OwnerRecord(
                 claim.last().counter() + 1,
@@ -107,7 +118,7 @@ final class ClaimRenewal {
                 periodMs(),
                 nodes(),
                 ownership.image().index(),
-                claim.nextHolds(!isConfirmed, mayEnd));
+                claim.nextHolds(isStart, mayEnd));
         return claim.renewing(next, objectors);
     }
 

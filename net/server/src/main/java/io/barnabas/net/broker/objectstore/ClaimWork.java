@@ -113,16 +113,14 @@ final class ClaimWork {
     private void copy(StoredPartition from, ObjectStore target, StorageClaim claim) throws IOException {
         String manifestKey = from.directory() + StoredPartition.MANIFEST;
         Optional<ObjectStore.Versioned> manifest = from.store().get(manifestKey);
-        Map<String, Long> sizes = StoredContent.sizesIn(objects, from.directory());
-        sizes.remove(manifestKey);
-        sizes.entrySet()
-                .removeAll(StoredContent.sizesIn(target, from.directory()).entrySet());
-        for (long hold : claim.conflict().undone()) {
-            sizes.keySet().removeAll(new UndoRecords(objects).createdIn(hold, from.directory()));
-        }
-        for (Map.Entry<String, Long> object : sizes.entrySet()) {
-            requireUnchanged(claim);
-            target.put(object.getKey(), new StoredContent(objects, object.getKey(), object.getValue()));
+        Map<String, Long> copied = StoredContent.sizesIn(target, from.directory());
+        for (Map.Entry<String, StoredContent> object : new UndoRecords(objects)
+                .objectsBefore(claim.conflict().undone(), from.directory())
+                .entrySet()) {
+            if (copied.getOrDefault(object.getKey(), 0L) != object.getValue().size()) {
+                requireUnchanged(claim);
+                target.put(object.getKey(), object.getValue());
+            }
         }
         if (manifest.isPresent()) {
             requireUnchanged(claim);

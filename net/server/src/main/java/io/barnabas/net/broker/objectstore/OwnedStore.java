@@ -38,9 +38,7 @@ final class OwnedStore implements ObjectStore {
     }
 
     private void beforeWrite(String key) throws IOException {
-        if (ownership.isEnabled()) {
-            undo.beforeWrite(ownership.require(false).last().holds(), key);
-        }
+        undo.beforeWrite(ownership.require(false).last().holds(), key);
     }
 
     @Override
@@ -54,9 +52,7 @@ final class OwnedStore implements ObjectStore {
 
     @Override
     public void requireOwner() throws IOException {
-        if (ownership.isEnabled()) {
-            ownership.require(true);
-        }
+        ownership.require(true);
     }
 
     @Override

@@ -35,10 +35,10 @@ public record OwnerWatch(OwnerRecord owner, boolean isRunning) {
     }
 
     /** Watches the directory of a stopped node's cluster. If the store fails, the nodes find out later who owns it. */
-    public static OwnerWatch beforeRecovery(MetadataImage image) {
+    public static OwnerWatch beforeRecovery(MetadataImage image, long nowMs) {
         Optional<ObjectStore> objects = new ClusterStorage().at(image);
         try {
-            return objects.isPresent() ? of(objects.get(), System.currentTimeMillis()) : UNKNOWN;
+            return objects.isPresent() ? of(objects.get(), nowMs) : UNKNOWN;
         } catch (IOException e) {
             return UNKNOWN;
         }

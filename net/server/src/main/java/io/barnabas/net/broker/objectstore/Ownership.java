@@ -116,16 +116,36 @@ final class Ownership {
      * @param asksStore whether to ask the store even during the lease
      */
     StorageClaim require(boolean asksStore) throws IOException {
+        if (!isEnabled() && hasNoOwner(asksStore)) {
+            return claim();
+        }
         firstWriteNs.compareAndSet(null, System.nanoTime());
         while (claim().state() == State.OWNER && !isConfirmed()) {
             if (System.nanoTime() - Objects.requireNonNull(firstWriteNs.get()) > FIRST_RENEWAL.toNanos()) {
                 Found.in(objects);
-                throw new IOException("the leader of the metadata quorum has not been able to write " + storageId + "/"
-                        + OwnerRecord.KEY + " since this node started; see its log");
+                throw new IOException("the cluster has not been able to write " + storageId + "/" + OwnerRecord.KEY
+                        + " since this node started; see the log of the quorum's leader");
             }
             pause(POLL_MS);
         }
         return require(State.OWNER, asksStore);
+    }
+
+    /** Below feature level 10, fails if an upgraded copy owns the directory. Returns false if this cluster has just upgraded. */
+    private boolean hasNoOwner(boolean asksStore) throws IOException {
+        long beginNs = System.nanoTime();
+        if (!asksStore && beginNs - leaseEndNs < 0) {
+            return true;
+        } else if (objects.get(OwnerRecord.KEY).isEmpty()) {
+            leaseEndNs = beginNs + LEASE.toNanos();
+            return true;
+        }
+        propose(MetadataCommand.NOTHING);
+        if (isEnabled()) {
+            return false;
+        }
+        throw new IOException("an upgraded copy of this cluster owns the directory " + storageId
+                + "; finish the upgrade here too, and see " + StorageLayout.CLONES_PAGE);
     }
 
     /** Fails unless the cluster is in a state, and the store has its record. */

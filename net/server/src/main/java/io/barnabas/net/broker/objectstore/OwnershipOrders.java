@@ -89,6 +89,13 @@ public record OwnershipOrders(ClusterStorage storage) {
             Ownership ownership, StorageClaim claim, OwnerRecord found, OwnershipMessages.Order order)
             throws IOException {
         boolean isForeign = claim.standing(found) == Standing.FOREIGN;
+        if (order.action() == Action.TAKE_OVER_AND_DISCARD
+                && claim.state() == State.OWNER
+                && !isForeign
+                && claim.decision().doneMs() == 0) {
+            throw AdminException.refused("this cluster already owns " + claim.storageId()
+                    + ", so no uploads can be discarded; leave out --uploads");
+        }
         boolean isUndisputed = claim.state() == State.OWNER
                 && !isForeign
                 && ownership.objects().list(OwnerObjection.DIRECTORY).isEmpty();

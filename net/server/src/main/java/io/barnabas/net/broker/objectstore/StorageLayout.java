@@ -34,6 +34,8 @@ public final class StorageLayout {
     /** The directory of all topics. */
     public static final String TOPICS = "topics/";
 
+    /** The directory of the metadata backups. */
+    public static final String BACKUPS = "metadata/";
     /** The directory of the markers of unused topic directories. */
     public static final String DELETED = "deleted/";
     /** The manual's page on the ownership of a directory. */

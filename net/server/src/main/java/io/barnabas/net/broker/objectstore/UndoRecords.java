@@ -5,13 +5,12 @@ import io.barnabas.log.store.ObjectStore.Versioned;
 import io.barnabas.log.tier.StoredPartition;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.apache.kafka.common.utils.Utils;
 
 /**
@@ -79,12 +78,21 @@ final class UndoRecords {
         return present;
     }
 
-    /** Returns the keys of a directory's objects that were created during a hold. */
-    Set<String> createdIn(long hold, String directory) throws IOException {
-        return list(hold, directory).stream()
-                .filter(earlier -> earlier.size() == 0)
-                .map(earlier -> directory + earlier.name())
-                .collect(Collectors.toSet());
+    /** Returns the objects that are written once, by their keys, as a directory had them before some holds. */
+    Map<String, StoredContent> objectsBefore(List<Long> holds, String directory) throws IOException {
+        Map<String, StoredContent> all = new HashMap<>();
+        StoredContent.sizesIn(objects, directory)
+                .forEach((key, size) -> all.put(key, new StoredContent(objects, key, size)));
+        for (long hold : holds.reversed()) {
+            for (ObjectStore.Listed earlier : list(hold, directory)) {
+                String key = directory + earlier.name();
+                all.put(key, new StoredContent(objects, keyOf(hold, key), earlier.size()));
+            }
+        }
+        all.entrySet()
+                .removeIf(object ->
+                        isReplaceable(object.getKey()) || object.getValue().size() == 0);
+        return all;
     }
 
     /** Undoes the writes of some holds. It saves what it changes under the newest hold, so it can be undone in turn. */

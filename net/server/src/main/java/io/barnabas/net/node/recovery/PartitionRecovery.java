@@ -120,7 +120,7 @@ final class PartitionRecovery {
         List<String> failures = new ArrayList<>(offline.stream()
                 .map(partition -> waitsForOwnership(nameOf(partition))
                         ? partition.topic() + ":" + partition.partition()
-                                + " stays offline while another copy of this cluster owns the remote storage. In a rehearsal, start the node and run 'barnabas storage fork'"
+                                + " stays offline while another copy of this cluster owns the remote storage. Start the node, and run 'barnabas storage take-over', or in a rehearsal 'barnabas storage fork'"
                         : failure(partition))
                 .toList());
         Set<TopicPartition> online = new LinkedHashSet<>();

@@ -119,7 +119,7 @@ public final class QuorumRecovery implements AutoCloseable {
     /** Asks all known nodes, and returns what a recovery would do. Changes nothing. */
     public RecoveryPlan plan() throws IOException, InterruptedException {
         QuorumSurvey survey = survey(search.ask(addresses(), callers));
-        storageOwner = OwnerWatch.beforeRecovery(metadata.image());
+        storageOwner = OwnerWatch.beforeRecovery(metadata.image(), System.currentTimeMillis());
         BackupComparison backup = BackupComparison.of(metadata.image(), metadata.lastTerm());
         return plan(
                 survey,

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.log.store.ObjectStore;
+import io.barnabas.metadata.QuorumStatus;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.image.ConfigResource;
 import io.barnabas.metadata.rules.image.Endpoint;
@@ -46,8 +47,12 @@ class OwnershipTest {
         final ObjectStore store;
 
         Cluster(String claim, long index) {
+            this(claim, index, 10);
+        }
+
+        Cluster(String claim, long index, int level) {
             UUID incarnation = UUID.randomUUID();
-            quorum.apply(new MetadataCommand.InitClusterAtLevel("c", 10));
+            quorum.apply(new MetadataCommand.InitClusterAtLevel("c", level));
             quorum.apply(new MetadataCommand.AlterConfigs(
                     new ConfigResource.AllNodes(), Map.of(StorageLayout.ID, "id"), List.of()));
             do {
@@ -157,7 +162,11 @@ class OwnershipTest {
         assertThat(original.owns()).isTrue();
         assertThat(objectsIn("topics/")).isEqualTo(originals);
         assertThat(objectsIn("objections/")).isEmpty();
-        clone.tick().takeBack();
+        assertThat(new UndoRecords(bucket)
+                        .objectsBefore(clone.tick().claim().conflict().undone(), "topics/t/id.0/0/"))
+                .as("what a fork copies")
+                .containsOnlyKeys(SEGMENT + "a", SEGMENT + "b", SEGMENT + "c");
+        clone.takeBack();
         assertThat(objectsIn("topics/")).isEqualTo(clones);
     }
 
@@ -194,6 +203,38 @@ class OwnershipTest {
         nowNs += Duration.ofMinutes(1).toNanos();
         assertThat(restarted.tick().store.allowsDeletion()).isTrue();
         assertThat(objectsIn("earlier/")).isEmpty();
+    }
+
+    @Test
+    void aCloneThatRehearsesTheUpgradeStopsTheOriginalsUploadsAndCanBeUndone() throws IOException {
+        Cluster original = new Cluster("", 0, 9);
+        original.upload("a");
+        original.store.put("metadata/backup", ObjectStore.Content.of(new byte[1]));
+        assertThat(bucket.texts).doesNotContainKey(OwnerRecord.KEY);
+
+        original.copy().tick().upload("b");
+
+        assertThatThrownBy(original.store::requireOwner).hasMessageContaining("an upgraded copy");
+        original.quorum.apply(new MetadataCommand.RaiseFeatureLevel(10));
+        original.tick().takeBack();
+        assertThat(objectsIn("topics/")).isEqualTo(Map.of(MANIFEST, "a", SEGMENT + "a", "a"));
+    }
+
+    @Test
+    void anotherNodeRenewsWhenTheLeaderIsOverdue() throws IOException {
+        Cluster follower = founded();
+        follower.quorum.status(new QuorumStatus(2, 2, 0, List.of(), List.of()));
+
+        assertThat(follower.tick().tick().claim().last().counter()).isEqualTo(1);
+        assertThat(follower.tick().claim().last().counter()).isEqualTo(2);
+    }
+
+    @Test
+    void aRecoveryDoesNotSucceedItsOwnRehearsal() throws IOException {
+        Cluster lost = founded();
+        lost.copy().tick().upload("b");
+
+        assertThat(lost.claim().maySucceed(owner())).isFalse();
     }
 
     @Test

@@ -20,7 +20,11 @@ public record OwnerRecord(
     public static final String KEY = "owner";
     public static final OwnerRecord NONE = new OwnerRecord(0, "", 0, 0, "", -1, List.of());
 
-    private static final long LATE_MS = 5_000;
+    /** The time by which a renewal may be late. */
+    public static final long LATE_MS = 5_000;
+
+    /** A younger record proves nothing by its time, since it comes from another machine's clock. */
+    private static final long OLD_MS = 86_400_000;
 
     public OwnerRecord {
         Objects.requireNonNull(token);
@@ -31,9 +35,9 @@ public record OwnerRecord(
         return counter > 0;
     }
 
-    /** Returns how much longer this record must stay unchanged to show that its cluster has stopped. */
+    /** Returns how long this record must stay unchanged to show that its cluster has stopped. */
     public long msUntilSilent(long nowMs) {
-        return Math.max(0, 2 * periodMs + LATE_MS - Math.max(0, nowMs - renewedMs));
+        return nowMs - renewedMs > OLD_MS ? 0 : 2 * periodMs + LATE_MS;
     }
 
     /** Returns this record for a cluster with other metadata indexes. */

@@ -115,11 +115,11 @@ public record StorageClaim(
     /**
      * Returns the holds of the next renewal.
      *
-     * @param isStart whether the cluster may have just started, and so may be a copy
+     * @param isStart whether the cluster has just started or upgraded in a used directory, and so may be a copy
      * @param mayEnd whether the newest hold has lasted its time, and no cluster objects
      */
     public List<Long> nextHolds(boolean isStart, boolean mayEnd) {
-        if (state == State.TAKING || (isStart && last.exists() && last.holds().size() < MAX_HOLDS)) {
+        if (state == State.TAKING || (isStart && last.holds().size() < MAX_HOLDS)) {
             return Stream.concat(last.holds().stream(), Stream.of(last.counter() + 1))
                     .toList();
         }
@@ -133,9 +133,7 @@ public record StorageClaim(
         }
         List<Long> later =
                 found.holds().stream().filter(hold -> hold > last.counter()).toList();
-        boolean isCovered = last.exists()
-                && !later.isEmpty()
-                && later.getFirst() <= Math.max(last.counter(), pending.counter()) + 1;
+        boolean isCovered = !later.isEmpty() && later.getFirst() <= Math.max(last.counter(), pending.counter()) + 1;
         return isCovered && standing(found) == Standing.FOREIGN ? later : List.of();
     }
 
@@ -154,11 +152,12 @@ public record StorageClaim(
         return new StorageClaim(storageId, State.OVERTAKEN, last, pending, List.of(), next, decision);
     }
 
-    /** Whether the owner may be this cluster's own lost future. One that has overtaken it while it ran is not. */
+    /** Whether the owner may be this cluster's own lost future. One that began from this very state may be a clone. */
     public boolean maySucceed(OwnerRecord found) {
         return standing(found) == Standing.FOREIGN
                 && (state == State.OWNER || state == State.OVERTAKEN)
-                && !conflict.wasRunning();
+                && !conflict.wasRunning()
+                && undoable(found).isEmpty();
     }
 
     /** Returns the claim of a recovered cluster, which continues after the last renewal of the lost one. */
