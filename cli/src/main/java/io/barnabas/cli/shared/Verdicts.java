@@ -3,10 +3,12 @@ package io.barnabas.cli.shared;
 import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.admin.message.Nothing;
+import io.barnabas.net.broker.health.rules.Finding;
 import io.barnabas.net.broker.health.rules.Verdict;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
@@ -48,6 +50,23 @@ public final class Verdicts {
             return new EarlierRelease(cluster, admin, nodes).verdict();
         }
         throw new CommandFailedException("no node reports the health of the cluster; " + failure);
+    }
+
+    /** Returns the outdated voters that some nodes report. A node knows them without a quorum. */
+    public static List<Finding> outdatedVoters(ClusterClient cluster, Collection<Node> nodes) {
+        return nodes.stream()
+                .flatMap(node -> findings(cluster, node).stream())
+                .filter(finding -> finding.kind() == Finding.Kind.OUTDATED_VOTER)
+                .distinct()
+                .toList();
+    }
+
+    private static List<Finding> findings(ClusterClient cluster, Node node) {
+        try {
+            return ask(cluster, node).map(Verdict::findings).orElse(List.of());
+        } catch (IOException e) {
+            return List.of();
+        }
     }
 
     /** Returns all nodes, fenced ones too. */

@@ -124,7 +124,9 @@ public final class StatusCommand implements Callable<Integer> {
         List<Node> unexpected =
                 unreachable.stream().filter(node -> !node.isFenced()).toList();
         if (!unexpected.isEmpty() && 2 * unreachable.size() >= nodes.size()) {
-            return withoutMajority(nodes, unreachable);
+            List<Node> reachable =
+                    nodes.stream().filter(node -> !unreachable.contains(node)).toList();
+            return withoutMajority(nodes, unreachable).with(Verdicts.outdatedVoters(cluster, reachable));
         }
         List<Finding> ofClient = new ArrayList<>();
         if (!unexpected.isEmpty()) {

@@ -15,6 +15,8 @@ import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.PartitionIds;
 import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.broker.health.rules.Finding;
+import io.barnabas.net.broker.health.rules.RecoveryFindings;
 import io.barnabas.net.broker.network.NetworkMonitor;
 import io.barnabas.net.broker.network.rules.NetworkState;
 import io.barnabas.net.broker.objectstore.ClusterStorage;
@@ -37,6 +39,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -61,7 +64,7 @@ final class ClusterParts {
     private final StopSteps stopSteps;
     private final Consumer<String> giveUp;
     private volatile @Nullable Membership membership;
-    private @Nullable RaftTransport metadataTransport;
+    private volatile @Nullable RaftTransport metadataTransport;
     private volatile @Nullable NetworkMonitor monitor;
 
     /** {@code giveUp} stops the node, and is given the reason. */
@@ -129,6 +132,15 @@ final class ClusterParts {
                 Objects.requireNonNull(metadataTransport),
                 transport);
         return new ReplicaLinks(transport);
+    }
+
+    List<Finding> outdatedVoters() {
+        RaftTransport transport = metadataTransport;
+        return transport == null
+                ? List.of()
+                : transport.outdatedVoters().stream()
+                        .map(RecoveryFindings::outdatedVoter)
+                        .toList();
     }
 
     NetworkState network() {

@@ -10,6 +10,7 @@ import io.barnabas.net.broker.connection.ApiTable;
 import io.barnabas.net.broker.connection.RequestLatencies;
 import io.barnabas.net.broker.extension.Extensions;
 import io.barnabas.net.broker.extension.Feature;
+import io.barnabas.net.broker.health.FindingSource;
 import io.barnabas.net.broker.health.HealthCheck;
 import io.barnabas.net.broker.health.TaskSurvey;
 import io.barnabas.net.broker.http.HttpLogins;
@@ -178,6 +179,10 @@ public final class NodeServices {
         return new CopyIntake(
                 broker.quorum(),
                 (topic, _, _) -> new TopicIntake.Append(ScheduleIntake.validator(broker, validation, topic)));
+    }
+
+    void addFindings(FindingSource source) {
+        extensions.findings().add(source);
     }
 
     Options options() {

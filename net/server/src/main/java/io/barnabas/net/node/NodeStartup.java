@@ -35,6 +35,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -114,7 +115,7 @@ final class NodeStartup {
         clients.requireFreePorts();
         EncryptedListeners encrypted = new EncryptedListeners(config);
         stopSteps.add("the certificates", encrypted::close);
-        NodeSite site = NodeSite.bind(config.http(), encrypted.first(), () -> obstacle, stopSteps);
+        NodeSite site = NodeSite.bind(config.http(), encrypted.first(), this::describeObstacle, stopSteps);
         clients.watchCertificates(encrypted);
 
         obstacle = "the node is starting: reading its metadata";
@@ -140,6 +141,7 @@ final class NodeStartup {
         CompletableFuture<PeerRequests.Answers> answers = new CompletableFuture<>();
         NodeBroker broker = clients.broker(quorum, groups, host, nodes, answers, budget);
         NodeServices services = new NodeServices(broker, clients.options(broker, encrypted, settings, files));
+        services.addFindings(_ -> CompletableFuture.completedFuture(cluster.outdatedVoters()));
         for (Feature feature : services.features()) {
             stopSteps.add(feature.getClass().getSimpleName(), feature::close);
         }
@@ -199,6 +201,13 @@ final class NodeStartup {
         }
         stopSteps.add("leadership", () -> handOver(quorum, host, member));
         stopSteps.add("the announcement of the stop", () -> services.events().announceStop(owner.stopCause()));
+    }
+
+    private String describeObstacle() {
+        return obstacle
+                + cluster.outdatedVoters().stream()
+                        .map(voter -> ". " + voter.line())
+                        .collect(Collectors.joining());
     }
 
     /** Counts the files that the node keeps open, and refuses the start when the system allows fewer. */

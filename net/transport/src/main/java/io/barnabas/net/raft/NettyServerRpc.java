@@ -69,6 +69,7 @@ final class NettyServerRpc implements RaftServerRpc {
                 RaftServerConfigKeys.Rpc.timeoutMin(server.getProperties()).toLong(TimeUnit.MILLISECONDS);
         this.elections = new FastElection(server, loops.blocking(), this::requestVoteAsync);
         this.outdatedVoters = new OutdatedVoters(server, this::requestVoteAsync);
+        transport.setOutdatedVoters(outdatedVoters::rejected);
     }
 
     @Override

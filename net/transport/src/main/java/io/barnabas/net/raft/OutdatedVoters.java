@@ -42,12 +42,18 @@ final class OutdatedVoters {
     /** The pause between two writes of the file, unless the members change, as they do when a disk is replaced. */
     private static final long WRITE_PAUSE_NS = TimeUnit.SECONDS.toNanos(5);
 
+    /** Longer than the pause between two elections. */
+    private static final long REJECTION_COUNTS_NS = TimeUnit.SECONDS.toNanos(30);
+
     private final RaftServer server;
     private final Function<RequestVoteRequestProto, CompletableFuture<RequestVoteReplyProto>> ask;
     private final Map<RaftGroupId, Group> groups = new ConcurrentHashMap<>();
 
     /** The voters for which a warning was logged, with the last entry that they had then. */
     private final Map<String, TermIndex> warned = new ConcurrentHashMap<>();
+
+    /** When the vote of each outdated voter was last rejected, by {@link System#nanoTime}. */
+    private final Map<String, Long> rejectedNs = new ConcurrentHashMap<>();
 
     /** Guarded by this object, which is also held while a file is written. */
     private boolean closed;
@@ -67,11 +73,23 @@ final class OutdatedVoters {
                 RaftServer.Division division = server.getDivision(id);
                 if (division.getInfo().getLifeCycleState().isRunning()) {
                     group(division).writeIfDue(division);
+                    if (division.getInfo().getLeaderId() != null) {
+                        rejectedNs.clear();
+                    }
                 }
             } catch (IOException | RuntimeException e) {
                 LOG.debug("the division closes, so the progress of the voters was not stored", e);
             }
         }
+    }
+
+    /** Returns the voters whose votes did not count in this node's recent elections. */
+    List<Integer> rejected() {
+        return rejectedNs.entrySet().stream()
+                .filter(voter -> System.nanoTime() - voter.getValue() < REJECTION_COUNTS_NS)
+                .map(voter -> Integer.valueOf(voter.getKey()))
+                .sorted()
+                .toList();
     }
 
     /** No file is written after this returns. */
@@ -114,6 +132,7 @@ final class OutdatedVoters {
 
     private RequestVoteReplyProto rejection(RequestVoteReplyProto reply, String voter, List<String> others) {
         TermIndex last = TermIndex.valueOf(reply.getLastEntry());
+        rejectedNs.put(voter, System.nanoTime());
         if (!last.equals(warned.put(voter, last))) {
             LOG.warn(
                     "node {} runs on an outdated disk: its metadata ends at entry {}, but it has had later entries. Until it"

@@ -4,8 +4,10 @@ import io.barnabas.net.tls.RenewedContext;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelPipeline;
 import java.io.IOException;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.apache.ratis.conf.Parameters;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +29,7 @@ public final class RaftTransport {
     private final @Nullable RenewedContext accepting;
     private final @Nullable RenewedContext connecting;
     private volatile Probes probes = Probes.NONE;
+    private volatile Supplier<List<Integer>> outdatedVoters = List::of;
     private int users;
     private @Nullable EventLoops loops;
 
@@ -113,6 +116,15 @@ public final class RaftTransport {
     /** Sets the receiver of other nodes' probes. */
     public void setProbes(Probes receiver) {
         probes = receiver;
+    }
+
+    void setOutdatedVoters(Supplier<List<Integer>> source) {
+        outdatedVoters = source;
+    }
+
+    /** Returns the voters whose outdated disks keep this node from being elected; empty while it knows a leader. */
+    public List<Integer> outdatedVoters() {
+        return outdatedVoters.get();
     }
 
     Probes probes() {

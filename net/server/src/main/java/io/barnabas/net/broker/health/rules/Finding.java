@@ -50,6 +50,7 @@ public record Finding(
         CLOCK_WRONG,
         TRANSACTION_HANGING,
         COMPACTION_WAITS,
+        OUTDATED_VOTER,
 
         /** A background task of a node keeps failing, or hangs. */
         TASK_FAILING,

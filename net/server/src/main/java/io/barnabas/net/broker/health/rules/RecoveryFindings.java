@@ -69,4 +69,15 @@ public final class RecoveryFindings {
     private static Instant time(long timeMs) {
         return Instant.ofEpochMilli(timeMs).truncatedTo(ChronoUnit.SECONDS);
     }
+
+    /** Names a voter that keeps the quorum from electing a leader. */
+    public static Finding outdatedVoter(int node) {
+        return new Finding(
+                Severity.ERROR,
+                Finding.Kind.OUTDATED_VOTER,
+                "Node " + node + " runs on an outdated disk, so its vote counts only if all voters agree.",
+                "Start or reconnect all voters. If one is lost for good, see docs/operate/recover/nodes.md#a-node-cannot-join-the-quorum",
+                List.of(node),
+                List.of());
+    }
 }
