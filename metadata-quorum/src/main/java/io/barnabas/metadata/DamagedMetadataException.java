@@ -20,7 +20,7 @@ public final class DamagedMetadataException extends IOException {
         super(
                 damage + ". If other voters of the metadata quorum are running, move " + storage
                         + " elsewhere and restart this node, which then fetches the metadata from them. If there"
-                        + " are no other voters, restore the directory from a backup",
+                        + " are no other voters, see docs/operate/recover/old-disk.md",
                 cause);
         this.damage = damage;
     }

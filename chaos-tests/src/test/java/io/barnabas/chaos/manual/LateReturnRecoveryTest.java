@@ -64,7 +64,7 @@ class LateReturnRecoveryTest {
         Records.create(machines, "later", 1, 1);
         machines.stopAll();
         Files.move(disk, directory.resolve("unmounted"));
-        try (QuorumRecovery interrupted = QuorumRecovery.open(NodeConfig.read(machines.settings(1)), Set.of())) {
+        try (QuorumRecovery interrupted = QuorumRecovery.open(NodeConfig.read(machines.settings(1)), Set.of(), false)) {
             interrupted.apply(interrupted.plan());
         }
 

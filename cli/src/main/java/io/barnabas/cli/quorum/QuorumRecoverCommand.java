@@ -88,6 +88,12 @@ final class QuorumRecoverCommand implements Runnable {
     private Set<Integer> lost = new HashSet<>();
 
     @Option(
+            names = "--from-copy",
+            description = "Continue a cluster of one node whose directories were restored from a copy or a snapshot."
+                    + " Run this before the node starts, so that it does not reuse producer ids.")
+    private boolean isCopy;
+
+    @Option(
             names = "--wait",
             paramLabel = "TIME",
             converter = Durations.Converter.class,
@@ -103,9 +109,9 @@ final class QuorumRecoverCommand implements Runnable {
             NodeConfig node = NodeConfig.read(config, spec.commandLine().getErr()::println);
             requireNodeUser(node);
             RecoveryPlan plan;
-            try (QuorumRecovery recovery = QuorumRecovery.open(node, lost)) {
+            try (QuorumRecovery recovery = QuorumRecovery.open(node, lost, isCopy)) {
                 plan = recovery.plan();
-                RecoveryPlanText.lines(plan).forEach(out::println);
+                RecoveryPlanText.lines(plan, isCopy).forEach(out::println);
                 if (confirmation.isDryRun()) {
                     out.println("This was a dry run: nothing was changed");
                     printJson(plan, null, List.of());
@@ -204,6 +210,9 @@ final class QuorumRecoverCommand implements Runnable {
                 + " checked, each has a leader and can commit. Start node " + node.nodeId()
                 + " now, with its service manager or with this command:");
         out.println("  " + start);
+        if (isCopy) {
+            return;
+        }
         out.println("Then add new nodes, or bring excluded ones back with '" + Program.line("barnabas quorum rejoin")
                 + "', which keeps their records. The replication factor of each topic is restored"
                 + " automatically. Until then, records are acknowledged by fewer replicas, regardless of"

@@ -23,16 +23,18 @@ final class RecoveryPlanText {
 
     private RecoveryPlanText() {}
 
-    static List<String> lines(RecoveryPlan plan) {
+    static List<String> lines(RecoveryPlan plan, boolean isCopy) {
         RecoveryPlan.Nodes nodes = plan.nodes();
         RecoveryPlan.Partitions partitions = plan.partitions();
+        String cause = isCopy
+                ? " continues from a copy of its only voter."
+                : " has lost the majority of its voters. Its voters were " + nodes(nodes.voters()) + ".";
         List<String> lines = new ArrayList<>();
         lines.add(
                 plan.isRepeated()
                         ? "An earlier recovery of cluster " + plan.clusterId()
                                 + " did not finish and will be repeated. Data that it discarded remains lost."
-                        : "Cluster " + plan.clusterId() + " has lost the majority of its voters. Its voters were "
-                                + nodes(nodes.voters()) + ".");
+                        : "Cluster " + plan.clusterId() + cause);
 
         lines.add("What survives:");
         lines.add("  the metadata of node " + nodes.self() + " up to entry " + plan.lastIndex() + ", with "
@@ -54,13 +56,15 @@ final class RecoveryPlanText {
         }
 
         lines.add("What may be LOST:");
-        lines.add("  changes that only the lost voters had stored: topics, settings, users, committed"
-                + " offsets, transactions");
+        lines.add("  changes " + (isCopy ? "since the copy was made" : "that only the lost voters had stored")
+                + ": topics, settings, users, committed offsets, transactions");
         add(
                 lines,
                 partitions.minority(),
                 "the newest acknowledged records of ",
-                ", where only a minority of the replicas survives or a reassignment was in progress");
+                isCopy
+                        ? ", unless they are in the copy or in the remote storage"
+                        : ", where only a minority of the replicas survives or a reassignment was in progress");
         add(
                 lines,
                 partitions.withoutReplica(),

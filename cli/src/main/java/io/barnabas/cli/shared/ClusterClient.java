@@ -600,7 +600,7 @@ public final class ClusterClient implements ClusterAccess {
         return new CommandFailedException(
                 "no cluster answers at " + name()
                         + "; check that its nodes have started, or specify another address with --bootstrap-server"
-                        + (givenServers().isPresent() ? "" : ". To start a node on this machine, run 'barnabas start'"),
+                        + (givenServers().isPresent() ? "" : ". If you have no cluster yet, run 'barnabas start'"),
                 cause);
     }
 }

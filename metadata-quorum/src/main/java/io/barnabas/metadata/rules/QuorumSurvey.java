@@ -71,9 +71,23 @@ public record QuorumSurvey(
         return leaderObjection(answers).or(this::majorityObjection).or(this::newerLogObjection);
     }
 
+    /** Returns why this node must not continue from an old copy of its disk; empty when no other node has the metadata. */
+    public Optional<String> objectionToCopy() {
+        if (voters.equals(Set.of(self)) && holders().equals(Set.of(self))) {
+            return Optional.empty();
+        }
+        return Optional.of("--from-copy is for the only node that has metadata, but the voters are "
+                + new TreeSet<>(voters) + ", and nodes " + holders()
+                + " have metadata. Do not start this copy; see docs/operate/recover/old-disk.md");
+    }
+
     private Optional<String> majorityObjection() {
         if (!hasMajority(voters) || !formerVoters.isEmpty() && !hasMajority(formerVoters)) {
             return Optional.empty();
+        }
+        if (voters.equals(Set.of(self))) {
+            return Optional.of("this node is the only voter and has its metadata, so the quorum needs no recovery."
+                    + " If its directories were restored from a copy, repeat the command with --from-copy");
         }
         List<Integer> left = holders().stream().filter(voters::contains).toList();
         return Optional.of(

@@ -37,6 +37,17 @@ class QuorumSurveyTest {
     }
 
     @Test
+    void aCopyContinuesOnlyIfNoOtherNodeMayHaveNewerMetadata() {
+        assertThat(objectionToCopy(Set.of(1), SILENT)).isEmpty();
+        assertThat(objectionToCopy(Set.of(1), LOG)).isPresent();
+        assertThat(objectionToCopy(Set.of(1, 2), SILENT)).isPresent();
+    }
+
+    private static Optional<String> objectionToCopy(Set<Integer> voters, Answer second) {
+        return new QuorumSurvey(1, voters, Set.of(), new TreeMap<>(Map.of(1, LOG, 2, second))).objectionToCopy();
+    }
+
+    @Test
     void aChangeOfVotersNeedsBothMajorities() {
         TreeMap<Integer, Answer> answers = new TreeMap<>(Map.of(1, LOG, 2, SILENT, 3, SILENT, 4, LOG));
         assertThat(new QuorumSurvey(1, Set.of(1, 2, 4), THREE, answers).objection())

@@ -152,7 +152,7 @@ public final class DataDirectory implements AutoCloseable {
         }
         if (clusterId.isBlank() || !nodeId.matches("\\d{1,9}")) {
             throw new DataDirectoryException(file + " is damaged: cluster.id='" + clusterId + "' node.id='" + nodeId
-                    + "'; restore it from another copy of the directory");
+                    + "'; restore only this file from a copy of the directory");
         }
         return Optional.of(new Meta(
                 new Identity(clusterId, Integer.parseInt(nodeId)),

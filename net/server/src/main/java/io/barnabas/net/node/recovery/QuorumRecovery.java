@@ -56,11 +56,13 @@ public final class QuorumRecovery implements AutoCloseable {
     private final CallerWatch callers;
     private final Set<Integer> declaredLost;
     private OwnerWatch storageOwner = OwnerWatch.UNKNOWN;
+    private final boolean isCopy;
 
-    private QuorumRecovery(NodeConfig config, DataDirectories directories, Set<Integer> declaredLost)
+    private QuorumRecovery(NodeConfig config, DataDirectories directories, Set<Integer> declaredLost, boolean isCopy)
             throws IOException {
         this.config = config;
         this.declaredLost = Set.copyOf(declaredLost);
+        this.isCopy = isCopy;
         this.directories = directories;
         this.epoch = NodeRecovery.settle(directories);
         Path storage = directories.metadata().metadata();
@@ -86,15 +88,16 @@ public final class QuorumRecovery implements AutoCloseable {
      * Locks the node's data directories until this is closed, and reads its metadata.
      *
      * @param declaredLost nodes that count as lost when they do not answer, even if a process is at their address
+     * @param isCopy whether the only voter was restored from a copy, so that the newest changes and records are lost
      */
-    public static QuorumRecovery open(NodeConfig config, Set<Integer> declaredLost)
+    public static QuorumRecovery open(NodeConfig config, Set<Integer> declaredLost, boolean isCopy)
             throws IOException, DataDirectoryException, InterruptedException {
         if (DataDirectory.isInUse(config.metadataDir())) {
             throw new IOException(refusalOfRunningNode(config));
         }
         DataDirectories directories = DataDirectories.open(config);
         try {
-            return new QuorumRecovery(config, directories, declaredLost);
+            return new QuorumRecovery(config, directories, declaredLost, isCopy);
         } catch (IOException | RuntimeException e) {
             directories.close();
             throw e;
@@ -149,12 +152,19 @@ public final class QuorumRecovery implements AutoCloseable {
         SortedMap<Integer, Answer> answers = new TreeMap<>(found.answers());
         answers.put(config.nodeId(), new Answer.Holds(metadata.lastTerm(), metadata.lastIndex(), Optional.empty()));
         QuorumSurvey survey = new QuorumSurvey(config.nodeId(), metadata.voters(), metadata.formerVoters(), answers);
-        Optional<String> objection = isRepeated() ? QuorumSurvey.leaderObjection(answers) : survey.objection();
+        Optional<String> objection = objection(survey);
         if (objection.isPresent()) {
             throw new IOException(objection.get());
         }
         requireClearAnswers(answers);
         return survey;
+    }
+
+    private Optional<String> objection(QuorumSurvey survey) {
+        if (isRepeated()) {
+            return QuorumSurvey.leaderObjection(survey.answers());
+        }
+        return isCopy ? survey.objectionToCopy() : survey.objection();
     }
 
     /** Returns the new history. If its plan has no room for the lost nodes, they count as rivals when they return. */
@@ -244,6 +254,7 @@ public final class QuorumRecovery implements AutoCloseable {
                 if (salvaged.getOrDefault(topic.id(), Set.of()).contains(partition.partition())) {
                     withoutReplica.add(name);
                 } else if (fate == Fate.COMPLETE
+                        && !isCopy
                         && !incomplete.getOrDefault(topic.id(), Set.of()).contains(partition.partition())) {
                     complete++;
                 } else if (fate != Fate.NO_REPLICA || onDisk.contains(id)) {
