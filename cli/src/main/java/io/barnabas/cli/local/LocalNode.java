@@ -8,6 +8,7 @@ import io.barnabas.net.common.text.PropertiesText;
 import io.barnabas.net.node.data.DataDirectories;
 import io.barnabas.net.node.data.DataDirectory;
 import io.barnabas.net.node.data.DataDirectoryException;
+import io.barnabas.net.node.data.OfflineLogs;
 import io.barnabas.net.node.settings.InvalidNodeConfigException;
 import io.barnabas.net.node.settings.NodeConfig;
 import java.io.IOException;
@@ -264,6 +265,11 @@ public record LocalNode(int id, Path home, String host, int port) {
         Optional<NodeProcess> running = process();
         running.ifPresent(NodeProcess::terminate);
         return running.isEmpty() || running.get().awaitEnd(timeout);
+    }
+
+    /** Whether a stopped node has records that may be only in a journal, because it has made no last checkpoint. */
+    public boolean needsJournal() {
+        return config().logDirs().stream().anyMatch(OfflineLogs::needsJournal);
     }
 
     /** Kills the node as {@code kill -9} does. */

@@ -49,6 +49,8 @@ final class DiskWriters implements AutoCloseable {
 
     private final MemoryShare buffers = new MemoryShare(
             "batches that wait for their segments", Runtime.getRuntime().maxMemory() / HEAP_SHARE);
+    private volatile boolean isCheckpointed;
+
     private final PartitionHostConfig config;
     private final LogDirectories directories;
     private final LogMetrics metrics;
@@ -263,11 +265,17 @@ final class DiskWriters implements AutoCloseable {
                                     writers.values().stream().map(DiskWriter::close))
                             .toArray(CompletableFuture[]::new))
                     .get(CLOSE_TIMEOUT_MS, TimeUnit.MILLISECONDS);
+            isCheckpointed = left.isEmpty();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException e) {
             LOG.warn("the last checkpoint failed, so the next start replays the journal: {}", e.toString());
         }
         left.values().forEach(JournalRecovery::close);
+    }
+
+    /** Whether {@link #close} has ended all journals. */
+    boolean isCheckpointed() {
+        return isCheckpointed;
     }
 }

@@ -495,6 +495,11 @@ public final class ReplicaHost implements PartitionHost {
         }
     }
 
+    /** Whether this host is closed, and its segments have all records without the journals. */
+    public boolean isCheckpointed() {
+        return disks.isCheckpointed();
+    }
+
     private static void awaitEnd(ExecutorService threads) {
         try {
             if (!threads.awaitTermination(CLOSE_TIMEOUT_MS, TimeUnit.MILLISECONDS)) {

@@ -64,6 +64,7 @@ final class ClusterParts {
     private final StopSteps stopSteps;
     private final Consumer<String> giveUp;
     private volatile @Nullable Membership membership;
+    private volatile @Nullable ReplicaHost replicas;
     private volatile @Nullable RaftTransport metadataTransport;
     private volatile @Nullable NetworkMonitor monitor;
 
@@ -180,6 +181,7 @@ final class ClusterParts {
                 context.tasks()));
         host.startProbes();
         stopSteps.add("the partitions", host::close);
+        replicas = host;
         return host;
     }
 
@@ -239,6 +241,12 @@ final class ClusterParts {
         stopSteps.add("the probes of the network", probes::close);
         context.start(new NetworkReaction(config.nodeId(), probes, quorum, host, member).task(), control);
         return member;
+    }
+
+    /** Whether the replicas were opened, and have not been closed with a checkpoint. */
+    boolean needsJournal() {
+        ReplicaHost host = replicas;
+        return host != null && !host.isCheckpointed();
     }
 
     boolean isHeard() {

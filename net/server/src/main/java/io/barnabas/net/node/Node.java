@@ -72,7 +72,7 @@ public final class Node implements AutoCloseable {
 
     /**
      * Runs a node until SIGTERM or SIGINT stops it. The virtual machine's exit code is then that of the signal (143 or 130),
-     * as with other servers.
+     * as with other servers, or 1 if the last checkpoint has failed.
      *
      * @throws NodeStartException when the node cannot start, or stopped because its disks failed
      */
@@ -84,7 +84,8 @@ public final class Node implements AutoCloseable {
     public static void runForeground(NodeConfig config, Runnable onServing)
             throws NodeStartException, InterruptedException {
         InternalErrors.watchThreads();
-        Consumer<Node> stopOnSignal = node -> Runtime.getRuntime().addShutdownHook(new Thread(node::close, "stop"));
+        Consumer<Node> stopOnSignal =
+                node -> Runtime.getRuntime().addShutdownHook(new Thread(node::closeAtExit, "stop"));
         Node node = start(config, RecoveryProgress.NONE, stopOnSignal);
         onServing.run();
         node.awaitStopped();
@@ -94,6 +95,18 @@ public final class Node implements AutoCloseable {
         }
         if (node.failure.get() != null) {
             throw new NodeStartException(node.failure.get());
+        }
+    }
+
+    private void closeAtExit() {
+        // A node that has stopped earlier has reported its own failure, or has a successor in this process.
+        boolean wasRunning = stopped.getCount() > 0;
+        close();
+        if (wasRunning && startup.needsJournal()) {
+            LOG.error(
+                    "node {} stopped without a checkpoint; its next start recovers records from the journal",
+                    config.nodeId());
+            Runtime.getRuntime().halt(1);
         }
     }
 

@@ -228,6 +228,10 @@ final class NodeStartup {
         }
     }
 
+    boolean needsJournal() {
+        return cluster.needsJournal();
+    }
+
     /** Marks the beginning of the stop: a start that is still under way fails at its next step. */
     void beginStop() {
         synchronized (stopSteps) {

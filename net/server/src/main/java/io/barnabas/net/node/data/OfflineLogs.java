@@ -1,10 +1,12 @@
 package io.barnabas.net.node.data;
 
+import io.barnabas.log.directory.StoredReplicas;
 import io.barnabas.log.inspect.Finding;
 import io.barnabas.log.inspect.Inspection;
 import io.barnabas.log.inspect.LogDump;
 import io.barnabas.log.inspect.LogVerifier;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -113,5 +115,15 @@ public final class OfflineLogs {
                 (int) read.stream().filter(LogVerifier.Summary::withIndex).count(),
                 read.stream().mapToLong(LogVerifier.Summary::journaledBatches).sum(),
                 outcome.unchecked());
+    }
+
+    /** Whether a log directory may have records only in its journal. One that cannot be read may. */
+    public static boolean needsJournal(Path logDirectory) {
+        try {
+            return !Files.notExists(StoredReplicas.journalIn(logDirectory))
+                    && StoredReplicas.read(logDirectory).journalMark().isPresent();
+        } catch (IOException e) {
+            return true;
+        }
     }
 }
