@@ -65,7 +65,7 @@ class ArchitectureTest {
                       | broker                | broker.offsets broker.network broker.clock broker.events
                       | broker.events         | broker.gossip
                       | broker.gossip         |
-                      | broker.objectstore    |
+                      | broker.objectstore    | broker.offsets
                       | broker.offsets        |
                       | broker.network        |
                       | broker.clock          |

@@ -51,6 +51,9 @@ public interface TieredLogStarts {
     /** Waits until {@link #known} has all reports that were accepted before this call. */
     void catchUp() throws IOException;
 
+    /** Moves the groups that have read beyond the end of a repaired log back to it, before new records take those offsets. */
+    default void limitGroups(String directory, int partition, long endOffset) throws IOException {}
+
     /** Raises an offset, and waits until {@link #known} has it. Fails for a leader that was replaced. */
     void report(String directory, int partition, Report report) throws IOException;
 

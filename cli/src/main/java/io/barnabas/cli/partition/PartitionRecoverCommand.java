@@ -223,9 +223,8 @@ final class PartitionRecoverCommand implements Runnable {
             out.println("If a replica failed for a reason that you can fix, such as an unmounted disk, fix it"
                     + " and restart the node instead. That loses no records.");
         }
-        out.println("If the end of a log is lost, its offsets are reused for new records. A consumer group"
-                + " that had already read further would skip those records; check its position with"
-                + " 'barnabas group lag GROUP'.");
+        out.println("If the end of a log is lost, its offsets are reused for new records. Groups"
+                + " that had already read further are moved back to the new end.");
         out.flush();
         plan.forEach(partition -> results.put(partition.id(), NODE, survivor(partition)));
         if (confirmation.isDryRun()) {

@@ -16,11 +16,11 @@ import org.apache.kafka.common.errors.ResourceNotFoundException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Ends the hold on deletions that a recovery of the quorum has begun. */
+/** Ends the hold on deletions that a recovery has begun. */
 @Command(
         name = "confirm-settings",
         description = {
-            "Confirm the settings after 'quorum recover', and resume retention and compaction.",
+            "Confirm the settings after a recovery, and resume retention and compaction.",
             "A recovery can bring back older settings, so nothing is deleted automatically until you run this"
                     + " command. First check the settings with 'barnabas export', and correct them."
         },

@@ -151,7 +151,7 @@ public final class TestCluster implements BeforeAllCallback {
                 .toList();
     }
 
-    LocalCluster files() {
+    public LocalCluster files() {
         return cluster;
     }
 
@@ -187,7 +187,7 @@ public final class TestCluster implements BeforeAllCallback {
     }
 
     /** Writes the numbers of a range as records. */
-    void write(TopicPartition partition, int from, int to) throws Exception {
+    public void write(TopicPartition partition, int from, int to) throws Exception {
         try (var producer = new KafkaProducer<>(
                 Map.of("bootstrap.servers", bootstrap()), new StringSerializer(), new StringSerializer())) {
             List<Future<RecordMetadata>> sent = IntStream.range(from, to)

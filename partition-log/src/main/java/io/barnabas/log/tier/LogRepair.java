@@ -59,7 +59,8 @@ record LogRepair(
         replaceLostSegmentsByPlaceholders();
         // An object beyond the end of an outdated manifest must replace its placeholder before a reader skips that.
         listAllObjects(config);
-        replicated.reportRepaired(manifest.startOffset());
+        replicated.reportRepaired(
+                manifest.startOffset(), Math.max(to, local.offsets().logEndOffset()));
     }
 
     /**

@@ -45,7 +45,8 @@ record ReplicatedStart(TieredStorage node, String directory, int partition, int 
         }
     }
 
-    void reportRepaired(long startOffset) throws IOException {
+    void reportRepaired(long startOffset, long endOffset) throws IOException {
+        starts().limitGroups(directory, partition, endOffset);
         starts().report(directory, partition, new TieredLogStarts.Report(epoch, startOffset, true));
     }
 }

@@ -10,9 +10,12 @@ import io.barnabas.metadata.rules.image.RecoveryState;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.Causes;
 import io.barnabas.net.broker.objectstore.rules.StorageClaim;
+import io.barnabas.net.broker.offsets.OffsetLimits;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionException;
+import org.apache.kafka.common.TopicPartition;
 
 /** The log start offsets of tiered partitions, kept by the metadata quorum. */
 public record QuorumLogStarts(MetadataQuorum quorum) implements TieredLogStarts {
@@ -67,6 +70,16 @@ public record QuorumLogStarts(MetadataQuorum quorum) implements TieredLogStarts 
                     StorageLayout.directoryId(image, topic),
                     report.startOffset(),
                     report.isRepaired()));
+        }
+    }
+
+    @Override
+    public void limitGroups(String directory, int partition, long endOffset) throws IOException {
+        Optional<TopicInfo> topic = StorageLayout.topicAt(quorum.image(), directory);
+        // A recovery of the quorum does this for all partitions at once.
+        if (topic.isPresent() && !RecoveryState.of(quorum.image()).isUnfinished()) {
+            new OffsetLimits(quorum)
+                    .lowerToRecoveredEnd(new TopicPartition(topic.get().name(), partition), endOffset);
         }
     }
 

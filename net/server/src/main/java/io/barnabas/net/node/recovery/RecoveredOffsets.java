@@ -11,7 +11,7 @@ import io.barnabas.metadata.rules.image.TopicNames;
 import io.barnabas.net.Causes;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.PartitionEnds;
-import io.barnabas.net.broker.recordio.OffsetLimits;
+import io.barnabas.net.broker.offsets.OffsetLimits;
 import io.barnabas.net.common.text.Controls;
 import io.barnabas.net.common.text.SkippedInput;
 import io.barnabas.net.node.recovery.rules.Loss;

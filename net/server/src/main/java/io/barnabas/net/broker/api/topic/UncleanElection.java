@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -104,13 +105,21 @@ final class UncleanElection {
             answers.forEach((node, answer) -> answer.ifPresent(replica -> replicas.put(node, replica)));
             return switch (decide(topic.get(), id, live, new SurvivorRule(replicas), chosen)) {
                 case Decision.Refuse refuse -> done(refuse.error(), refuse.message());
-                case Decision.Recover recover -> bringBack(context, recover.command(), id, timeoutMs);
+                case Decision.Recover recover ->
+                    new RecoveryPrecautions(broker.quorum())
+                            .take(
+                                    recover.command(),
+                                    Objects.requireNonNull(
+                                            replicas.get(recover.command().node())))
+                            .thenCompose(error -> error.isFailure()
+                                    ? CompletableFuture.completedFuture(error)
+                                    : bringBack(context, recover.command(), id, timeoutMs));
             };
         });
     }
 
     private sealed interface Decision {
-        record Recover(MetadataCommand command) implements Decision {}
+        record Recover(MetadataCommand.RecoverPartition command) implements Decision {}
 
         record Refuse(Errors error, String message) implements Decision {}
     }
@@ -166,7 +175,8 @@ final class UncleanElection {
                         context.eventLoop());
     }
 
-    private MetadataCommand recover(TopicInfo topic, TopicPartition id, int node, Map<Integer, Long> failed) {
+    private MetadataCommand.RecoverPartition recover(
+            TopicInfo topic, TopicPartition id, int node, Map<Integer, Long> failed) {
         return new MetadataCommand.RecoverPartition(topic.id(), id.partition(), node, failed, canHaveFailed());
     }
 

@@ -21,7 +21,7 @@ import io.barnabas.net.Causes;
 import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.broker.Broker;
-import io.barnabas.net.broker.recordio.OffsetLimits;
+import io.barnabas.net.broker.offsets.OffsetLimits;
 import io.barnabas.net.common.config.LostTopic;
 import io.barnabas.net.common.kafkaclient.TopicIds;
 import io.barnabas.net.feature.copy.link.control.LinkCalls;

@@ -1,4 +1,4 @@
-package io.barnabas.net.broker.recordio;
+package io.barnabas.net.broker.offsets;
 
 import io.barnabas.metadata.GroupRecords;
 import io.barnabas.metadata.MetadataQuorum;
@@ -8,19 +8,24 @@ import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.group.GroupRecord;
 import io.barnabas.metadata.rules.image.GroupShards;
 import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.net.Causes;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Gatherers;
 import org.apache.kafka.common.TopicPartition;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Moves the offsets of groups into the range of their logs, where they would otherwise skip records.
  */
 public record OffsetLimits(MetadataQuorum quorum) {
 
+    private static final Logger LOG = LoggerFactory.getLogger(OffsetLimits.class);
     private static final int RECORDS_AT_ONCE = 500;
 
     /** An offset of a group that was moved. */
@@ -34,6 +39,25 @@ public record OffsetLimits(MetadataQuorum quorum) {
      */
     public List<Moved> lowerTo(Map<TopicPartition, Long> ends) throws InterruptedException, ExecutionException {
         return limit(Map.of(), ends);
+    }
+
+    /** As {@link #lowerTo}, for one recovered partition that takes no records yet. Logs the changes. */
+    public void lowerToRecoveredEnd(TopicPartition partition, long end) throws IOException {
+        try {
+            for (Moved moved : lowerTo(Map.of(partition, end))) {
+                LOG.warn(
+                        "group {} had read {} up to offset {}; it continues at the end of the recovered log, {}",
+                        moved.group(),
+                        partition,
+                        moved.from(),
+                        end);
+            }
+        } catch (ExecutionException e) {
+            throw new IOException("cannot reset the group offsets of " + partition + ": " + Causes.message(e), e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted while resetting the group offsets of " + partition);
+        }
     }
 
     /**

@@ -1,0 +1,54 @@
+package io.barnabas.cli.quorum;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.barnabas.cli.link.TestCluster;
+import io.barnabas.cli.local.LocalNode;
+import io.barnabas.net.node.Node;
+import io.barnabas.net.node.recovery.RecoveryProgress;
+import io.barnabas.net.node.settings.NodeConfig;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
+import org.apache.kafka.common.utils.Utils;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+@Tag("cluster")
+class OutdatedVoterStatusTest {
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+    @RegisterExtension
+    static final TestCluster CLUSTER = new TestCluster(3);
+
+    @Test
+    void statusNamesTheVoterThatKeepsTheQuorumFromElectingALeader() throws Exception {
+        LocalNode second = CLUSTER.files().node(2);
+        Path data = second.home().resolve("data");
+        CLUSTER.stop(2);
+        Path copy = SingleNodeRecoveryTest.copyOf(data);
+        CLUSTER.start();
+        CLUSTER.stop(3);
+        CLUSTER.succeed("topic create newer --partitions 1 --replication-factor 2");
+        CLUSTER.stop(2);
+        await().atMost(TIMEOUT).until(() -> CLUSTER.run("status").out().contains("majority-lost.md"));
+        Utils.delete(data.toFile());
+        Files.move(copy, data);
+
+        CompletableFuture<Node> outdated = new CompletableFuture<>();
+        Thread start = Thread.ofPlatform()
+                .start(new FutureTask<>(() ->
+                        Node.start(NodeConfig.read(second.settings()), RecoveryProgress.NONE, outdated::complete)));
+        try (Node _ = outdated.get()) {
+            await().atMost(TIMEOUT)
+                    .untilAsserted(
+                            () -> assertThat(CLUSTER.run("status").out()).contains("Node 2 runs on an outdated disk"));
+        } finally {
+            start.join();
+        }
+    }
+}
