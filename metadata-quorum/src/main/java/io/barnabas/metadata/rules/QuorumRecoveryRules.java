@@ -94,6 +94,19 @@ public final class QuorumRecoveryRules {
                 next, new MetadataCommand.BeginHistory(seed, new HistoryCause.QuorumRecovery(self)), index));
     }
 
+    /** Returns the image of an old copy, whose tiered partitions take their newer records from the bucket before they serve. */
+    public static MetadataImage withRepairs(MetadataImage recovered) {
+        MetadataImage next = recovered;
+        for (TopicInfo topic : recovered.topics().values()) {
+            if (TieredLogRules.mayBeUploaded(topic)) {
+                for (PartitionInfo partition : topic.partitions()) {
+                    next = next.withPartition(topic.id(), TieredLogRules.needingRepair(partition));
+                }
+            }
+        }
+        return next;
+    }
+
     /** Returns a recovered image that knows for which partitions the groups were rewound, and which groups were not. */
     public static MetadataImage withRewind(MetadataImage recovered, OffsetRewind rewind) {
         Map<UUID, Set<Integer>> covered = rewind.covered().stream()

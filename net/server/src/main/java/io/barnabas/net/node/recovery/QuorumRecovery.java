@@ -298,6 +298,10 @@ public final class QuorumRecovery implements AutoCloseable {
                 metadata.lastIndex() + QuorumRecoveryRules.SKIPPED_INDEXES,
                 new SecureRandom().nextLong());
         recovered = storageOwner.appliedTo(QuorumRecoveryRules.withRewind(recovered, rewind));
+        recovered = QuorumRecoveryRules.withRewind(recovered, rewind);
+        if (isCopy) {
+            recovered = QuorumRecoveryRules.withRepairs(recovered);
+        }
 
         RecoveryFiles files = RecoveryFiles.of(directories);
         RecoveryEpoch next =
