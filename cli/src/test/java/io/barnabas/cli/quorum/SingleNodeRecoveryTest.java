@@ -74,7 +74,7 @@ class SingleNodeRecoveryTest {
         awaitUploaded(tiered, 5);
         NODE.admin()
                 .alterConsumerGroupOffsets(
-                        "readers", Map.of(plain, new OffsetAndMetadata(5), tiered, new OffsetAndMetadata(8)))
+                        "readers", Map.of(plain, new OffsetAndMetadata(8), tiered, new OffsetAndMetadata(8)))
                 .all()
                 .get();
         NODE.stop();
@@ -87,7 +87,7 @@ class SingleNodeRecoveryTest {
         }
         NODE.start();
 
-        assertThat(offsetAfterRecovery(plain)).isZero();
+        assertThat(offsetAfterRecovery(plain)).isEqualTo(5);
         assertThat(NODE.run("status").out()).doesNotContain(HOLD);
         assertThat(offsetAfterRecovery(tiered)).isEqualTo(5);
         assertThat(NODE.succeed(HOLD + " --yes")).contains("are confirmed");

@@ -106,7 +106,7 @@ final class UncleanElection {
             return switch (decide(topic.get(), id, live, new SurvivorRule(replicas), chosen)) {
                 case Decision.Refuse refuse -> done(refuse.error(), refuse.message());
                 case Decision.Recover recover ->
-                    new RecoveryPrecautions(broker.quorum())
+                    new RecoveryPrecautions(broker)
                             .take(
                                     recover.command(),
                                     Objects.requireNonNull(
@@ -171,7 +171,8 @@ final class UncleanElection {
                                 ? done(failed.error(), failed.message())
                                 : readiness
                                         .await(id.topic(), context.eventLoop(), timeoutMs)
-                                        .thenApply(led -> ApiError.NONE),
+                                        .thenCompose(_ -> new RecoveryPrecautions(broker).raiseGroups(id))
+                                        .thenApply(_ -> ApiError.NONE),
                         context.eventLoop());
     }
 
