@@ -1,14 +1,20 @@
 package io.barnabas.metadata;
 
-import io.barnabas.metadata.MembershipMark.State;
 import io.barnabas.metadata.VoterPolls.Answer;
 import io.barnabas.metadata.rules.MetadataCommand;
+import io.barnabas.metadata.rules.identity.IdentityRule;
+import io.barnabas.metadata.rules.identity.IdentityRule.Decision;
+import io.barnabas.metadata.rules.identity.IdentityRule.Others;
+import io.barnabas.metadata.rules.identity.IdentityRule.PeerState;
+import io.barnabas.metadata.rules.identity.NodeIdentity;
+import io.barnabas.metadata.rules.identity.NodeIdentity.MemberState;
 import io.barnabas.tasks.InternalErrors;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -38,7 +44,7 @@ import org.slf4j.LoggerFactory;
  *      '--the leader does not count it--&gt; listener --caught up, when its vote was taken--&gt; voter
  * </pre>
  *
- * <p>The node asks the configured voters, the {@link KnownPeers}, and the voters that their answers name. So it finds the
+ * <p>{@link IdentityRule} chooses each step. The node asks the configured voters, the {@link KnownPeers}, and the voters that their answers name. So it finds the
  * leader when the configured voters are out of date, and the node that began a cluster alone does not begin another.
  *
  * <p>A node that was formatted to join never founds a cluster. It votes in a new one only after another voter has founded it,
@@ -67,7 +73,7 @@ final class Admission {
     private final LeaderRequests requests;
     private final Self node;
     /** Voters that this node has found without a log entry since it started. */
-    private final Set<RaftPeerId> seenEmpty = new HashSet<>();
+    private final Set<Integer> seenEmpty = new HashSet<>();
 
     /** The voters that the last answers have named. */
     private volatile List<RaftPeer> named = List.of();
@@ -127,7 +133,7 @@ final class Admission {
     /** Continues the admission where an earlier run of a member stopped. */
     void resume() {
         guarded(() -> {
-            boolean returning = mark.read() == State.RETURNING;
+            boolean returning = mark.read() == MemberState.RETURNING;
             // The leader makes other nodes listeners when they register. A configured voter may have to name the
             // cluster first, and could not register before it follows.
             if (returning || follows && config.isVoter()) {
@@ -138,8 +144,8 @@ final class Admission {
             if (returning) {
                 regainVote();
             }
-            if (mark.read() != State.MEMBER) {
-                mark.write(State.MEMBER);
+            if (mark.read() != MemberState.MEMBER) {
+                mark.write(MemberState.MEMBER);
             }
         });
     }
@@ -203,46 +209,52 @@ final class Admission {
         Map<RaftPeerId, Answer> answers = askOthers();
         answers.forEach((id, answer) -> {
             if (answer instanceof Answer.Empty) {
-                seenEmpty.add(id);
+                seenEmpty.add(RaftPeers.nodeId(id));
             }
         });
-        State known = mark.read();
-        boolean looksNew = config.isVoter()
-                && known == State.UNKNOWN
-                && obstacle.isEmpty()
-                && seenEmpty.containsAll(answers.keySet());
-        if (looksNew && config.peers().isFormattedToJoin() && !answers.containsValue(new Answer.Empty(true))) {
-            obstacle = Optional.of("This node was formatted with --join, so it does not create a cluster. Start the"
-                    + " other nodes, or list a running voter in quorum.voters");
-        } else if (looksNew) {
-            boolean isFirst = config.nodeId() == config.firstVoter();
-            if (!isFirst && waitsForFirstVoter(answers)) {
-                return false;
+        Map<Integer, PeerState> states = new HashMap<>();
+        answers.forEach((id, answer) -> states.put(RaftPeers.nodeId(id), stateOf(answer)));
+        boolean isFirstVoterLate = readySinceNs != null && System.nanoTime() - readySinceNs >= FIRST_VOTER_NS;
+        NodeIdentity identity = config.identity(false, mark.read());
+        Decision decision = IdentityRule.decide(
+                identity,
+                new Others(config.voters().keySet(), states, seenEmpty, obstacle.isPresent(), isFirstVoterLate));
+        switch (decision) {
+            case FOUND -> {
+                found();
+                return true;
             }
-            LOG.info("no voter has any metadata: node {} becomes a voter of a new cluster", config.nodeId());
-            if (isFirst) {
-                config.peers().beforeFounding();
+            case JOIN -> {
+                Map.Entry<RaftPeerId, Answer> leader = answers.entrySet().stream()
+                        .filter(answer -> stateOf(answer.getValue()) == PeerState.LEADS)
+                        .findFirst()
+                        .orElseThrow();
+                return isLetInBy(leader.getKey(), (Answer.Holds) leader.getValue());
             }
-            node.found();
-            return true;
+            case WAIT_FOR_FIRST_VOTER -> readySinceNs = Objects.requireNonNullElseGet(readySinceNs, System::nanoTime);
+            case WAIT_FOR_FOUNDER ->
+                complain("This node was formatted with --join, so it does not create a cluster. Start the"
+                        + " other nodes, or list a running voter in quorum.voters");
+            case WAIT_FOR_LEADER -> complain(obstacle.orElseGet(() -> reason(identity, answers)));
+            default -> throw new IllegalStateException("a node that runs without a log cannot " + decision);
         }
-        for (Map.Entry<RaftPeerId, Answer> answer : answers.entrySet()) {
-            if (answer.getValue() instanceof Answer.Holds holds && holds.leads().isPresent()) {
-                return isLetInBy(answer.getKey(), holds);
-            }
-        }
-        complain(obstacle.orElseGet(() -> reason(known, answers)));
         return false;
     }
 
-    /** If the others began at once, they could elect a leader before the first voter has seen them all empty. */
-    private boolean waitsForFirstVoter(Map<RaftPeerId, Answer> answers) {
-        if (readySinceNs == null) {
-            readySinceNs = System.nanoTime();
+    private static PeerState stateOf(Answer answer) {
+        return switch (answer) {
+            case Answer.Silent _ -> PeerState.SILENT;
+            case Answer.Empty empty -> empty.isFounding() ? PeerState.FOUNDING : PeerState.EMPTY;
+            case Answer.Holds holds -> holds.leads().isPresent() ? PeerState.LEADS : PeerState.HAS_LOG;
+        };
+    }
+
+    private void found() throws IOException {
+        LOG.info("no voter has any metadata: node {} becomes a voter of a new cluster", config.nodeId());
+        if (config.nodeId() == config.firstVoter()) {
+            config.peers().beforeFounding();
         }
-        boolean hasBegun = new Answer.Empty(true).equals(answers.get(RaftPeers.peerId(config.firstVoter())))
-                || answers.values().stream().anyMatch(Answer.Holds.class::isInstance);
-        return !hasBegun && System.nanoTime() - readySinceNs < FIRST_VOTER_NS;
+        node.found();
     }
 
     private boolean isLetInBy(RaftPeerId leader, Answer.Holds holds) throws IOException, InterruptedException {
@@ -280,13 +292,13 @@ final class Admission {
 
     private void giveUpVote(RaftPeerId leader, Members members, long deadline)
             throws IOException, InterruptedException, TimeoutException {
-        if (mark.read() != State.RETURNING) {
+        if (mark.read() != MemberState.RETURNING) {
             LOG.warn(
                     "node {} is a voter of the metadata quorum, but its files are missing from {}: it"
                             + " stops voting until it has caught up",
                     config.nodeId(),
                     config.storage());
-            mark.write(State.RETURNING);
+            mark.write(MemberState.RETURNING);
         }
         // The node does not become a listener in the same change, see VoterChanges.step.
         requests.setConfiguration(leader, members.changeTo(members.without(self)), deadline);
@@ -351,7 +363,7 @@ final class Admission {
         LOG.warn("node {} has no metadata and is waiting to join the metadata quorum. {}", config.nodeId(), reason);
     }
 
-    private String reason(State known, Map<RaftPeerId, Answer> answers) {
+    private String reason(NodeIdentity identity, Map<RaftPeerId, Answer> answers) {
         List<RaftPeerId> voters = (named.isEmpty() ? RaftPeers.voters(config) : named)
                 .stream().map(RaftPeer::getId).toList();
         List<RaftPeerId> empty = ids(answers, Answer.Empty.class).stream()
@@ -361,7 +373,8 @@ final class Admission {
         boolean knowsVoters = !named.isEmpty() || voters.containsAll(answers.keySet());
         // Committed entries were on a majority of the voters, so the voters that may still have them must be a
         // majority.
-        boolean founded = known != State.UNKNOWN || answers.values().stream().anyMatch(Answer.Holds.class::isInstance);
+        boolean founded = IdentityRule.knowsCluster(identity)
+                || answers.values().stream().anyMatch(Answer.Holds.class::isInstance);
         if (founded && knowsVoters && voters.contains(self) && voters.size() - empty.size() - 1 <= voters.size() / 2) {
             return "A majority of the voters have lost their metadata (this node"
                     + (empty.isEmpty() ? "" : " and " + empty) + "); see docs/operate/recover/majority-lost.md";

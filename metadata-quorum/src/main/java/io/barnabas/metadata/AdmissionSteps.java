@@ -3,6 +3,9 @@ package io.barnabas.metadata;
 import io.barnabas.metadata.rules.CommandResult;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.Refusal;
+import io.barnabas.metadata.rules.identity.IdentityRule;
+import io.barnabas.metadata.rules.identity.IdentityRule.Decision;
+import io.barnabas.metadata.rules.identity.IdentityRule.Others;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,8 +55,10 @@ final class AdmissionSteps implements Admission.Self {
 
     /** Returns the members that count until this node has stored others. */
     static RaftGroup firstGroup(MetadataQuorumConfig config, MembershipMark mark) throws IOException {
-        boolean votes = config.isVoter() && mark.read() != MembershipMark.State.RETURNING;
-        return votes ? configuredGroup(config) : withSelf(config, RaftPeers.voters(config));
+        Decision decision = IdentityRule.decide(
+                config.identity(true, mark.read()),
+                Others.unasked(config.voters().keySet()));
+        return decision == Decision.VOTE ? configuredGroup(config) : withSelf(config, RaftPeers.voters(config));
     }
 
     /** Returns the Raft group with this node as a listener. */

@@ -1,5 +1,6 @@
 package io.barnabas.metadata;
 
+import io.barnabas.metadata.rules.identity.NodeIdentity;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -26,9 +27,9 @@ public interface KnownPeers {
     /** Returns why the only configured voter must not found a cluster now; empty when nothing speaks against it. */
     Optional<String> obstacleToFounding();
 
-    /** Whether this node's directory was formatted to join a cluster that another node founds or has founded. */
-    default boolean isFormattedToJoin() {
-        return false;
+    /** Returns this node's identity as it was read at the start. */
+    default NodeIdentity identity(int nodeId) {
+        return NodeIdentity.formatted(nodeId, false);
     }
 
     /** Notes durably that this node is about to found a cluster. Of the voters that found it, only one is told. */

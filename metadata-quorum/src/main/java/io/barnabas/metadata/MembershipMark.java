@@ -1,5 +1,6 @@
 package io.barnabas.metadata;
 
+import io.barnabas.metadata.rules.identity.NodeIdentity.MemberState;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -12,16 +13,6 @@ import org.apache.ratis.util.AtomicFileOutputStream;
  */
 final class MembershipMark {
 
-    /** The node's membership in the quorum. */
-    enum State {
-        /** The node was never a member, or has lost this file too. */
-        UNKNOWN,
-        /** The node has been a member. */
-        MEMBER,
-        /** The node has lost its storage, and with it its vote, which it gets back when it has caught up. */
-        RETURNING
-    }
-
     private final Path file;
 
     /** @param storage directory of the Raft storage */
@@ -33,13 +24,13 @@ final class MembershipMark {
         return file;
     }
 
-    State read() throws IOException {
+    MemberState read() throws IOException {
         if (!Files.exists(file)) {
-            return State.UNKNOWN;
+            return MemberState.UNKNOWN;
         }
         String written = Files.readString(file, StandardCharsets.ISO_8859_1).strip();
         try {
-            return State.valueOf(written);
+            return MemberState.valueOf(written);
         } catch (IllegalArgumentException e) {
             throw new IOException(
                     file + " is damaged: expected MEMBER or RETURNING. Write RETURNING into the file if the"
@@ -49,7 +40,7 @@ final class MembershipMark {
     }
 
     /** Writes the state, durably on return. */
-    void write(State state) throws IOException {
+    void write(MemberState state) throws IOException {
         try (AtomicFileOutputStream out = new AtomicFileOutputStream(file.toFile())) {
             out.write((state + "\n").getBytes(StandardCharsets.ISO_8859_1));
         }

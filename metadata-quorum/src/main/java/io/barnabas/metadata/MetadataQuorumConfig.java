@@ -1,5 +1,7 @@
 package io.barnabas.metadata;
 
+import io.barnabas.metadata.rules.identity.NodeIdentity;
+import io.barnabas.metadata.rules.identity.NodeIdentity.MemberState;
 import io.barnabas.tasks.TaskRunner;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -79,5 +81,11 @@ public record MetadataQuorumConfig(
     /** The configured voter with the lowest id, which begins a new cluster. */
     int firstVoter() {
         return voters.firstKey();
+    }
+
+    /** Returns this node's identity, with the present state of its admission. */
+    NodeIdentity identity(boolean hasLog, MemberState state) {
+        return peers.identity(nodeId)
+                .with(new NodeIdentity.Quorum(hasLog, state, peers.members().keySet()));
     }
 }

@@ -2,6 +2,7 @@ package io.barnabas.metadata;
 
 import io.barnabas.metadata.rules.CommandResult;
 import io.barnabas.metadata.rules.MetadataCommand;
+import io.barnabas.metadata.rules.identity.NodeIdentity.MemberState;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -199,8 +200,8 @@ public final class RatisMetadataQuorum implements MetadataQuorum {
                     aside,
                     e);
             MembershipMark mark = new MembershipMark(config.storage());
-            if (mark.read() == MembershipMark.State.UNKNOWN) {
-                mark.write(MembershipMark.State.MEMBER);
+            if (mark.read() == MemberState.UNKNOWN) {
+                mark.write(MemberState.MEMBER);
             }
             FileUtils.deleteFully(aside);
             Files.move(config.storage(), aside);

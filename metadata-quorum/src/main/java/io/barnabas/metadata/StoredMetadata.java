@@ -5,6 +5,8 @@ import io.barnabas.metadata.rules.MetadataRules;
 import io.barnabas.metadata.rules.OffsetRewind;
 import io.barnabas.metadata.rules.Outcome;
 import io.barnabas.metadata.rules.QuorumRecoveryRules;
+import io.barnabas.metadata.rules.identity.IdentityFile;
+import io.barnabas.metadata.rules.identity.NodeIdentity.MemberState;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -50,6 +52,16 @@ public final class StoredMetadata {
     /** Whether a storage holds the files of a member. */
     public static boolean exists(Path storage) throws IOException {
         return !new RaftFiles(storage).isMissing();
+    }
+
+    /** Reads whether the node of a storage has been a member of the quorum. */
+    public static MemberState memberState(Path storage) throws IOException {
+        return new MembershipMark(storage).read();
+    }
+
+    /** Whether the node of a storage has recorded the progress of other voters. */
+    public static boolean hasVoterProgress(Path storage) {
+        return Files.exists(RaftFiles.directory(storage).resolve(IdentityFile.VOTER_PROGRESS.fileName()));
     }
 
     /**

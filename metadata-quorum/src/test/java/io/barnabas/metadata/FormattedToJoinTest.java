@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.barnabas.metadata.rules.MetadataCommand;
+import io.barnabas.metadata.rules.identity.NodeIdentity;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -20,7 +21,7 @@ class FormattedToJoinTest {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
-    /** Counts how often a node has found all voters empty. */
+    /** Counts how often a node has decided whether to found a cluster. */
     private record Joining(AtomicInteger attempts) implements KnownPeers {
         @Override
         public Map<Integer, String> members() {
@@ -33,9 +34,9 @@ class FormattedToJoinTest {
         }
 
         @Override
-        public boolean isFormattedToJoin() {
+        public NodeIdentity identity(int nodeId) {
             attempts.incrementAndGet();
-            return true;
+            return NodeIdentity.formatted(nodeId, true);
         }
     }
 
@@ -44,7 +45,7 @@ class FormattedToJoinTest {
     void theyWaitUntilAnotherVoterFoundsTheCluster(int voters, @TempDir Path directory) throws Exception {
         AtomicInteger attempts = new AtomicInteger();
         try (LocalQuorum quorum = new LocalQuorum(directory, voters, 10_000, TIMEOUT, new Joining(attempts))) {
-            await().atMost(TIMEOUT).until(() -> attempts.get() > 3 * voters);
+            await().atMost(TIMEOUT).until(() -> attempts.get() > 10 * voters);
             for (int id = 1; id <= voters; id++) {
                 assertThat(quorum.node(id).status()).isEqualTo(QuorumStatus.UNKNOWN);
             }

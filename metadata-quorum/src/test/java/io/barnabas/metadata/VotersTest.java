@@ -7,6 +7,7 @@ import io.barnabas.metadata.rules.CommandReply;
 import io.barnabas.metadata.rules.CommandResult;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.Refusal;
+import io.barnabas.metadata.rules.identity.NodeIdentity.MemberState;
 import io.barnabas.metadata.rules.image.Endpoint;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -242,7 +243,7 @@ class VotersTest {
 
             quorum.start(lost);
             await().atMost(Duration.ofMinutes(3)).ignoreExceptions().untilAsserted(() -> register(quorum, lost));
-            await().atMost(Duration.ofMinutes(3)).until(() -> mark(quorum, lost).read() == MembershipMark.State.MEMBER);
+            await().atMost(Duration.ofMinutes(3)).until(() -> mark(quorum, lost).read() == MemberState.MEMBER);
             assertVoters(quorum.node(lost), 1, 2, 3);
             assertThat(quorum.node(lost).image().topic("before")).isPresent();
 
@@ -257,7 +258,7 @@ class VotersTest {
         try (LocalQuorum quorum = new LocalQuorum(directory, 3, 1000)) {
             for (int id = 1; id <= 3; id++) {
                 MembershipMark mark = mark(quorum, id);
-                await().atMost(Duration.ofMinutes(3)).until(() -> mark.read() == MembershipMark.State.MEMBER);
+                await().atMost(Duration.ofMinutes(3)).until(() -> mark.read() == MemberState.MEMBER);
             }
             quorum.stop(quorum.ids());
             for (int id = 1; id <= 2; id++) {

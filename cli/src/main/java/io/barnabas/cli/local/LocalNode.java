@@ -2,6 +2,7 @@ package io.barnabas.cli.local;
 
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Failures;
+import io.barnabas.metadata.rules.identity.IdentityFile;
 import io.barnabas.net.common.config.HostPort;
 import io.barnabas.net.common.config.SecurityKeys;
 import io.barnabas.net.common.text.PropertiesText;
@@ -129,7 +130,7 @@ public record LocalNode(int id, Path home, String host, int port) {
     /** Whether its data directory is there, and shows that the metadata quorum has never admitted it. A missing mark alone does not show that. */
     boolean wasNeverAdmitted() {
         return clusterId().isPresent()
-                && !Files.exists(config().metadataDir().resolve("metadata-membership"))
+                && !Files.exists(config().metadataDir().resolve(IdentityFile.MEMBERSHIP.fileName()))
                 && config().logDirs().stream().allMatch(LocalNode::hasNoReplicas);
     }
 

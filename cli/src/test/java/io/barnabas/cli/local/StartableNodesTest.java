@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.cli.Run;
 import io.barnabas.cli.shared.FileTree;
-import io.barnabas.net.raft.RecoveryEpoch;
+import io.barnabas.metadata.rules.identity.RecoveryEpoch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -81,7 +81,8 @@ final class ClusterParts {
         config.raft()
                 .voters()
                 .forEach(voter -> voters.put(voter.nodeId(), voter.address().toString()));
-        QuorumPeers peers = new QuorumPeers(config, context.incarnation(), this::isEstablished, giveUp);
+        QuorumPeers peers =
+                new QuorumPeers(config, recovery.identity(), context.incarnation(), this::isEstablished, giveUp);
         stopSteps.add("the addresses of the nodes", peers::close);
         metadataTransport = new RaftTransport(
                         RaftSettings.metadataTransport(

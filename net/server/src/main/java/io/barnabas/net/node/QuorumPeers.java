@@ -1,17 +1,17 @@
 package io.barnabas.net.node;
 
 import io.barnabas.metadata.KnownPeers;
+import io.barnabas.metadata.rules.identity.NodeIdentity;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.net.common.config.Voter;
 import io.barnabas.net.node.data.DurableFile;
 import io.barnabas.net.node.data.FoundingFile;
-import io.barnabas.net.node.data.JoinMark;
 import io.barnabas.net.node.data.PeersFile;
+import io.barnabas.net.node.recovery.StoredIdentity;
 import io.barnabas.net.node.settings.NodeConfig;
 import io.barnabas.net.raft.AddressBook;
 import io.barnabas.net.raft.PeerDirectory;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -49,7 +49,7 @@ final class QuorumPeers implements KnownPeers, PeerDirectory.Events, AutoCloseab
     private final BooleanSupplier isEstablished;
     private final Consumer<String> stop;
     private final boolean listensFirst;
-    private final boolean isFormattedToJoin;
+    private final NodeIdentity identity;
     private final AtomicBoolean stops = new AtomicBoolean();
     private final ExecutorService writer = Executors.newSingleThreadExecutor(
             Thread.ofVirtual().name("peers-file").factory());
@@ -70,22 +70,22 @@ final class QuorumPeers implements KnownPeers, PeerDirectory.Events, AutoCloseab
      *
      * @param isEstablished whether the node has registered and knows a leader; it is not the duplicate then
      * @param stop stops the node, with the reason
-     * @throws NodeStartException when an earlier start was found to be a duplicate
      */
-    QuorumPeers(NodeConfig config, UUID incarnation, BooleanSupplier isEstablished, Consumer<String> stop)
-            throws IOException, NodeStartException {
+    QuorumPeers(
+            NodeConfig config,
+            NodeIdentity identity,
+            UUID incarnation,
+            BooleanSupplier isEstablished,
+            Consumer<String> stop)
+            throws IOException {
         this.file = new PeersFile(config.metadataDir());
         this.foundingFile = new FoundingFile(config.metadataDir());
-        this.duplicateMark = config.metadataDir().resolve("metadata-duplicate");
+        this.duplicateMark = StoredIdentity.duplicateMark(config.metadataDir());
         this.isEstablished = isEstablished;
         this.stop = stop;
-        if (Files.exists(duplicateMark)) {
-            throw new NodeStartException(advice(
-                    "at an earlier start, " + Files.readString(duplicateMark).strip()));
-        }
         // A cluster that a program makes for itself on the loopback address starts without a delay.
         this.listensFirst = file.exists() || !config.raft().metadataAddress().isLoopback();
-        this.isFormattedToJoin = JoinMark.isIn(config.metadataDir());
+        this.identity = identity;
         this.stored = file.read();
         Map<String, String> voters = config.raft().voters().stream()
                 .collect(Collectors.toMap(voter -> Integer.toString(voter.nodeId()), QuorumPeers::address));
@@ -95,7 +95,7 @@ final class QuorumPeers implements KnownPeers, PeerDirectory.Events, AutoCloseab
                 incarnation.toString(),
                 stored.atStart(voters),
                 this);
-        directory.setFoundingId(foundingFile.read());
+        directory.setFoundingId(identity.origin().foundingId());
         changed();
     }
 
@@ -149,8 +149,8 @@ final class QuorumPeers implements KnownPeers, PeerDirectory.Events, AutoCloseab
     }
 
     @Override
-    public boolean isFormattedToJoin() {
-        return isFormattedToJoin;
+    public NodeIdentity identity(int nodeId) {
+        return identity;
     }
 
     @Override
@@ -205,16 +205,8 @@ final class QuorumPeers implements KnownPeers, PeerDirectory.Events, AutoCloseab
             } catch (IOException e) {
                 LOG.warn("cannot write {}: {}", duplicateMark, e.toString());
             }
-            stop.accept(advice(reason));
+            stop.accept(StoredIdentity.duplicateAdvice(reason, duplicateMark));
         });
-    }
-
-    private String advice(String reason) {
-        return reason + ". This node is a clone of another node, or its node.id is already in use. To replace the"
-                + " other process, stop it, keep its data, and format new directories here."
-                + " To run a clone of the whole"
-                + " cluster, list all its nodes with their new addresses in quorum.voters, and delete " + duplicateMark
-                + "; see docs/operate/recover/nodes.md#a-cloned-node-does-not-start";
     }
 
     private void inBackground(Runnable task) {

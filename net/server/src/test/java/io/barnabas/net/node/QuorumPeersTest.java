@@ -2,6 +2,7 @@ package io.barnabas.net.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.metadata.rules.identity.NodeIdentity;
 import io.barnabas.net.node.data.PeersFile;
 import io.barnabas.net.node.settings.NodeConfig;
 import io.barnabas.net.raft.AddressBook;
@@ -34,7 +35,8 @@ class QuorumPeersTest {
                         "listeners", "PLAINTEXT://127.0.0.1:9092",
                         "insecure.listeners", "true",
                         "quorum.voters", "1@" + host + ":9192"));
-        return new QuorumPeers(config, UUID.randomUUID(), () -> established, stops::add);
+        return new QuorumPeers(
+                config, NodeIdentity.formatted(1, false), UUID.randomUUID(), () -> established, stops::add);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.barnabas.net.raft;
 
+import io.barnabas.metadata.rules.identity.RecoveryEpoch;
 import io.netty.channel.Channel;
 import java.io.IOException;
 import java.time.Duration;

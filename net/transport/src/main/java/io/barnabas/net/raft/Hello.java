@@ -1,5 +1,6 @@
 package io.barnabas.net.raft;
 
+import io.barnabas.metadata.rules.identity.RecoveryEpoch;
 import io.barnabas.net.raft.RaftTransportConfig.ServerKind;
 import io.netty.buffer.ByteBuf;
 import java.util.Arrays;

@@ -1,5 +1,6 @@
 package io.barnabas.net.raft;
 
+import io.barnabas.metadata.rules.identity.RecoveryEpoch;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

@@ -1,5 +1,7 @@
 package io.barnabas.net.raft;
 
+import io.barnabas.metadata.rules.identity.RecoveryEpoch;
+
 /** Gives the transport a node's {@link RecoveryEpoch}, and hears of nodes that have another one. */
 public interface RecoveryGate {
 

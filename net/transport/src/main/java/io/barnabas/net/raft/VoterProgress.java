@@ -1,5 +1,6 @@
 package io.barnabas.net.raft;
 
+import io.barnabas.metadata.rules.identity.IdentityFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -19,7 +20,7 @@ import org.apache.ratis.util.AtomicFileOutputStream;
  */
 record VoterProgress(Map<String, TermIndex> stored) {
 
-    static final String FILE = "voter-progress";
+    static final String FILE = IdentityFile.VOTER_PROGRESS.fileName();
     static final VoterProgress NONE = new VoterProgress(Map.of());
 
     private static final Pattern LINE = Pattern.compile("(?m)^(\\S+) (\\d{1,18}) (\\d{1,18})\\n");

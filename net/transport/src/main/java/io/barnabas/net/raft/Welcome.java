@@ -1,5 +1,6 @@
 package io.barnabas.net.raft;
 
+import io.barnabas.metadata.rules.identity.RecoveryEpoch;
 import io.netty.buffer.ByteBuf;
 import java.util.Map;
 import java.util.TreeMap;

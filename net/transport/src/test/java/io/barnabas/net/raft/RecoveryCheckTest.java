@@ -2,8 +2,9 @@ package io.barnabas.net.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.metadata.rules.identity.RecoveryEpoch;
+import io.barnabas.metadata.rules.identity.RecoveryEpoch.Claim;
 import io.barnabas.net.raft.RaftTransportConfig.ServerKind;
-import io.barnabas.net.raft.RecoveryEpoch.Claim;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

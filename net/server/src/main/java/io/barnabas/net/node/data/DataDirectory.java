@@ -1,6 +1,7 @@
 package io.barnabas.net.node.data;
 
 import io.barnabas.log.LogFeatures;
+import io.barnabas.metadata.rules.identity.IdentityFile;
 import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.FeatureLevels.Feature;
 import io.barnabas.metadata.rules.image.MetadataImage;
@@ -30,9 +31,7 @@ import org.slf4j.LoggerFactory;
  *   meta.properties   cluster id, node id and the directory's own id, written by format; as version the feature level
  *   .lock             held by the process that has the directory open
  *   metadata/         Raft storage of the metadata quorum, in one of the directories
- *   metadata-membership   beside it: that this node has been a member of the quorum
- *   metadata-peers    beside it: where the other members were last reached
- *   metadata-join     beside it: that this node must not found a cluster
+ *   metadata-*        beside it: see {@link IdentityFile}
  *   known-dirs        beside it: the directories that this node has used
  *   replica-places    beside it: which replica lives in which directory
  *   partitions/       one directory for each partition replica
@@ -47,7 +46,7 @@ public final class DataDirectory implements AutoCloseable {
 
     static final String METADATA = "metadata";
 
-    private static final String META = "meta.properties";
+    private static final String META = IdentityFile.META.fileName();
     private static final String LOCK = ".lock";
     private static final List<String> FILES_OF_KAFKA =
             List.of("__cluster_metadata-0", "bootstrap.checkpoint", "replication-offset-checkpoint");

@@ -1,5 +1,6 @@
 package io.barnabas.net.node.data;
 
+import io.barnabas.metadata.rules.identity.IdentityFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -15,7 +16,7 @@ public final class FoundingFile {
 
     /** @param directory the data directory with the metadata */
     public FoundingFile(Path directory) {
-        this.file = directory.resolve("metadata", "founding-id");
+        this.file = directory.resolve("metadata", IdentityFile.FOUNDING_ID.fileName());
     }
 
     /** Returns the id; "" when the file is missing or damaged, and the node has to learn it from the others. */

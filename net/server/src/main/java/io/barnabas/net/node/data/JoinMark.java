@@ -1,5 +1,6 @@
 package io.barnabas.net.node.data;
 
+import io.barnabas.metadata.rules.identity.IdentityFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -7,7 +8,7 @@ import java.nio.file.Path;
 /** An empty file which records that a directory was formatted to join a cluster, so that its node never founds one. */
 public final class JoinMark {
 
-    static final String FILE = "metadata-join";
+    static final String FILE = IdentityFile.JOIN.fileName();
 
     private JoinMark() {}
 

@@ -1,5 +1,6 @@
 package io.barnabas.net.node.data;
 
+import io.barnabas.metadata.rules.identity.IdentityFile;
 import io.barnabas.net.raft.AddressBook;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -23,7 +24,7 @@ import java.util.TreeSet;
  */
 public final class PeersFile {
 
-    static final String FILE = "metadata-peers";
+    static final String FILE = IdentityFile.PEERS.fileName();
 
     private final Path file;
 

@@ -1,6 +1,6 @@
 package io.barnabas.net.node.recovery;
 
-import io.barnabas.net.raft.RecoveryEpoch;
+import io.barnabas.metadata.rules.identity.RecoveryEpoch;
 import io.barnabas.net.raft.RecoveryGate;
 import java.util.function.BiConsumer;
 

@@ -3,12 +3,14 @@ package io.barnabas.net.node.recovery;
 import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.StoredMetadata;
 import io.barnabas.metadata.rules.MetadataCommand;
+import io.barnabas.metadata.rules.identity.IdentityRule;
+import io.barnabas.metadata.rules.identity.NodeIdentity;
+import io.barnabas.metadata.rules.identity.RecoveryEpoch;
+import io.barnabas.metadata.rules.identity.RecoveryEpoch.Claim;
 import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.RecoveryState;
 import io.barnabas.net.broker.health.rules.RecoveryFindings;
 import io.barnabas.net.node.data.DataDirectories;
-import io.barnabas.net.raft.RecoveryEpoch;
-import io.barnabas.net.raft.RecoveryEpoch.Claim;
 import io.barnabas.net.raft.RecoveryGate;
 import io.barnabas.tasks.Callbacks;
 import java.io.IOException;
@@ -35,6 +37,7 @@ public final class NodeRecovery implements RecoveryGate {
     private static final int MOST_REPORTED = 1_000;
 
     private final int nodeId;
+    private final NodeIdentity identity;
     private final RecoveryFiles files;
     private final RejoinMark mark;
     private final Runnable restart;
@@ -54,16 +57,17 @@ public final class NodeRecovery implements RecoveryGate {
     /** The history that another node has left for this one. Its remaining nodes must not stop this node. */
     private volatile RecoveryEpoch givenUp;
 
-    private NodeRecovery(DataDirectories directories, RecoveryEpoch own, Runnable restart) throws IOException {
+    private NodeRecovery(DataDirectories directories, NodeIdentity identity, Runnable restart) throws IOException {
+        this.identity = identity;
         this.mark = new RejoinMark(directories);
-        this.givenUp = mark.givenUp().orElse(RecoveryEpoch.NONE);
-        Optional<RecoveryEpoch> rejoinedFrom = mark.left();
+        this.givenUp = identity.histories().givenUp().orElse(RecoveryEpoch.NONE);
+        Optional<RecoveryEpoch> rejoinedFrom = identity.histories().left();
         this.left = rejoinedFrom.orElse(RecoveryEpoch.NONE);
-        this.isRejoining = rejoinedFrom.isPresent() && isBlank(directories);
+        this.isRejoining = rejoinedFrom.isPresent() && identity.isBlank();
         this.rejoinedMs = mark.timeMs();
-        this.nodeId = directories.metadata().identity().nodeId();
+        this.nodeId = identity.nodeId();
         this.files = RecoveryFiles.of(directories);
-        this.own = own;
+        this.own = IdentityRule.history(identity);
         this.restart = restart;
     }
 
@@ -74,31 +78,17 @@ public final class NodeRecovery implements RecoveryGate {
      * @throws IOException when a recovery has shut the node out, or a file cannot be read
      */
     public static NodeRecovery open(DataDirectories directories, Runnable restart) throws IOException {
-        return new NodeRecovery(directories, settle(directories), restart);
+        return new NodeRecovery(directories, StoredIdentity.open(directories), restart);
     }
 
     /** Finishes what an earlier run has begun, and returns the node's epoch. */
     static RecoveryEpoch settle(DataDirectories directories) throws IOException {
-        new RejoinMark(directories).requireFinished();
-        RecoveryFiles files = RecoveryFiles.of(directories);
-        files.finishCommit();
-        RecoveryEpoch own = files.epoch();
-        boolean isBlank = isBlank(directories);
-        int nodeId = directories.metadata().identity().nodeId();
-        RecoveryEpoch heard = files.pending().orElse(own);
-        Claim claim = heard.claimOn(nodeId, own);
-        if (claim != Claim.NONE || isBlank && heard.number() > own.number()) {
-            if (!isBlank && claim == Claim.EXCLUDED) {
-                throw new IOException(shutOut(nodeId, heard));
-            }
-            LOG.info("node {} continues after {} of the metadata quorum", nodeId, heard);
-            own = heard;
-        }
-        if (!own.isRecovered()) {
-            return isBlank ? RecoveryEpoch.BLANK : own;
-        }
-        files.adopt(own);
-        return own;
+        return IdentityRule.history(StoredIdentity.open(directories));
+    }
+
+    /** The identity that the node had at its start. */
+    public NodeIdentity identity() {
+        return identity;
     }
 
     static boolean isBlank(DataDirectories directories) throws IOException {

@@ -2,10 +2,10 @@ package io.barnabas.net.node.recovery;
 
 import io.barnabas.metadata.NodePoll;
 import io.barnabas.metadata.rules.QuorumSurvey.Answer;
+import io.barnabas.metadata.rules.identity.RecoveryEpoch;
 import io.barnabas.net.common.config.Voter;
 import io.barnabas.net.node.settings.NodeConfig;
 import io.barnabas.net.node.settings.RaftSettings;
-import io.barnabas.net.raft.RecoveryEpoch;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Objects;

@@ -6,6 +6,7 @@ import io.barnabas.metadata.rules.QuorumRecoveryRules;
 import io.barnabas.metadata.rules.QuorumRecoveryRules.Fate;
 import io.barnabas.metadata.rules.QuorumSurvey;
 import io.barnabas.metadata.rules.QuorumSurvey.Answer;
+import io.barnabas.metadata.rules.identity.RecoveryEpoch;
 import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.PartitionIds;
@@ -21,7 +22,6 @@ import io.barnabas.net.node.data.PeersFile;
 import io.barnabas.net.node.settings.NodeConfig;
 import io.barnabas.net.node.settings.RaftSettings;
 import io.barnabas.net.raft.CallerWatch;
-import io.barnabas.net.raft.RecoveryEpoch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -298,7 +298,6 @@ public final class QuorumRecovery implements AutoCloseable {
                 metadata.lastIndex() + QuorumRecoveryRules.SKIPPED_INDEXES,
                 new SecureRandom().nextLong());
         recovered = storageOwner.appliedTo(QuorumRecoveryRules.withRewind(recovered, rewind));
-        recovered = QuorumRecoveryRules.withRewind(recovered, rewind);
         if (isCopy) {
             recovered = QuorumRecoveryRules.withRepairs(recovered);
         }

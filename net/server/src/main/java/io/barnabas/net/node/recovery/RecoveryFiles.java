@@ -1,8 +1,9 @@
 package io.barnabas.net.node.recovery;
 
+import io.barnabas.metadata.rules.identity.IdentityFile;
+import io.barnabas.metadata.rules.identity.RecoveryEpoch;
 import io.barnabas.net.node.data.DataDirectories;
 import io.barnabas.net.node.data.DurableFile;
-import io.barnabas.net.raft.RecoveryEpoch;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -31,7 +32,7 @@ import org.apache.kafka.common.utils.Utils;
  */
 final class RecoveryFiles {
 
-    private static final String EPOCH = "recovery-epoch";
+    private static final String EPOCH = IdentityFile.RECOVERY_EPOCH.fileName();
 
     private final Path storage;
     private final Path root;
@@ -77,8 +78,16 @@ final class RecoveryFiles {
         }
     }
 
+    /** Returns the node's own epoch, or a later one that has claimed it. */
+    RecoveryEpoch newest(int nodeId) throws IOException {
+        RecoveryEpoch own = epoch();
+        return pending()
+                .filter(heard -> heard.claimOn(nodeId, own) != RecoveryEpoch.Claim.NONE)
+                .orElse(own);
+    }
+
     Path pendingFile() {
-        return root.resolve("recovery-pending");
+        return root.resolve(IdentityFile.RECOVERY_PENDING.fileName());
     }
 
     Optional<RecoveryEpoch> pending() throws IOException {

@@ -3,6 +3,9 @@ package io.barnabas.net.node.recovery;
 import io.barnabas.log.directory.LogDirectoryConfig;
 import io.barnabas.log.replication.ReplicaRetirement;
 import io.barnabas.log.segment.SegmentFiles;
+import io.barnabas.metadata.rules.identity.IdentityFile;
+import io.barnabas.metadata.rules.identity.RecoveryEpoch;
+import io.barnabas.metadata.rules.identity.RecoveryEpoch.Claim;
 import io.barnabas.net.broker.health.rules.RecoveryFindings;
 import io.barnabas.net.common.config.Voter;
 import io.barnabas.net.node.data.DataDirectories;
@@ -12,8 +15,6 @@ import io.barnabas.net.node.data.JoinMark;
 import io.barnabas.net.node.data.PeersFile;
 import io.barnabas.net.node.settings.NodeConfig;
 import io.barnabas.net.raft.AddressBook;
-import io.barnabas.net.raft.RecoveryEpoch;
-import io.barnabas.net.raft.RecoveryEpoch.Claim;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,19 +36,17 @@ public final class Rejoin implements AutoCloseable {
     private static final String KEPT = "before-rejoin-";
 
     /** The files of a data directory that belong to one history. A journal without {@code replicas} would be read again. */
-    private static final List<String> OF_HISTORY = List.of(
-            "journal",
-            "replicas",
-            "index",
-            "replica-places",
-            "metadata",
-            "metadata-recovered",
-            "metadata-membership",
-            "metadata-duplicate",
-            "first-users.properties",
-            "given-up-history",
-            "recovery-pending",
-            "recovery-epoch");
+    private static final List<String> OF_HISTORY = Stream.concat(
+                    Stream.of(
+                            "journal",
+                            "replicas",
+                            "index",
+                            "replica-places",
+                            "metadata",
+                            "metadata-recovered",
+                            "first-users.properties"),
+                    IdentityFile.namesIn(IdentityFile.Scope.HISTORY))
+            .toList();
 
     private final NodeConfig config;
     private final DataDirectories directories;
@@ -185,11 +184,7 @@ public final class Rejoin implements AutoCloseable {
         if (isRepeated()) {
             return mark.left().orElse(RecoveryEpoch.NONE);
         }
-        RecoveryFiles files = RecoveryFiles.of(directories);
-        RecoveryEpoch own = files.epoch();
-        return files.pending()
-                .filter(heard -> heard.claimOn(storedId(), own) != Claim.NONE)
-                .orElse(own);
+        return RecoveryFiles.of(directories).newest(storedId());
     }
 
     /** Makes the changes. Asks the other side again first, since the same command may have run there meanwhile. */

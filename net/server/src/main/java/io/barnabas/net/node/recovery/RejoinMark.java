@@ -1,9 +1,9 @@
 package io.barnabas.net.node.recovery;
 
-import io.barnabas.net.broker.health.rules.RecoveryFindings;
+import io.barnabas.metadata.rules.identity.IdentityFile;
+import io.barnabas.metadata.rules.identity.RecoveryEpoch;
 import io.barnabas.net.node.data.DataDirectories;
 import io.barnabas.net.node.data.DurableFile;
-import io.barnabas.net.raft.RecoveryEpoch;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,9 +22,9 @@ final class RejoinMark {
     private final Path givenUp;
 
     RejoinMark(DataDirectories directories) {
-        this.unfinished = directories.metadata().path().resolve("rejoin-unfinished");
-        this.finished = unfinished.resolveSibling("rejoined-from");
-        this.givenUp = unfinished.resolveSibling("given-up-history");
+        this.unfinished = directories.metadata().path().resolve(IdentityFile.REJOIN_UNFINISHED.fileName());
+        this.finished = unfinished.resolveSibling(IdentityFile.REJOINED_FROM.fileName());
+        this.givenUp = unfinished.resolveSibling(IdentityFile.GIVEN_UP.fileName());
     }
 
     void begin(RecoveryEpoch left) throws IOException {
@@ -42,13 +42,6 @@ final class RejoinMark {
 
     boolean isUnfinished() {
         return !Files.notExists(unfinished);
-    }
-
-    void requireFinished() throws IOException {
-        if (isUnfinished()) {
-            throw new IOException("'barnabas quorum rejoin' was interrupted on this node; run it again. See "
-                    + RecoveryFindings.RIVALS_PAGE);
-        }
     }
 
     /** Returns the history that the node has left last; empty if there is none, or the file is damaged. */

@@ -1,9 +1,9 @@
 package io.barnabas.net.node.recovery;
 
 import io.barnabas.metadata.StoredMetadata;
+import io.barnabas.metadata.rules.identity.RecoveryEpoch;
+import io.barnabas.metadata.rules.identity.RecoveryEpoch.Claim;
 import io.barnabas.net.node.settings.NodeConfig;
-import io.barnabas.net.raft.RecoveryEpoch;
-import io.barnabas.net.raft.RecoveryEpoch.Claim;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -18,13 +18,7 @@ public record StoredEpoch(NodeConfig config, RecoveryEpoch own, RecoveryEpoch ne
     /** @throws IOException when a file is damaged or cannot be read */
     public static StoredEpoch of(NodeConfig config) throws IOException {
         RecoveryFiles files = new RecoveryFiles(storage(config), config.logDirs());
-        RecoveryEpoch own = files.epoch();
-        return new StoredEpoch(
-                config,
-                own,
-                files.pending()
-                        .filter(heard -> heard.claimOn(config.nodeId(), own) != Claim.NONE)
-                        .orElse(own));
+        return new StoredEpoch(config, files.epoch(), files.newest(config.nodeId()));
     }
 
     private static Path storage(NodeConfig config) {

@@ -2,6 +2,8 @@ package io.barnabas.net.node.recovery;
 
 import io.barnabas.metadata.NodePoll;
 import io.barnabas.metadata.rules.QuorumSurvey.Answer;
+import io.barnabas.metadata.rules.identity.RecoveryEpoch;
+import io.barnabas.metadata.rules.identity.RecoveryEpoch.Claim;
 import io.barnabas.net.broker.health.rules.RecoveryFindings;
 import io.barnabas.net.node.settings.NodeConfig;
 import io.barnabas.net.node.settings.NodeMemory;
@@ -10,8 +12,6 @@ import io.barnabas.net.raft.CallerWatch;
 import io.barnabas.net.raft.DialFailure;
 import io.barnabas.net.raft.RaftTransport;
 import io.barnabas.net.raft.RaftTransportConfig;
-import io.barnabas.net.raft.RecoveryEpoch;
-import io.barnabas.net.raft.RecoveryEpoch.Claim;
 import io.barnabas.net.raft.RecoveryGate;
 import java.io.IOException;
 import java.time.Duration;

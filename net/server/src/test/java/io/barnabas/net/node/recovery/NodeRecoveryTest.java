@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.log.directory.LogDirectoryConfig;
+import io.barnabas.metadata.rules.identity.IdentityFile;
+import io.barnabas.metadata.rules.identity.IdentityRule;
+import io.barnabas.metadata.rules.identity.IdentityRule.Decision;
+import io.barnabas.metadata.rules.identity.IdentityRule.Others;
+import io.barnabas.metadata.rules.identity.RecoveryEpoch;
 import io.barnabas.net.node.data.DataDirectories;
 import io.barnabas.net.node.settings.NodeConfig;
-import io.barnabas.net.raft.RecoveryEpoch;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,6 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The start of node 1, which has two disks, on the files that a recovery or its interruption leaves. */
@@ -149,6 +154,28 @@ class NodeRecoveryTest {
     private Set<UUID> unreachable() throws Exception {
         try (DataDirectories directories = DataDirectories.open(config)) {
             return WrittenReplica.unreachableIn(directories);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "JOIN, '', WAIT_FOR_FOUNDER",
+        "PEERS, member 2@two:1, WAIT_FOR_LEADER",
+        "MEMBERSHIP, MEMBER, WAIT_FOR_LEADER",
+        "REJOINED_FROM, 0/0/0/, WAIT_FOR_LEADER",
+        "GIVEN_UP, 1/3000/0/1, WAIT_FOR_LEADER",
+        "RECOVERY_PENDING, 1/3000/0/1, WAIT_FOR_LEADER",
+        "RECOVERY_EPOCH, 1/3000/0/1, WAIT_FOR_LEADER"
+    })
+    void oneFileKeepsTheOnlyVoterFromFoundingACluster(IdentityFile file, String content, Decision expected)
+            throws Exception {
+        Others nobody = new Others(Set.of(1), Map.of(), Set.of(), false, false);
+        try (DataDirectories directories = DataDirectories.open(config)) {
+            assertThat(IdentityRule.decide(StoredIdentity.open(directories), nobody))
+                    .isEqualTo(Decision.FOUND);
+            Files.writeString(storage.resolveSibling(file.fileName()), content);
+            assertThat(IdentityRule.decide(StoredIdentity.open(directories), nobody))
+                    .isEqualTo(expected);
         }
     }
 

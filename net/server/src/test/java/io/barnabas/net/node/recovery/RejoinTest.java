@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.log.directory.SetAsideLog;
 import io.barnabas.log.directory.SetAsideStore;
+import io.barnabas.metadata.rules.identity.RecoveryEpoch;
 import io.barnabas.net.node.data.DataDirectories;
 import io.barnabas.net.node.data.JoinMark;
 import io.barnabas.net.node.settings.NodeConfig;
-import io.barnabas.net.raft.RecoveryEpoch;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

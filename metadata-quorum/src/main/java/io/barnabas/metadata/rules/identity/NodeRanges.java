@@ -1,4 +1,4 @@
-package io.barnabas.net.raft;
+package io.barnabas.metadata.rules.identity;
 
 import java.util.Arrays;
 import java.util.Collection;
