@@ -2,7 +2,6 @@ package io.barnabas.cli.local;
 
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Failures;
-import io.barnabas.metadata.rules.identity.IdentityFile;
 import io.barnabas.net.common.config.HostPort;
 import io.barnabas.net.common.config.SecurityKeys;
 import io.barnabas.net.common.text.PropertiesText;
@@ -10,6 +9,7 @@ import io.barnabas.net.node.data.DataDirectories;
 import io.barnabas.net.node.data.DataDirectory;
 import io.barnabas.net.node.data.DataDirectoryException;
 import io.barnabas.net.node.data.OfflineLogs;
+import io.barnabas.net.node.recovery.StoredIdentity;
 import io.barnabas.net.node.settings.InvalidNodeConfigException;
 import io.barnabas.net.node.settings.NodeConfig;
 import java.io.IOException;
@@ -130,7 +130,7 @@ public record LocalNode(int id, Path home, String host, int port) {
     /** Whether its data directory is there, and shows that the metadata quorum has never admitted it. A missing mark alone does not show that. */
     boolean wasNeverAdmitted() {
         return clusterId().isPresent()
-                && !Files.exists(config().metadataDir().resolve(IdentityFile.MEMBERSHIP.fileName()))
+                && !StoredIdentity.hasMembership(config().metadataDir())
                 && config().logDirs().stream().allMatch(LocalNode::hasNoReplicas);
     }
 

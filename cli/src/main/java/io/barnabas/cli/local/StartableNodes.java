@@ -3,12 +3,10 @@ package io.barnabas.cli.local;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Failures;
 import io.barnabas.cli.shared.Program;
-import io.barnabas.metadata.rules.identity.RecoveryEpoch;
 import io.barnabas.net.node.recovery.StoredEpoch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +33,7 @@ public record StartableNodes(Path directory, List<LocalNode> nodes, List<String>
             StartableNodes found = new StartableNodes(all.directory(), new ArrayList<>(), new ArrayList<>());
             for (Map.Entry<LocalNode, StoredEpoch> entry : epochs.entrySet()) {
                 LocalNode node = entry.getKey();
-                Optional<RecoveryEpoch> excluding = excluding(entry.getValue(), epochs.values());
+                Optional<String> excluding = entry.getValue().excludingRecovery(epochs.values());
                 if (excluding.isPresent()) {
                     found.warnings.add(shutOut(node, excluding.get()));
                 } else if (clusterId.isPresent() && node.clusterId().isEmpty()) {
@@ -50,16 +48,7 @@ public record StartableNodes(Path directory, List<LocalNode> nodes, List<String>
         }
     }
 
-    private static Optional<RecoveryEpoch> excluding(StoredEpoch node, Collection<StoredEpoch> all) throws IOException {
-        for (StoredEpoch other : all) {
-            if (node.isShutOutBy(other.newest())) {
-                return Optional.of(other.newest());
-            }
-        }
-        return Optional.empty();
-    }
-
-    private static String shutOut(LocalNode node, RecoveryEpoch by) {
+    private static String shutOut(LocalNode node, String by) {
         return "node " + node.id() + " was not started: it was excluded from its cluster by " + by
                 + ". It may hold records that the cluster lacks. To set them aside and use the node again, run '"
                 + Program.line(

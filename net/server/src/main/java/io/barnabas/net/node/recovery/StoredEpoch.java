@@ -6,6 +6,8 @@ import io.barnabas.metadata.rules.identity.RecoveryEpoch.Claim;
 import io.barnabas.net.node.settings.NodeConfig;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collection;
+import java.util.Optional;
 
 /**
  * The recovery epochs in a node's data directories, for tools. Reading them takes no lock and changes no file.
@@ -25,8 +27,18 @@ public record StoredEpoch(NodeConfig config, RecoveryEpoch own, RecoveryEpoch ne
         return config.metadataDir().resolve("metadata");
     }
 
+    /** Returns the name of a recovery that some node knows, and that has excluded this one. */
+    public Optional<String> excludingRecovery(Collection<StoredEpoch> all) throws IOException {
+        for (StoredEpoch other : all) {
+            if (isShutOutBy(other.newest())) {
+                return Optional.of(other.newest().toString());
+            }
+        }
+        return Optional.empty();
+    }
+
     /** Whether the node would be refused by the nodes of an epoch. One without any data never is. */
-    public boolean isShutOutBy(RecoveryEpoch epoch) throws IOException {
+    private boolean isShutOutBy(RecoveryEpoch epoch) throws IOException {
         return epoch.claimOn(config.nodeId(), own) == Claim.EXCLUDED
                 && (StoredMetadata.exists(storage(config))
                         || !WrittenReplica.allIn(config.logDirs()).isEmpty());

@@ -81,6 +81,11 @@ public final class StoredIdentity {
                 !WrittenReplica.allIn(directories).isEmpty());
     }
 
+    /** Whether a directory records that its node has been a member of the quorum. */
+    public static boolean hasMembership(Path metadataDirectory) {
+        return Files.exists(metadataDirectory.resolve(IdentityFile.MEMBERSHIP.fileName()));
+    }
+
     /** Returns the file that keeps a clone from starting. */
     public static Path duplicateMark(Path metadataDirectory) {
         return metadataDirectory.resolve(IdentityFile.DUPLICATE.fileName());
