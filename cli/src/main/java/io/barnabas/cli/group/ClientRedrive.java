@@ -5,6 +5,7 @@ import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.net.Causes;
 import io.barnabas.net.feature.share.rules.Redrive;
 import io.barnabas.net.feature.share.rules.Redrive.Letter;
+import io.barnabas.net.feature.share.rules.RedriveBatch;
 import io.barnabas.net.feature.share.rules.RedriveProgress;
 import java.time.Duration;
 import java.util.Collection;
@@ -24,7 +25,9 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.utils.Utils;
 
@@ -32,6 +35,7 @@ import org.apache.kafka.common.utils.Utils;
 record ClientRedrive(
         ClusterClient cluster,
         Admin admin,
+        RedriveConnection coordinator,
         Producer<byte[], byte[]> producer,
         Consumer<byte[], byte[]> sources,
         String group,
@@ -81,6 +85,18 @@ record ClientRedrive(
     @Override
     public void requirePermissions(Collection<TopicPartition> destinations) {
         queue.requireRedrivable(destinations);
+    }
+
+    @Override
+    public Optional<RedriveBatch.Outcome> writeOnce(List<Letter> letters) {
+        long nowMs = System.currentTimeMillis();
+        SimpleRecord[] records = letters.stream()
+                .map(Letter::record)
+                .map(record -> new SimpleRecord(nowMs, record.key(), record.value(), record.headers()))
+                .toArray(SimpleRecord[]::new);
+        return coordinator.send(new RedriveBatch(
+                RedriveBatch.Letters.of(group, queue.topicName(), letters),
+                MemoryRecords.withRecords(Compression.gzip().build(), records).buffer()));
     }
 
     @Override

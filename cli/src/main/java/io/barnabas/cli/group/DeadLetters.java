@@ -115,7 +115,11 @@ final class DeadLetters {
     }
 
     private String memory() {
-        return group + ".redriven";
+        return RedriveProgress.groupOf(group);
+    }
+
+    String topicName() {
+        return topic;
     }
 
     /** Fails unless this user may write to the partitions, and commit that letters were sent. */

@@ -25,8 +25,7 @@ import picocli.CommandLine.Spec;
         description = {
             "Write the dead letters of a share group back to their original partitions as new records.",
             "Dead letters that name a partition which the group does not read are reported and not written.",
-            "Running the command again skips the dead letters that were already redriven. After a failed or"
-                    + " interrupted run, some dead letters may be written twice."
+            "Each dead letter is written once, also after an interrupted run and when several run at once."
         },
         mixinStandardHelpOptions = true,
         footer = {
@@ -90,11 +89,12 @@ final class GroupRedriveCommand implements Runnable {
     private Redrive.Result redrive() {
         try (Decoder decoder = decoding.open(cluster, spec.commandLine());
                 Admin admin = cluster.admin();
+                RedriveConnection coordinator = new RedriveConnection(cluster, admin);
                 Producer<byte[], byte[]> producer = cluster.producer(PRODUCER);
                 Consumer<byte[], byte[]> sources = cluster.consumer()) {
             DeadLetters letters = new DeadLetters(cluster, admin, group);
-            Redrive<CommandFailedException> redrive =
-                    new Redrive<>(new ClientRedrive(cluster, admin, producer, sources, group, letters), dryRun);
+            Redrive<CommandFailedException> redrive = new Redrive<>(
+                    new ClientRedrive(cluster, admin, coordinator, producer, sources, group, letters), dryRun);
             letters.read(letter -> {
                 if (filter.map(text -> letter.contains(text, decoder)).orElse(true)) {
                     redrive.add(

@@ -1,13 +1,19 @@
 package io.barnabas.cli.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.barnabas.cli.InProcessNode;
 import io.barnabas.cli.Run;
+import io.barnabas.cli.shared.AdminApiClient;
+import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.feature.share.rules.GivenUp;
 import io.barnabas.net.feature.share.rules.LetterNotes;
+import io.barnabas.net.feature.share.rules.RedriveBatch;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -17,16 +23,23 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -96,6 +109,100 @@ class RedriveTest {
         byte[] random = new byte[bytes];
         new SplittableRandom(1).nextBytes(random);
         return Base64.getEncoder().encodeToString(random);
+    }
+
+    /** Creates a queue's topics, and returns a batch with its first letter. */
+    private static RedriveBatch firstLetterOf(String name, int bytes) {
+        done("topic create " + name + " --partitions 1 --config max.message.bytes=" + (16 << 20));
+        done("topic create dlq." + name + " --partitions 1");
+        return new RedriveBatch(
+                new RedriveBatch.Letters(name, "dlq." + name, 0, List.of(new RedriveBatch.Range(0, 0)), name, 0),
+                MemoryRecords.withRecords(
+                                Compression.NONE, new SimpleRecord(System.currentTimeMillis(), new byte[bytes]))
+                        .buffer());
+    }
+
+    private static void failsOnce(ClusterClient cluster, RedriveBatch batch, String reason) {
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThatThrownBy(() -> AdminApiClient.send(
+                                cluster,
+                                cluster.bootstrapNodes().getFirst(),
+                                AdminApis.REDRIVE,
+                                batch,
+                                Duration.ofMinutes(1)))
+                        .hasMessageContaining(reason));
+    }
+
+    @Test
+    void aBatchWhoseProgressWasNotCommittedIsNotWrittenAgain() {
+        RedriveBatch batch = firstLetterOf("uncommitted", 16_000_000);
+        ClusterClient cluster = new ClusterClient(CLUSTER.bootstrapServers());
+        try (Admin admin = cluster.admin();
+                RedriveConnection coordinator = new RedriveConnection(cluster, admin)) {
+            // A group with a member refuses the commit.
+            try (var member = cluster.consumer(Map.of(
+                    "group.id",
+                    "uncommitted.redriven",
+                    "enable.auto.commit",
+                    false,
+                    "auto.offset.reset",
+                    "earliest"))) {
+                member.subscribe(List.of("dlq.uncommitted"));
+                await().atMost(Duration.ofMinutes(1))
+                        .until(() -> member.poll(Duration.ofMillis(50)).isEmpty()
+                                && !member.assignment().isEmpty());
+                failsOnce(cluster, batch, "cannot be used");
+                assertThat(cluster.offsets(admin, List.of(new TopicPartition("uncommitted", 0)), OffsetSpec.latest()))
+                        .containsValue(1L);
+            }
+
+            assertThat(coordinator.send(batch)).contains(new RedriveBatch.Outcome(false, "", 1, ""));
+        }
+    }
+
+    @Test
+    void aFailedWriteIsFencedAndRepeated() {
+        RedriveBatch batch = firstLetterOf("unwritten", 10);
+        TopicPartition destination = new TopicPartition("unwritten", 0);
+        ClusterClient cluster = new ClusterClient(CLUSTER.bootstrapServers());
+        try (Admin admin = cluster.admin();
+                RedriveConnection coordinator = new RedriveConnection(cluster, admin)) {
+            done("config set topic:unwritten min.insync.replicas=2");
+            failsOnce(cluster, batch, "replica");
+            done("config unset topic:unwritten min.insync.replicas");
+
+            assertThat(coordinator.send(batch)).contains(new RedriveBatch.Outcome(true, "", 1, ""));
+            assertThat(cluster.get(admin.describeProducers(List.of(destination)).partitionResult(destination))
+                            .activeProducers())
+                    .extracting(producer -> producer.producerEpoch())
+                    .contains(1)
+                    .containsOnlyOnce(0);
+        }
+    }
+
+    @Test
+    void concurrentRedrivesWriteEachLetterOnce() {
+        done("topic create racing --partitions 1");
+        done("topic create dlq.racing --partitions 1");
+        done("config set group:racing errors.deadletterqueue.topic.name=dlq.racing");
+        done("group reset-offsets racing --share --topic racing --to-earliest --yes");
+        try (KafkaProducer<String, String> producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", CLUSTER.bootstrapServers()),
+                new StringSerializer(),
+                new StringSerializer())) {
+            IntStream.range(0, COUNT).forEach(i -> producer.send(letter("racing", "racing", "key-" + i, "value")));
+        }
+
+        List<CompletableFuture<String>> runs = Stream.of("", "", " --filter 7")
+                .map(filter -> CompletableFuture.supplyAsync(
+                        () -> done("group redrive racing" + filter), Thread.ofPlatform()::start))
+                .toList();
+
+        assertThat(runs.stream()
+                        .mapToInt(run -> Integer.parseInt(run.join().split(" ", 2)[0]))
+                        .sum())
+                .isEqualTo(COUNT);
+        assertThat(done("group redrive racing")).startsWith("0 dead");
     }
 
     @ParameterizedTest

@@ -48,6 +48,7 @@ import io.barnabas.net.feature.find.rules.FindQuestion;
 import io.barnabas.net.feature.find.rules.Findings;
 import io.barnabas.net.feature.production.rules.NodeSetup;
 import io.barnabas.net.feature.production.rules.ProductionReport;
+import io.barnabas.net.feature.share.rules.RedriveBatch;
 import io.barnabas.net.feature.verify.rules.VerifyMessages;
 import io.barnabas.tasks.TaskProblem;
 import java.util.ArrayList;
@@ -221,6 +222,16 @@ public final class AdminApis {
             DESCRIBE_CLUSTER,
             CHOSEN_NODE,
             new ReportEnvelopes.Load());
+
+    // Queues
+
+    /** For the coordinator of the group that tracks the redrive. */
+    public static final AdminApi<RedriveBatch, RedriveBatch.Outcome> REDRIVE = row(
+            "redrive",
+            carrier(DESCRIBE_PRODUCERS, 0, 10_330, "redrives"),
+            PER_TOPIC,
+            CHOSEN_NODE,
+            new RedriveEnvelope());
 
     // Key search and delayed delivery
 

@@ -121,6 +121,9 @@ public final class Tags {
     /** The record batches that were read from a set-aside log. */
     public static final Tag<ApiMessage> SET_ASIDE_BATCHES = new Tag<>(10_111);
 
+    /** The record batch that a redrive writes. */
+    public static final Tag<ApiMessage> REDRIVEN_RECORDS = new Tag<>(10_331);
+
     /** Why a request about set-aside logs was refused. */
     public static final Tag<ApiMessage> SET_ASIDE_REFUSAL = new Tag<>(10_112);
 

@@ -1,5 +1,6 @@
 package io.barnabas.net.broker.connection;
 
+import io.barnabas.net.admin.field.Tags;
 import io.barnabas.net.common.security.login.Login;
 import io.barnabas.net.common.security.quota.ClientQuotas;
 import io.barnabas.net.common.security.quota.MutationQuota;
@@ -71,7 +72,7 @@ final class Throttle {
             return 0;
         }
         long silentMs = use(request, QuotaKey.WORK, work * PERCENT_PER_NS);
-        if (request.api().key() == ApiKeys.PRODUCE) {
+        if (request.api().key() == ApiKeys.PRODUCE || Tags.REDRIVEN_RECORDS.isIn(request.message())) {
             silentMs = Math.max(silentMs, use(request, QuotaKey.PRODUCED, request.sizeInBytes()));
         } else if (body != null
                 && (request.api().key() == ApiKeys.FETCH || request.api().key() == ApiKeys.SHARE_FETCH)) {

@@ -25,6 +25,11 @@ public final class OutgoingBatch {
         this.maxMessageBytes = maxMessageBytes;
     }
 
+    /** Returns records as one compressed batch, for a writer that splits the batch when it is refused. */
+    public static MemoryRecords compressed(List<SimpleRecord> records) {
+        return MemoryRecords.withRecords(Compression.gzip().build(), records.toArray(SimpleRecord[]::new));
+    }
+
     /** Adds a record if it fits, which the first one always does. */
     public boolean add(SimpleRecord record) {
         long after = bytes + DefaultRecordBatch.sizeInBytes(List.of(record)) - BatchHeader.SIZE + DELTA_BYTES;

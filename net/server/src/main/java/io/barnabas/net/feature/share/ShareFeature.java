@@ -4,6 +4,7 @@ import static io.barnabas.net.broker.connection.Api.api;
 import static io.barnabas.net.broker.connection.Api.longApi;
 
 import io.barnabas.metadata.rules.access.Operation;
+import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.report.DeadLetterCondition;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.connection.Api;
@@ -23,7 +24,11 @@ import io.barnabas.net.feature.share.api.WriteShareGroupStateHandler;
 import io.barnabas.net.feature.share.page.DeadLettersPage;
 import io.barnabas.net.feature.share.page.QueuePage;
 import io.barnabas.net.feature.share.partition.LetterSearch;
+import io.barnabas.net.feature.share.partition.RedriveWriter;
 import io.barnabas.net.feature.share.partition.ShareSessions;
+import io.barnabas.tasks.RunningTask;
+import io.barnabas.tasks.Task;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData;
@@ -34,21 +39,27 @@ import org.apache.kafka.common.protocol.ApiKeys;
 /** Share groups (KIP-932), with their dead letters (KIP-1191). */
 public final class ShareFeature implements Feature {
 
+    private static final Duration PAUSE = Duration.ofSeconds(10);
+
     private final Broker broker;
     private final RecordAccess records;
     private final ShareSessions sessions;
     private final LetterSearch letterSearch;
+    private final RedriveWriter redrives;
+    private volatile List<RunningTask> tasks = List.of();
 
     public ShareFeature(Broker broker, RecordAccess records) {
         this.broker = broker;
         this.records = records;
         this.sessions = new ShareSessions(broker);
         this.letterSearch = new LetterSearch(broker, sessions);
+        this.redrives = new RedriveWriter(broker);
     }
 
     @Override
     public void register(Extensions node) {
         node.apis().addAll(apis());
+        node.admin().serve(AdminApis.REDRIVE, redrives);
         node.logDirs()
                 .add((response, version) ->
                         DeadLetterCondition.addTo(response, sessions.unwrittenDeadLetters(), version));
@@ -67,12 +78,18 @@ public final class ShareFeature implements Feature {
 
     @Override
     public void start() {
-        letterSearch.start();
+        tasks = List.of(
+                broker.tasks()
+                        .start(
+                                new Task("searching for unwritten dead letters", PAUSE, letterSearch::search),
+                                "dead-letter-search"),
+                broker.tasks()
+                        .start(new Task("settling interrupted redrives", PAUSE, redrives::settleAll), "redrives"));
     }
 
     @Override
     public void stop() {
-        letterSearch.close();
+        tasks.forEach(task -> task.stop().join());
     }
 
     private List<Api<?, ?>> apis() {

@@ -115,7 +115,11 @@ final class DeadLetterQueue {
     }
 
     private String memory() {
-        return group + ".redriven";
+        return RedriveProgress.groupOf(group);
+    }
+
+    String topicName() {
+        return topic.name();
     }
 
     /** Takes a letter, and returns whether it wants the next one. */

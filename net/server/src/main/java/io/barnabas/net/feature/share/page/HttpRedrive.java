@@ -3,6 +3,8 @@ package io.barnabas.net.feature.share.page;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.Causes;
+import io.barnabas.net.admin.AdminApis;
+import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.http.PageRequest;
 import io.barnabas.net.broker.http.Questions;
@@ -14,6 +16,7 @@ import io.barnabas.net.common.security.access.Access;
 import io.barnabas.net.common.security.quota.QuotaKey;
 import io.barnabas.net.feature.share.rules.Redrive;
 import io.barnabas.net.feature.share.rules.Redrive.Letter;
+import io.barnabas.net.feature.share.rules.RedriveBatch;
 import io.barnabas.net.feature.share.rules.RedriveProgress;
 import java.io.IOException;
 import java.util.Collection;
@@ -25,6 +28,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 
@@ -60,6 +64,35 @@ record HttpRedrive(
     public void requirePermissions(Collection<TopicPartition> destinations) throws RefusedException {
         for (TopicPartition destination : destinations) {
             require(Operation.WRITE, "write to", destination);
+        }
+    }
+
+    @Override
+    public Optional<RedriveBatch.Outcome> writeOnce(List<Letter> letters) throws RefusedException {
+        MemoryRecords records = OutgoingBatch.compressed(
+                letters.stream().map(letter -> stamped(letter.record())).toList());
+        RedriveBatch batch =
+                new RedriveBatch(RedriveBatch.Letters.of(group, queue.topicName(), letters), records.buffer());
+        try {
+            quotas.throttle(
+                    request,
+                    QuotaKey.CONSUMED,
+                    DefaultRecordBatch.sizeInBytes(
+                            letters.stream().map(Letter::record).toList()));
+            quotas.throttle(request, QuotaKey.PRODUCED, records.sizeInBytes());
+            return Optional.of(AdminApis.REDRIVE.answerIn(new Questions(broker)
+                    .askCoordinator(
+                            request,
+                            RedriveProgress.groupOf(group),
+                            AdminApis.REDRIVE.carrier().version(),
+                            AdminApis.REDRIVE.request(batch))));
+        } catch (AdminException e) {
+            if (e.isUnsupported()) {
+                return Optional.empty();
+            }
+            throw new RefusedException(e.status(), e.reason());
+        } catch (InterruptedException e) {
+            throw stopping();
         }
     }
 

@@ -5,37 +5,22 @@ import io.barnabas.metadata.rules.image.ConfigResource;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.common.config.GroupConfigs;
-import io.barnabas.tasks.RunningTask;
-import io.barnabas.tasks.Task;
-import java.time.Duration;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the dead letters that former leaders of this node's partitions have left unwritten, and opens those partitions, which
  * otherwise only a member of the group does.
  */
-public final class LetterSearch implements AutoCloseable {
-
-    private static final long PAUSE_S = 10;
+public final class LetterSearch {
 
     private final Broker broker;
     private final SharedPartitions partitions;
-    private volatile @Nullable RunningTask task;
 
     public LetterSearch(Broker broker, ShareSessions sessions) {
         this.broker = broker;
         this.partitions = sessions.partitions();
     }
 
-    public void start() {
-        task = broker.tasks()
-                .start(
-                        new Task("searching for unwritten dead letters", Duration.ofSeconds(PAUSE_S), this::search),
-                        "dead-letter-search");
-    }
-
-    private void search() {
+    public void search() {
         MetadataImage image = broker.quorum().image();
         image.configs().forEach((resource, settings) -> {
             if (resource instanceof ConfigResource.Group(String group)
@@ -62,10 +47,5 @@ public final class LetterSearch implements AutoCloseable {
                                         leadership.epoch());
                             }
                         }));
-    }
-
-    @Override
-    public void close() {
-        Optional.ofNullable(task).ifPresent(running -> running.stop().join());
     }
 }

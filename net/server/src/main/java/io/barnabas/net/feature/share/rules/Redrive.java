@@ -2,6 +2,7 @@ package io.barnabas.net.feature.share.rules;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,8 +35,7 @@ public final class Redrive<X extends Exception> {
     /** A larger record is written alone. */
     static final int BATCH_BYTES = 512 << 10;
 
-    /** Bounds the duplicates after a failure. */
-    private static final int BATCH_RECORDS = 500;
+    static final int BATCH_RECORDS = 500;
 
     /** Access to the cluster, with the permissions of the user who redrives. */
     public interface Cluster<X extends Exception> {
@@ -48,6 +48,13 @@ public final class Redrive<X extends Exception> {
 
         /** Fails unless the user may write to the partitions and commit the progress. */
         void requirePermissions(Collection<TopicPartition> destinations) throws X;
+
+        /**
+         * Sends letters of one partition and destination as a {@link RedriveBatch}.
+         *
+         * @return empty if the node runs an earlier release, for which {@link #write} and {@link #commit} remain
+         */
+        Optional<RedriveBatch.Outcome> writeOnce(List<Letter> letters) throws X;
 
         /** Writes letters, and returns the reasons for those whose batch was {@linkplain #isRejection rejected}. */
         Map<Letter, String> write(List<Letter> letters) throws X;
@@ -196,13 +203,56 @@ public final class Redrive<X extends Exception> {
         // Letters that are written but cannot be committed would be written again by every run.
         cluster.requirePermissions(
                 letters.stream().map(Letter::destination).distinct().toList());
-        if (!dryRun && topics.isEmpty()) {
-            cluster.commit();
+        if (dryRun) {
+            redrive(letters);
+            return;
         }
-        redrive(letters);
+        for (List<Letter> alike : letters.stream()
+                .collect(Collectors.groupingBy(
+                        letter -> Map.entry(letter.partition(), letter.destination()),
+                        LinkedHashMap::new,
+                        Collectors.toList()))
+                .values()) {
+            redriveOnce(alike);
+        }
     }
 
-    /** Writes and commits letters, in parts so small that the commit succeeds whichever of them are rejected. */
+    /** Has the node write the letters that no other redrive has written. A batch that it leaves is retried in halves. */
+    private void redriveOnce(List<Letter> wanted) throws X {
+        RedriveProgress progress = cluster.progress(wanted.getFirst().partition());
+        List<Letter> letters = wanted.stream()
+                .filter(letter -> !progress.contains(letter.offset()))
+                .toList();
+        if (letters.isEmpty()) {
+            return;
+        }
+        Optional<RedriveBatch.Outcome> answer = cluster.writeOnce(letters);
+        if (answer.isEmpty()) {
+            if (topics.isEmpty()) {
+                cluster.commit();
+            }
+            redrive(letters);
+            return;
+        }
+        RedriveBatch.Outcome outcome = answer.get();
+        progress.restore(outcome.position(), outcome.text());
+        if (outcome.written()) {
+            topics.merge(letters.getFirst().destination().topic(), letters.size(), Integer::sum);
+        } else if (letters.size() > 1) {
+            redriveOnce(letters.subList(0, letters.size() / 2));
+            redriveOnce(letters.subList(letters.size() / 2, letters.size()));
+        } else if (!outcome.rejection().isEmpty()) {
+            rejected++;
+            lastRejection = outcome.rejection();
+        } else if (!progress.contains(letters.getFirst().offset())) {
+            untracked++;
+        }
+    }
+
+    /**
+     * Counts letters in a dry run, or writes and then commits them for an earlier release. The parts are so small that the
+     * commit succeeds whichever letters are rejected.
+     */
     private void redrive(List<Letter> letters) throws X {
         if (isTrackable(letters)) {
             for (Letter letter : dryRun ? letters : write(letters)) {

@@ -33,7 +33,18 @@ public final class RedriveProgress {
      * @param position the committed offset
      */
     public RedriveProgress(long position, String text) {
-        this.position = position;
+        restore(position, text);
+    }
+
+    /** Returns the id of the consumer group that stores the progress of a share group's redrives. */
+    public static String groupOf(String shareGroup) {
+        return shareGroup + ".redriven";
+    }
+
+    /** Replaces the state with the stored one. */
+    void restore(long storedPosition, String text) {
+        position = storedPosition;
+        ranges.clear();
         String[] named = text.split(",");
         if (Arrays.stream(named).allMatch(range -> range.matches("\\d{1,18}(-\\d{1,18})?"))) {
             for (String range : named) {
@@ -60,10 +71,10 @@ public final class RedriveProgress {
     /** Whether {@link #text} stays short enough, whichever of some letters are added. */
     boolean hasRoomForAnyOf(List<Redrive.Letter> letters) {
         if (letters.size() == 1) {
-            RedriveProgress after = new RedriveProgress(position, "");
-            after.ranges.putAll(ranges);
-            after.add(letters.getFirst().from(), letters.getFirst().offset());
-            return after.text().isPresent();
+            Redrive.Letter only = letters.getFirst();
+            return with(List.of(new RedriveBatch.Range(only.from(), only.offset())))
+                    .text()
+                    .isPresent();
         }
         // A letter adds at most its offset and a separator, for each end of its range.
         int growth = letters.stream()
@@ -76,6 +87,14 @@ public final class RedriveProgress {
     public boolean contains(long offset) {
         Map.Entry<Long, Long> range = ranges.floorEntry(offset);
         return offset < position || range != null && range.getValue() >= offset;
+    }
+
+    /** Returns a copy in which more letters are marked. */
+    public RedriveProgress with(List<RedriveBatch.Range> letters) {
+        RedriveProgress after = new RedriveProgress(position, "");
+        after.ranges.putAll(ranges);
+        letters.forEach(letter -> after.add(letter.from(), letter.offset()));
+        return after;
     }
 
     /** Marks a range of offsets as sent back, with both ends. */

@@ -42,6 +42,11 @@ class RedriveBatchesTest {
         public void requirePermissions(Collection<TopicPartition> destinations) {}
 
         @Override
+        public Optional<RedriveBatch.Outcome> writeOnce(List<Redrive.Letter> letters) {
+            return Optional.empty();
+        }
+
+        @Override
         public Map<Redrive.Letter, String> write(List<Redrive.Letter> letters) {
             assertThat(committed)
                     .as("a commit has succeeded before the first write")

@@ -1,0 +1,270 @@
+package io.barnabas.net.feature.share.partition;
+
+import io.barnabas.metadata.ProducerIds;
+import io.barnabas.metadata.rules.CommandResult;
+import io.barnabas.metadata.rules.MetadataCommand;
+import io.barnabas.metadata.rules.access.Operation;
+import io.barnabas.metadata.rules.group.GroupRequest;
+import io.barnabas.metadata.rules.group.GroupResponse;
+import io.barnabas.metadata.rules.image.Coordinator;
+import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.Causes;
+import io.barnabas.net.admin.AdminException;
+import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.Peers.ForwardedUser;
+import io.barnabas.net.broker.admin.AdminHandler;
+import io.barnabas.net.broker.connection.RequestContext;
+import io.barnabas.net.broker.recordio.FencedWrite;
+import io.barnabas.net.broker.recordio.MemoryLease;
+import io.barnabas.net.broker.recordio.PartitionReader;
+import io.barnabas.net.broker.recordio.RecordWriter;
+import io.barnabas.net.common.security.access.Access;
+import io.barnabas.net.feature.share.rules.RedriveBatch;
+import io.barnabas.net.feature.share.rules.RedriveProgress;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.errors.UnknownServerException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes each dead letter back once. The coordinator of a redrive's progress takes one batch at a time: it stores an intent,
+ * writes the batch, commits the progress, and removes the intent. An intent that a failure has left is settled first.
+ *
+ * <p>A transaction would not do, because share groups also deliver aborted records by default.
+ */
+public final class RedriveWriter implements AdminHandler<RedriveBatch, RedriveBatch.Outcome> {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RedriveWriter.class);
+    private static final long TIMEOUT_S = 10;
+
+    private final Broker broker;
+    private final ProducerIds producerIds;
+    private final List<ReentrantLock> locks =
+            Stream.generate(() -> new ReentrantLock(true)).limit(64).toList();
+
+    public RedriveWriter(Broker broker) {
+        this.broker = broker;
+        this.producerIds = new ProducerIds(broker.quorum(), broker.nodeId());
+    }
+
+    @Override
+    public CompletionStage<RedriveBatch.Outcome> handle(RequestContext context, RedriveBatch batch) {
+        RedriveBatch.Letters letters = batch.letters();
+        String group = RedriveProgress.groupOf(letters.group());
+        Access access = context.access();
+        if (!access.allowsGroup(Operation.READ, group)
+                || !access.allowsTopic(Operation.READ, letters.topic())
+                || !access.allowsTopic(Operation.WRITE, letters.destination())) {
+            throw AdminException.denied("a redrive needs the permissions to read group '" + group + "' and topic '"
+                    + letters.topic() + "', and to write to topic '" + letters.destination() + "'");
+        }
+        if (!FencedWrite.isIntact(batch.records())) {
+            throw AdminException.invalid("the records of the redrive are corrupt");
+        }
+        ForwardedUser user =
+                new ForwardedUser(context.login().identity(), context.remote().getAddress());
+        return CompletableFuture.supplyAsync(
+                () -> inTurn(letters.group(), turn -> turn.write(user, batch)), Thread::startVirtualThread);
+    }
+
+    /** Settles the intents that failures have left, while their destinations still have the records. */
+    public void settleAll() throws IOException {
+        for (RedriveIntent intent : RedriveIntent.all(broker.quorum().image())) {
+            try {
+                inTurn(intent.letters().group(), turn -> turn);
+            } catch (AdminException e) {
+                LOG.debug(
+                        "the redrive of group {} is not settled here and now",
+                        intent.letters().group(),
+                        e);
+            }
+        }
+    }
+
+    private interface Work<T> {
+        T run(Turn turn) throws IOException;
+    }
+
+    /** Takes a group's lock, settles its intents, and does the work. */
+    private <T> T inTurn(String shareGroup, Work<T> work) {
+        ReentrantLock lock = locks.get(Math.floorMod(shareGroup.hashCode(), locks.size()));
+        try {
+            if (!lock.tryLock(TIMEOUT_S, TimeUnit.SECONDS)) {
+                throw AdminException.unavailable("another redrive is waiting for a write");
+            }
+            try {
+                Turn turn = new Turn(RedriveProgress.groupOf(shareGroup));
+                turn.requireCoordinator();
+                for (RedriveIntent intent : RedriveIntent.all(broker.quorum().image())) {
+                    if (intent.letters().group().equals(shareGroup)) {
+                        turn.settle(intent);
+                    }
+                }
+                return work.run(turn);
+            } finally {
+                lock.unlock();
+            }
+        } catch (IOException | CompletionException e) {
+            throw AdminException.unavailable(Causes.message(e));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw AdminException.unavailable("the node is stopping");
+        }
+    }
+
+    private void propose(MetadataCommand command) {
+        if (broker.quorum().propose(command).join() instanceof CommandResult.Refused refused) {
+            throw AdminException.refused(refused.message());
+        }
+    }
+
+    private TopicInfo topic(String name, int partition) {
+        return broker.quorum()
+                .image()
+                .topic(name)
+                .filter(topic -> topic.partition(partition).isPresent())
+                .orElseThrow(() -> AdminException.notFound("there is no partition " + name + ":" + partition));
+    }
+
+    /** The work on one group's progress, within one epoch of its coordinator. */
+    private final class Turn {
+
+        private final String group;
+        private final Coordinator coordinator;
+
+        Turn(String group) {
+            this.group = group;
+            this.coordinator = broker.quorum().image().coordinator(group);
+        }
+
+        void requireCoordinator() {
+            if (coordinator.nodeId() != broker.nodeId()
+                    || !coordinator.equals(broker.quorum().image().coordinator(group))) {
+                throw AdminException.unavailable("the coordinator of group " + group + " has changed");
+            }
+        }
+
+        RedriveBatch.Outcome write(ForwardedUser user, RedriveBatch batch) throws IOException {
+            RedriveBatch.Letters letters = batch.letters();
+            UUID topicId = topic(letters.topic(), letters.partition()).id();
+            int partition = letters.destinationPartition();
+            TopicInfo destination = topic(letters.destination(), partition);
+            RedriveProgress before = progress(letters);
+            RedriveProgress after = before.with(letters.ranges());
+            if (after.text().isEmpty()
+                    || letters.ranges().stream().anyMatch(letter -> before.contains(letter.offset()))) {
+                return outcome(false, "", before);
+            }
+            RedriveIntent intent = new RedriveIntent(
+                    producerIds
+                            .next()
+                            .copy()
+                            .orTimeout(TIMEOUT_S, TimeUnit.SECONDS)
+                            .join(),
+                    topicId,
+                    destination.id(),
+                    PartitionReader.atLeader(broker, destination, partition).end(),
+                    letters);
+            propose(intent.store());
+            // Every later coordinator sees the intent only if it was stored in this epoch.
+            requireCoordinator();
+            try (MemoryLease lease = new MemoryLease(broker.recordMemory().writing())) {
+                lease.renew((long) RecordWriter.COPIES * batch.records().remaining());
+                new FencedWrite(broker, destination, partition, intent.producerId())
+                        .write(user, batch.records())
+                        .join();
+            } catch (CompletionException e) {
+                Throwable cause = Causes.of(e);
+                if (!(cause instanceof ApiException)
+                        || cause instanceof RetriableException
+                        || cause instanceof UnknownServerException) {
+                    throw e;
+                }
+                // The leader has not appended the batch.
+                propose(intent.remove());
+                if (RecordWriter.isRefusal(e)) {
+                    return outcome(false, Causes.message(e), before);
+                }
+                throw AdminException.refused(
+                        "a dead letter could not be written to topic " + destination.name() + ": " + Causes.message(e));
+            }
+            commit(intent, after);
+            propose(intent.remove());
+            return outcome(true, "", after);
+        }
+
+        void settle(RedriveIntent intent) throws IOException {
+            RedriveBatch.Letters letters = intent.letters();
+            MetadataImage image = broker.quorum().image();
+            Optional<TopicInfo> destination = image.topic(intent.destinationId());
+            if (destination.isPresent() && image.topic(intent.topicId()).isPresent()) {
+                RedriveProgress before = progress(letters);
+                // While commits fail, the attempts must not fill the destination with markers.
+                commit(intent, before);
+                if (new FencedWrite(broker, destination.get(), letters.destinationPartition(), intent.producerId())
+                        .settle(intent.fromOffset())) {
+                    commit(intent, before.with(letters.ranges()));
+                }
+            }
+            propose(intent.remove());
+        }
+
+        private RedriveProgress progress(RedriveBatch.Letters letters) {
+            var read = (GroupResponse.OffsetsRead) ask(new GroupRequest.ReadOffsets(
+                    group, Optional.empty(), -1, Optional.of(Map.of(letters.topic(), List.of(letters.partition())))));
+            return read.offsets().stream()
+                    .findFirst()
+                    .map(offset -> new RedriveProgress(offset.offset(), offset.metadata()))
+                    .orElseGet(() -> new RedriveProgress(0, ""));
+        }
+
+        private void commit(RedriveIntent intent, RedriveProgress progress) {
+            var offset = new GroupRequest.OffsetToCommit(
+                    intent.topicId(),
+                    intent.letters().topic(),
+                    intent.letters().partition(),
+                    progress.position(),
+                    -1,
+                    textOf(progress));
+            var changed = (GroupResponse.OffsetsChanged) ask(new GroupRequest.CommitOffsets(
+                    group, "", Optional.empty(), -1, Optional.empty(), List.of(offset), true));
+            if (!changed.errors().isEmpty()) {
+                throw AdminException.refused(unusable(changed.errors().values().toString()));
+            }
+        }
+
+        private GroupResponse ask(GroupRequest request) {
+            requireCoordinator();
+            GroupResponse response = broker.groups().submit(request).join();
+            if (response instanceof GroupResponse.Failed failed) {
+                throw AdminException.unavailable(unusable(failed.message()));
+            }
+            return response;
+        }
+
+        private RedriveBatch.Outcome outcome(boolean written, String rejection, RedriveProgress progress) {
+            return new RedriveBatch.Outcome(written, rejection, progress.position(), textOf(progress));
+        }
+
+        private String textOf(RedriveProgress progress) {
+            return progress.text().orElseThrow(() -> AdminException.refused(unusable("it has too many gaps")));
+        }
+
+        private String unusable(String reason) {
+            return "group " + group + ", which tracks the redriven dead letters, cannot be used: " + reason;
+        }
+    }
+}
