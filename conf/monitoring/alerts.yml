@@ -122,7 +122,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "Dead letters cannot be written"
-          description: "They are retried while their topic retains the records. 'barnabas status' shows the group and the reason."
+          description: "They are retried, and their source topic grows without retention. 'barnabas status' shows the group and the reason."
       - alert: TransactionHangs
         expr: sum(barnabas_health_findings{kind="transaction_hanging"}) > 0
         for: 1m

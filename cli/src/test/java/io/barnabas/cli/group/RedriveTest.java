@@ -18,6 +18,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
@@ -38,6 +39,7 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -167,9 +169,9 @@ class RedriveTest {
         ClusterClient cluster = new ClusterClient(CLUSTER.bootstrapServers());
         try (Admin admin = cluster.admin();
                 RedriveConnection coordinator = new RedriveConnection(cluster, admin)) {
-            done("config set topic:unwritten min.insync.replicas=2");
-            failsOnce(cluster, batch, "replica");
-            done("config unset topic:unwritten min.insync.replicas");
+            // A wrong length gives a retriable error, which leaves the outcome open.
+            ByteBuffer damaged = ByteBuffer.wrap(Utils.toArray(batch.records())).putInt(Long.BYTES, 1);
+            failsOnce(cluster, new RedriveBatch(batch.letters(), damaged), "bytes");
 
             assertThat(coordinator.send(batch)).contains(new RedriveBatch.Outcome(true, "", 1, ""));
             assertThat(cluster.get(admin.describeProducers(List.of(destination)).partitionResult(destination))

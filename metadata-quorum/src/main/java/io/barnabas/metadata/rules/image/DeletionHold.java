@@ -9,7 +9,7 @@ import java.util.UUID;
 /**
  * Decides when nothing may be deleted automatically. After a recovery the settings may be older than the operator's last
  * changes, so the whole cluster waits for a confirmation. During a reverse, the link's topics have records that are not saved
- * yet. Deletions that a client requests are never held.
+ * yet. So has a topic with a {@link LetterHold}. Deletions that a client requests are never held.
  */
 public final class DeletionHold {
 
@@ -32,12 +32,15 @@ public final class DeletionHold {
 
     /** Whether a topic keeps its records, whatever its settings are. */
     public static boolean covers(MetadataImage image, UUID topicId) {
-        return coversCluster(image) || reversingTopics(image).stream().anyMatch(ids -> ids.contains(topicId));
+        return coversCluster(image)
+                || LetterHold.covers(image, topicId)
+                || reversingTopics(image).stream().anyMatch(ids -> ids.contains(topicId));
     }
 
     /** Whether the hold may cover other topics in one image than in another. */
     public static boolean differs(MetadataImage before, MetadataImage after) {
         return coversCluster(before) != coversCluster(after)
+                || !LetterHold.all(before).equals(LetterHold.all(after))
                 || !reversingTopics(before).equals(reversingTopics(after));
     }
 

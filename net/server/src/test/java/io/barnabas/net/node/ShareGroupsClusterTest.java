@@ -3,6 +3,7 @@ package io.barnabas.net.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.barnabas.net.common.config.DeadLetterTopic;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -228,6 +229,10 @@ class ShareGroupsClusterTest {
         admin.createTopics(List.of(new NewTopic("scans", 1, (short) 3).configs(Map.of("max.message.bytes", "4000000"))))
                 .all()
                 .get();
+        admin.createTopics(List.of(
+                        new NewTopic("dlq.scans", 1, (short) 3).configs(Map.of(DeadLetterTopic.ENABLE, "true"))))
+                .all()
+                .get();
         set("readers", "share.auto.offset.reset", "earliest");
         set("readers", "errors.deadletterqueue.topic.name", "dlq.scans");
         byte[] noise = new byte[1_500_000];
@@ -281,6 +286,30 @@ class ShareGroupsClusterTest {
             await().atMost(TIMEOUT).until(poll, count -> count >= 602);
             assertThat(letters).containsExactlyInAnyOrderElementsOf(expected);
         }
+    }
+
+    @Test
+    void aDeadLetterTopicBecomesAsDurableAsItsSafestSource() throws Exception {
+        admin.createTopics(List.of(
+                        new NewTopic("dlq.mail", 1, (short) 1).configs(DeadLetterTopic.SETTINGS),
+                        new NewTopic("mail", 1, (short) 3)))
+                .all()
+                .get();
+        set("senders", "errors.deadletterqueue.topic.name", "dlq.mail");
+        admin.alterShareGroupOffsets("senders", Map.of(new TopicPartition("mail", 0), 0L))
+                .all()
+                .get();
+
+        await().atMost(TIMEOUT)
+                .until(() -> admin.describeTopics(List.of("dlq.mail"))
+                                .allTopicNames()
+                                .get()
+                                .get("dlq.mail")
+                                .partitions()
+                                .getFirst()
+                                .isr()
+                                .size()
+                        == 3);
     }
 
     @Test

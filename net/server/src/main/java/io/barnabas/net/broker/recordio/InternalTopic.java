@@ -9,6 +9,7 @@ import io.barnabas.net.common.config.TopicConfigs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -45,9 +46,14 @@ public record InternalTopic(String name, int partitions, int replicas, Map<Strin
 
     /** Returns the topic for writing, and creates it first if it is missing. Fails with an IOException. */
     public CompletableFuture<TopicInfo> require(Broker broker) {
+        return require(broker, Map.of());
+    }
+
+    /** @param initial further settings of a new topic, which an operator may change */
+    public CompletableFuture<TopicInfo> require(Broker broker, Map<String, String> initial) {
         return find(broker)
                 .map(CompletableFuture::completedFuture)
-                .orElseGet(() -> create(broker))
+                .orElseGet(() -> create(broker, initial))
                 .thenApply(topic -> requireFit(broker, topic));
     }
 
@@ -63,7 +69,7 @@ public record InternalTopic(String name, int partitions, int replicas, Map<Strin
         return topic;
     }
 
-    private CompletableFuture<TopicInfo> create(Broker broker) {
+    private CompletableFuture<TopicInfo> create(Broker broker, Map<String, String> initial) {
         MetadataImage image = broker.quorum().image();
         Optional<NodeInfo> self = image.node(broker.nodeId());
         if (self.isEmpty()) {
@@ -73,7 +79,9 @@ public record InternalTopic(String name, int partitions, int replicas, Map<Strin
                 .setName(name)
                 .setNumPartitions(partitions)
                 .setReplicationFactor((short) Math.min(replicas, DefaultReplicationFactor.nodes(image)));
-        configs.forEach((key, value) ->
+        Map<String, String> all = new HashMap<>(initial);
+        all.putAll(configs);
+        all.forEach((key, value) ->
                 topic.configs().add(new CreatableTopicConfig().setName(key).setValue(value)));
         CreateTopicsRequestData request = new CreateTopicsRequestData().setTimeoutMs((int) TIMEOUT.toMillis());
         request.topics().add(topic);

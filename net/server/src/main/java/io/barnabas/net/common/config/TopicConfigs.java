@@ -27,13 +27,13 @@ import java.util.function.Predicate;
 public final class TopicConfigs {
 
     /** The largest batch that topics can have on every node. */
-    private static final int ANY_NODE_TAKES = 16 << 20;
+    static final int ANY_NODE_TAKES = 16 << 20;
 
     /** The largest batch that the Raft transport carries. */
     private static final int RAFT_TAKES = 256 << 20;
 
     /** More than the headers that a node adds to a record that it stores again. */
-    private static final int NOTE_BYTES = 4 << 10;
+    static final int NOTE_BYTES = 4 << 10;
 
     /** The local retention that stands for the retention of the whole log. */
     private static final long AS_WHOLE = -2;
@@ -393,6 +393,11 @@ public final class TopicConfigs {
 
     /** Returns a partition's effective settings, all but its tiering. Stored values are not validated again: the rules may have changed since. */
     public static LogConfig resolve(Map<String, String> overrides, Map<String, String> node) {
+        if (DeadLetterTopic.takesEveryBatch(overrides)) {
+            Map<String, String> inForce = new HashMap<>(overrides);
+            inForce.put(MAX_MESSAGE_BYTES.name(), Integer.toString(largestBatchWithNotes(node)));
+            return logConfig(inForce, node);
+        }
         return logConfig(ScheduleTopics.isMarked(overrides) ? ofSchedule(overrides, node) : overrides, node);
     }
 

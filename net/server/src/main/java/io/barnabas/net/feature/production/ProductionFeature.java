@@ -3,6 +3,9 @@ package io.barnabas.net.feature.production;
 import com.sun.management.HotSpotDiagnosticMXBean;
 import io.barnabas.metadata.QuorumStatus;
 import io.barnabas.metadata.rules.access.Operation;
+import io.barnabas.metadata.rules.group.GroupOverrides;
+import io.barnabas.metadata.rules.group.GroupRecord;
+import io.barnabas.metadata.rules.image.GroupShards;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
@@ -20,6 +23,8 @@ import io.barnabas.net.broker.health.rules.Severity;
 import io.barnabas.net.broker.health.rules.Verdict;
 import io.barnabas.net.broker.http.RefusedException;
 import io.barnabas.net.broker.http.Reply;
+import io.barnabas.net.common.config.DeadLetterTopic;
+import io.barnabas.net.common.config.GroupConfigs;
 import io.barnabas.net.common.config.NodeKeys;
 import io.barnabas.net.common.config.NodeSettings;
 import io.barnabas.net.common.config.TopicConfigs;
@@ -45,6 +50,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Asks all nodes for their setup, and applies {@link ProductionRule}. */
@@ -141,8 +147,35 @@ public final class ProductionFeature implements Feature {
                 image.topics().values().stream()
                         .map(topic -> topic(topic, defaults))
                         .toList(),
+                IntStream.range(0, GroupShards.COUNT)
+                        .boxed()
+                        .flatMap(shard -> broker.quorum().groupRecords().groupsWithPositions(shard).stream())
+                        .flatMap(group -> queue(image, group, defaults).stream())
+                        .toList(),
                 storage(verdict),
                 verdict.hasQuorum());
+    }
+
+    /** Returns empty for a group that is not a share group. */
+    private Optional<ProductionRule.Queue> queue(MetadataImage image, String group, Map<String, String> defaults) {
+        List<TopicInfo> sources = broker.quorum().groupRecords().progress(group).stream()
+                .map(GroupRecord.ShareProgress::topic)
+                .distinct()
+                .flatMap(name -> image.topic(name).stream())
+                .toList();
+        Map<String, String> settings = GroupOverrides.of(image, group);
+        String deadLetters = GroupConfigs.DEAD_LETTER_TOPIC.in(settings, defaults);
+        Map<String, String> own =
+                image.topic(deadLetters).map(TopicInfo::configs).orElse(DeadLetterTopic.SETTINGS);
+        return sources.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new ProductionRule.Queue(
+                        group,
+                        deadLetters,
+                        GroupConfigs.DEAD_LETTER_COPY.in(settings, defaults),
+                        sources.stream()
+                                .flatMap(source -> DeadLetterTopic.lacking(own, source.configs(), defaults).stream())
+                                .toList()));
     }
 
     private static ProductionRule.Topic topic(TopicInfo topic, Map<String, String> defaults) {

@@ -32,7 +32,8 @@ final class DeadLetterFindings {
                         + " cannot be written to "
                         + stuck.destination() + ", starting with offset " + stuck.offset() + " of " + partition + ": "
                         + stuck.reason().replaceFirst("\\.$", "") + ".",
-                "Writing is retried while " + stuck.topic() + " retains the records. Fix the cause, or set the group's"
+                "Writing is retried, and until then " + stuck.topic()
+                        + " grows without retention or compaction. Fix the cause, or set the group's"
                         + " errors.deadletterqueue.copy.record.enable to false for dead letters without content",
                 List.of(node),
                 List.of(partition));

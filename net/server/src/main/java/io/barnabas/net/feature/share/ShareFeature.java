@@ -24,6 +24,7 @@ import io.barnabas.net.feature.share.api.WriteShareGroupStateHandler;
 import io.barnabas.net.feature.share.page.DeadLettersPage;
 import io.barnabas.net.feature.share.page.QueuePage;
 import io.barnabas.net.feature.share.partition.LetterSearch;
+import io.barnabas.net.feature.share.partition.LetterTopics;
 import io.barnabas.net.feature.share.partition.RedriveWriter;
 import io.barnabas.net.feature.share.partition.ShareSessions;
 import io.barnabas.tasks.RunningTask;
@@ -83,8 +84,12 @@ public final class ShareFeature implements Feature {
                         .start(
                                 new Task("searching for unwritten dead letters", PAUSE, letterSearch::search),
                                 "dead-letter-search"),
+                broker.tasks().start(new Task("settling interrupted redrives", PAUSE, redrives::settleAll), "redrives"),
                 broker.tasks()
-                        .start(new Task("settling interrupted redrives", PAUSE, redrives::settleAll), "redrives"));
+                        .start(
+                                new Task("adapting dead letter topics", PAUSE, new LetterTopics(broker)::adapt)
+                                        .onlyWhile(broker::leadsQuorum),
+                                "dead-letter-topics"));
     }
 
     @Override

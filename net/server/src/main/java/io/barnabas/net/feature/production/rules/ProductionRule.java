@@ -1,5 +1,6 @@
 package io.barnabas.net.feature.production.rules;
 
+import io.barnabas.net.common.text.Controls;
 import io.barnabas.net.common.text.Words;
 import io.barnabas.net.feature.production.rules.ProductionReport.Check;
 import io.barnabas.net.feature.production.rules.ProductionReport.Objection;
@@ -12,8 +13,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -44,9 +47,22 @@ public final class ProductionRule {
         }
     }
 
+    /**
+     * A share group.
+     *
+     * @param deadLetters its dead letter topic; empty if it has none
+     * @param copies whether its dead letters contain their records
+     * @param lacking the settings without which that topic deletes or refuses dead letters
+     */
+    public record Queue(String group, String deadLetters, boolean copies, List<String> lacking) {}
+
     /** @param storage the findings about the remote storage and the backups; null if the cluster has no {@code storage.url} */
     public record Cluster(
-            List<Node> nodes, List<Topic> topics, @Nullable List<Objection> storage, boolean hasQuorum) {}
+            List<Node> nodes,
+            List<Topic> topics,
+            List<Queue> queues,
+            @Nullable List<Objection> storage,
+            boolean hasQuorum) {}
 
     private ProductionRule(Cluster cluster, Map<Integer, NodeSetup> setups) {
         this.cluster = cluster;
@@ -64,6 +80,7 @@ public final class ProductionRule {
                         rule.durability()),
                 check("racks", "No rack holds a majority of the voters or of a partition", rule.racks()),
                 check("backups", "The metadata and the records of all topics are backed up", rule.backups()),
+                check("queues", "Every queue keeps the records that it gives up", rule.queues()),
                 check(
                         "listeners",
                         "No port is open to other machines without TLS and authentication",
@@ -264,6 +281,42 @@ public final class ProductionRule {
                                         + " remote.storage.enable=true' for each")
                                 .stream())
                 .toList();
+    }
+
+    private List<Objection> queues() {
+        List<Objection> found = new ArrayList<>();
+        ofQueues(
+                        queue -> queue.deadLetters().isEmpty(),
+                        "no dead letter topic, so they skip records that are rejected or fail too often",
+                        "errors.deadletterqueue.topic.name=dlq.GROUP")
+                .ifPresent(found::add);
+        ofQueues(
+                        queue -> !queue.deadLetters().isEmpty() && !queue.copies(),
+                        "dead letters that only point to records, which retention can delete",
+                        "errors.deadletterqueue.copy.record.enable=true")
+                .ifPresent(found::add);
+        Map<String, Set<String>> lacking = new TreeMap<>();
+        cluster.queues()
+                .forEach(queue -> queue.lacking()
+                        .forEach(setting -> lacking.computeIfAbsent(queue.deadLetters(), _ -> new TreeSet<>())
+                                .add(setting)));
+        lacking.forEach((topic, settings) -> found.add(new Objection(
+                "The topic " + topic + " can delete or refuse dead letters.",
+                "Run 'barnabas config set topic:" + topic + " " + String.join(" ", settings) + "'")));
+        return found;
+    }
+
+    private Optional<Objection> ofQueues(Predicate<Queue> isAffected, String problem, String setting) {
+        List<String> groups = cluster.queues().stream()
+                .filter(isAffected)
+                .map(queue -> Controls.line(queue.group()))
+                .sorted()
+                .toList();
+        return groups.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Objection(
+                        "These share groups have " + problem + ": " + Words.some(groups) + ".",
+                        "Run 'barnabas config set group:GROUP " + setting + "' for each"));
     }
 
     private List<Objection> clocks() {

@@ -6,7 +6,6 @@ import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.Causes;
 import io.barnabas.net.admin.report.DeadLetterCondition;
 import io.barnabas.net.broker.Broker;
-import io.barnabas.net.broker.recordio.InternalTopic;
 import io.barnabas.net.broker.recordio.MemoryLease;
 import io.barnabas.net.broker.recordio.OutgoingBatch;
 import io.barnabas.net.broker.recordio.PartitionReader;
@@ -16,7 +15,6 @@ import io.barnabas.net.common.config.TopicConfigs;
 import io.barnabas.net.feature.share.rules.GivenUp;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -25,7 +23,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.config.TopicConfig;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -71,8 +68,8 @@ final class DeadLetters {
     CompletableFuture<Result> write(
             SharePlace place, PartitionReplica source, GivenUp records, String topic, boolean copies) {
         Executor thread = Thread.ofVirtual().name("dead-letters")::start;
-        return new InternalTopic(topic, -1, -1, Map.of(TopicConfig.ERRORS_DEADLETTERQUEUE_GROUP_ENABLE_CONFIG, "true"))
-                .require(broker)
+        return new LetterTopics(broker)
+                .require(topic, source.topic())
                 .thenApplyAsync(
                         found -> {
                             try (MemoryLease lease =

@@ -1,38 +1,87 @@
 package io.barnabas.net.feature.share.partition;
 
+import io.barnabas.metadata.rules.CommandResult;
+import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.group.GroupRecord.ShareProgress;
-import io.barnabas.metadata.rules.image.ConfigResource;
+import io.barnabas.metadata.rules.image.LetterHold;
 import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.broker.Broker;
-import io.barnabas.net.common.config.GroupConfigs;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Finds the dead letters that former leaders of this node's partitions have left unwritten, and opens those partitions, which
- * otherwise only a member of the group does.
+ * otherwise only a member of the group does. Keeps a {@link LetterHold} on the partitions whose letters cannot be written.
  */
 public final class LetterSearch {
 
     private final Broker broker;
     private final SharedPartitions partitions;
+    private final ShareSessions sessions;
+
+    /** The start offsets of the partitions in which the last search has found letters. */
+    private Map<SharePlace, Long> startOffsets = Map.of();
 
     public LetterSearch(Broker broker, ShareSessions sessions) {
         this.broker = broker;
+        this.sessions = sessions;
         this.partitions = sessions.partitions();
     }
 
     public void search() {
         MetadataImage image = broker.quorum().image();
-        image.configs().forEach((resource, settings) -> {
-            if (resource instanceof ConfigResource.Group(String group)
-                    && !settings.getOrDefault(GroupConfigs.DEAD_LETTER_TOPIC.name(), "")
-                            .isEmpty()) {
-                int limit = ShareSettings.of(broker, group).limits().maxDeliveries();
-                broker.quorum().groupRecords().progress(group).stream()
-                        .filter(progress ->
-                                progress.runs().stream().anyMatch(run -> !run.done() && run.deliveries() >= limit))
-                        .forEach(progress -> open(image, progress));
+        Map<SharePlace, Long> found = new HashMap<>();
+        for (String group : LetterTopics.byGroup(image).keySet()) {
+            int limit = ShareSettings.of(broker, group).limits().maxDeliveries();
+            for (ShareProgress progress : broker.quorum().groupRecords().progress(group)) {
+                if (progress.runs().stream().anyMatch(run -> !run.done() && run.deliveries() >= limit)) {
+                    image.topic(progress.topic())
+                            .ifPresent(topic -> found.put(
+                                    new SharePlace(group, topic.id(), progress.partition()), progress.startOffset()));
+                    open(image, progress);
+                }
+            }
+        }
+        // A new leader has not tried these letters yet. A group that advances only has letters in passing.
+        Set<LetterHold> undecided = new HashSet<>();
+        found.forEach((place, start) -> {
+            if (startOffsets.getOrDefault(place, start).equals(start)) {
+                undecided.add(new LetterHold(place.topicId(), place.partition()));
             }
         });
+        startOffsets = found;
+        updateHolds(image, undecided);
+    }
+
+    private void updateHolds(MetadataImage image, Set<LetterHold> undecided) {
+        Set<LetterHold> stored = LetterHold.all(image);
+        Set<LetterHold> needed = sessions.unwrittenDeadLetters().stream()
+                .flatMap(stuck ->
+                        image.topic(stuck.topic()).map(topic -> new LetterHold(topic.id(), stuck.partition())).stream())
+                .collect(Collectors.toSet());
+        Map<String, String> added = needed.stream()
+                .filter(hold -> !stored.contains(hold))
+                .collect(Collectors.toMap(LetterHold::key, LetterHold::value));
+        List<String> released = stored.stream()
+                .filter(hold -> !needed.contains(hold) && !undecided.contains(hold))
+                .filter(hold -> image.topic(hold.topicId()).isEmpty()
+                        || broker.leaderOf(hold.topicId(), hold.partition()).local())
+                .map(LetterHold::key)
+                .toList();
+        if (!added.isEmpty() || !released.isEmpty()) {
+            if (broker.quorum()
+                            .propose(new MetadataCommand.AlterConfigs(LetterHold.RESOURCE, added, released))
+                            .join()
+                    instanceof CommandResult.Refused refused) {
+                throw AdminException.refused(
+                        "the records of unwritten dead letters cannot be kept: " + refused.message());
+            }
+        }
     }
 
     private void open(MetadataImage image, ShareProgress progress) {

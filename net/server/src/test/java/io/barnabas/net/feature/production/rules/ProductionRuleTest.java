@@ -20,6 +20,7 @@ class ProductionRuleTest {
     private final List<Topic> topics = new ArrayList<>(List.of(topic(List.of(1, 2, 3), 2, true)));
     private final Map<Integer, NodeSetup> setups =
             new HashMap<>(Map.of(1, setup(SAFE, 5), 2, setup(SAFE, 5), 3, setup(SAFE, 5)));
+    private List<ProductionRule.Queue> queues = List.of(new ProductionRule.Queue("q", "dlq.q", true, List.of()));
     private List<ProductionReport.Objection> storage = List.of();
 
     private static Node node(int id, String rack) {
@@ -38,7 +39,8 @@ class ProductionRuleTest {
         ProductionRuleTest cluster = new ProductionRuleTest();
         change.accept(cluster);
         ProductionReport report = ProductionRule.check(
-                new ProductionRule.Cluster(cluster.nodes, cluster.topics, cluster.storage, true), cluster.setups);
+                new ProductionRule.Cluster(cluster.nodes, cluster.topics, cluster.queues, cluster.storage, true),
+                cluster.setups);
         List<String> failed = report.checks().stream()
                 .filter(check -> !check.objections().isEmpty())
                 .map(ProductionReport.Check::name)
@@ -50,6 +52,12 @@ class ProductionRuleTest {
     @Test
     void eachFaultFailsItsOwnCheck() {
         assertThat(failedAfter(_ -> {})).isEmpty();
+        for (ProductionRule.Queue lossy : List.of(
+                new ProductionRule.Queue("q", "", true, List.of()),
+                new ProductionRule.Queue("q", "dlq.q", false, List.of()),
+                new ProductionRule.Queue("q", "dlq.q", true, List.of("retention.ms=-1")))) {
+            assertThat(failedAfter(cluster -> cluster.queues = List.of(lossy))).containsExactly("queues");
+        }
         assertThat(failedAfter(cluster -> cluster.setups.remove(3))).containsExactly("nodes");
         assertThat(failedAfter(cluster -> cluster.nodes.set(2, new Node(3, "node1", Optional.of("c"), true))))
                 .containsExactly("nodes");

@@ -1,0 +1,21 @@
+package io.barnabas.metadata.rules.image;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+class LetterHoldTest {
+
+    @Test
+    void aHoldCoversOnlyItsTopic() {
+        LetterHold hold = new LetterHold(new UUID(1, 1), 3);
+        MetadataImage held = MetadataImage.EMPTY.withConfigs(LetterHold.RESOURCE, Map.of(hold.key(), hold.value()));
+
+        assertThat(LetterHold.all(held)).containsExactly(hold);
+        assertThat(DeletionHold.covers(held, hold.topicId())).isTrue();
+        assertThat(DeletionHold.covers(held, new UUID(1, 2))).isFalse();
+        assertThat(DeletionHold.differs(held, MetadataImage.EMPTY)).isTrue();
+    }
+}
