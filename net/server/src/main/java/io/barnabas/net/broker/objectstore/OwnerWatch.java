@@ -1,6 +1,7 @@
 package io.barnabas.net.broker.objectstore;
 
 import io.barnabas.log.store.ObjectStore;
+import io.barnabas.metadata.rules.QuorumRecoveryRules;
 import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.StoredClaim;
@@ -54,10 +55,14 @@ public record OwnerWatch(OwnerRecord owner, boolean isRunning) {
     }
 
     /** Returns recovered metadata that succeeds a stopped owner, whose last renewals the survivor may have missed. */
-    public MetadataImage appliedTo(MetadataImage recovered) {
+    public MetadataImage appliedTo(MetadataImage recovered, long survivingIndex) {
+        // Another recovery, such as a rehearsal, has skipped indexes.
+        boolean isOwnHistory = owner.index() - survivingIndex < QuorumRecoveryRules.SKIPPED_INDEXES / 2;
         StorageClaim claim = StorageLayout.claim(recovered);
-        boolean succeeds =
-                !isRunning && recovered.has(FeatureLevels.Feature.STORAGE_OWNERSHIP) && claim.maySucceed(owner);
+        boolean succeeds = !isRunning
+                && isOwnHistory
+                && recovered.has(FeatureLevels.Feature.STORAGE_OWNERSHIP)
+                && claim.maySucceed(owner);
         return succeeds ? StoredClaim.with(recovered, OwnershipJson.text(claim.succeeding(owner))) : recovered;
     }
 }

@@ -2,6 +2,7 @@ package io.barnabas.net.feature.backup;
 
 import com.google.protobuf.ByteString;
 import io.barnabas.log.store.ObjectStore;
+import io.barnabas.net.broker.objectstore.StorageLayout;
 import io.barnabas.net.feature.backup.rules.BackupFormat;
 import io.barnabas.net.feature.backup.rules.BackupName;
 import java.io.IOException;
@@ -16,7 +17,7 @@ import java.util.function.Consumer;
 /** The metadata backups among a cluster's objects, as of one listing. Every call blocks. */
 public final class BackupDirectory {
 
-    private static final String DIRECTORY = "metadata/";
+    private static final String DIRECTORY = StorageLayout.BACKUPS;
     private static final int BEGINNING_BYTES = 4_096;
 
     private final ObjectStore objects;

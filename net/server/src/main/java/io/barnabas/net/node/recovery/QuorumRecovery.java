@@ -297,7 +297,7 @@ public final class QuorumRecovery implements AutoCloseable {
                 only(addresses, nodes.shutOut().keySet()),
                 metadata.lastIndex() + QuorumRecoveryRules.SKIPPED_INDEXES,
                 new SecureRandom().nextLong());
-        recovered = storageOwner.appliedTo(QuorumRecoveryRules.withRewind(recovered, rewind));
+        recovered = storageOwner.appliedTo(QuorumRecoveryRules.withRewind(recovered, rewind), metadata.lastIndex());
         if (isCopy) {
             recovered = QuorumRecoveryRules.withRepairs(recovered);
         }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.barnabas.log.store.ObjectStore;
 import io.barnabas.metadata.QuorumStatus;
 import io.barnabas.metadata.rules.MetadataCommand;
+import io.barnabas.metadata.rules.QuorumRecoveryRules;
 import io.barnabas.metadata.rules.image.ConfigResource;
 import io.barnabas.metadata.rules.image.Endpoint;
 import io.barnabas.metadata.rules.image.MetadataImage;
@@ -235,6 +236,10 @@ class OwnershipTest {
         lost.copy().tick().upload("b");
 
         assertThat(lost.claim().maySucceed(owner())).isFalse();
+        OwnerRecord muchLater = new OwnerRecord(900, "t", 0, 0, "", QuorumRecoveryRules.SKIPPED_INDEXES + 9, List.of());
+        MetadataImage image = lost.quorum.image();
+        assertThat(new OwnerWatch(muchLater, false).appliedTo(image, image.index()))
+                .isSameAs(image);
     }
 
     @Test
@@ -254,7 +259,7 @@ class OwnershipTest {
         MetadataImage stale = lost.quorum.image();
         lost.tick().tick();
         for (boolean isRunning : List.of(true, false)) {
-            String claim = StoredClaim.of(new OwnerWatch(owner(), isRunning).appliedTo(stale));
+            String claim = StoredClaim.of(new OwnerWatch(owner(), isRunning).appliedTo(stale, stale.index()));
             assertThat(new Cluster(claim, stale.index()).tick().owns()).isEqualTo(!isRunning);
         }
     }
