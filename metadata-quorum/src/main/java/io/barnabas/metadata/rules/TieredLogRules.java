@@ -96,14 +96,9 @@ final class TieredLogRules {
         if (replace.historySeed().isEmpty()) {
             return new Outcome.Changed(next, new CommandReply.Done());
         }
-        for (TopicInfo topic : image.topics().values()) {
-            if (mayBeUploaded(topic)) {
-                for (PartitionInfo partition : topic.partitions()) {
-                    next = next.withPartition(topic.id(), needingRepair(partition));
-                }
-            }
-        }
         return HistoryRules.apply(
-                next, new MetadataCommand.BeginHistory(replace.historySeed().get(), new HistoryCause.Restore()), index);
+                QuorumRecoveryRules.withRepairs(next),
+                new MetadataCommand.BeginHistory(replace.historySeed().get(), new HistoryCause.Restore()),
+                index);
     }
 }

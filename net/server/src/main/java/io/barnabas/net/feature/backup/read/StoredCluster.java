@@ -1,8 +1,5 @@
 package io.barnabas.net.feature.backup.read;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.util.ByteBufferBackedInputStream;
 import io.barnabas.log.store.ArchivedObjectException;
 import io.barnabas.log.store.ObjectStore;
 import io.barnabas.log.tier.StoredPartition;
@@ -10,6 +7,7 @@ import io.barnabas.metadata.rules.image.TopicNames;
 import io.barnabas.net.broker.objectstore.StorageLayout;
 import io.barnabas.net.broker.objectstore.rules.OwnerObjection;
 import io.barnabas.net.broker.objectstore.rules.OwnerRecord;
+import io.barnabas.net.broker.objectstore.rules.OwnershipJson;
 import io.barnabas.net.common.config.TopicConfigs;
 import io.barnabas.net.feature.backup.BackupDirectory;
 import io.barnabas.net.feature.backup.MetadataBackup;
@@ -111,19 +109,17 @@ public final class StoredCluster {
 
     /** Returns the objections of the clusters that have lost this directory to another. */
     public List<OwnerObjection> objections(Consumer<String> damaged) throws IOException {
-        ObjectMapper json = new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
         List<OwnerObjection> objections = new ArrayList<>();
         for (ObjectStore.Listed listed : objects.list(OwnerObjection.DIRECTORY)) {
             String key = OwnerObjection.DIRECTORY + listed.name();
-            objects.get(key).ifPresent(object -> {
-                try {
-                    objections.add(
-                            json.readValue(new ByteBufferBackedInputStream(object.bytes()), OwnerObjection.class));
-                } catch (IOException e) {
-                    damaged.accept(
-                            id + "/" + key + " is damaged, so it is unknown whether a clone has written to the backup");
-                }
-            });
+            objects.get(key)
+                    .ifPresent(
+                            object -> OwnershipJson.read(object.bytes(), OwnerObjection.class)
+                                    .ifPresentOrElse(
+                                            objections::add,
+                                            () -> damaged.accept(
+                                                    id + "/" + key
+                                                            + " is damaged, so it is unknown whether a clone has written to the backup")));
         }
         return objections;
     }
