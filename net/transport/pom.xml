@@ -18,7 +18,6 @@
     <dependency>
       <groupId>io.barnabas</groupId>
       <artifactId>metadata-quorum</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.barnabas</groupId>
