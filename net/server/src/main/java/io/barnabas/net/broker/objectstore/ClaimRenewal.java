@@ -157,8 +157,10 @@ final class ClaimRenewal {
         }
     }
 
+    /** A clone still lists the original's other nodes, as fenced. */
     private String nodes() {
         return ownership.image().nodes().values().stream()
+                .filter(node -> !node.fenced() || ownership.registration().equals(Optional.of(node)))
                 .limit(MOST_NAMED)
                 .map(NodeInfo::metadataAddress)
                 .collect(Collectors.joining(", "));
