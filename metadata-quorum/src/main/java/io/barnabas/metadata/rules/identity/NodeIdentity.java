@@ -14,7 +14,7 @@ public record NodeIdentity(
         Quorum quorum,
         Histories histories,
         Optional<String> duplicate,
-        boolean hasReplicas) {
+        boolean mayHaveReplicas) {
 
     /** The content of {@link IdentityFile#MEMBERSHIP}. */
     public enum MemberState {
@@ -63,11 +63,11 @@ public record NodeIdentity(
     }
 
     public NodeIdentity with(Quorum now) {
-        return new NodeIdentity(nodeId, origin, now, histories, duplicate, hasReplicas);
+        return new NodeIdentity(nodeId, origin, now, histories, duplicate, mayHaveReplicas);
     }
 
     /** Whether the node has neither metadata nor records. */
     public boolean isBlank() {
-        return !quorum.hasLog() && !hasReplicas;
+        return !quorum.hasLog() && !mayHaveReplicas;
     }
 }

@@ -84,7 +84,7 @@ class IdentityRuleTest {
                 .isPresent();
         return node.duplicate().isPresent()
                 || node.histories().isRejoinUnfinished()
-                || (isLeftBehind && (node.hasReplicas() || node.quorum().hasLog()));
+                || (isLeftBehind && (node.mayHaveReplicas() || node.quorum().hasLog()));
     }
 
     /** A node starts in the newest history that it knows of, and never passes its data off as blank. */
@@ -95,7 +95,7 @@ class IdentityRuleTest {
                 node.histories().pending().map(RecoveryEpoch::number).orElse(0));
         assertThat(Math.max(history.number(), 0)).as("%s", node).isEqualTo(newest);
         assertThat(history.equals(RecoveryEpoch.BLANK)
-                        && (node.hasReplicas() || node.quorum().hasLog()))
+                        && (node.mayHaveReplicas() || node.quorum().hasLog()))
                 .as("%s", node)
                 .isFalse();
     }

@@ -78,7 +78,9 @@ public final class StoredIdentity {
                 Files.exists(duplicate)
                         ? Optional.of(Files.readString(duplicate).strip())
                         : Optional.empty(),
-                !WrittenReplica.allIn(directories).isEmpty());
+                // A data disk that cannot be listed must not stop a node that has its metadata.
+                StoredMetadata.exists(storage)
+                        || !WrittenReplica.allIn(directories).isEmpty());
     }
 
     /** Whether a directory records that its node has been a member of the quorum. */
