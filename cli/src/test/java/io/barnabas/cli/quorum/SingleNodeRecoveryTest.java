@@ -57,10 +57,14 @@ class SingleNodeRecoveryTest {
         assertThat(Run.of("quorum", "recover", "--config", settings, "--yes").err())
                 .contains("--from-copy");
         Run recovery = Run.of("quorum", "recover", "--config", settings, "--yes", "--from-copy");
-        assertThat(recovery.exit()).as("%s", recovery).isZero();
+        assertThat(recovery.exit()).as("%s", recovery).isOne();
+        assertThat(recovery.err())
+                .contains("tiered:0 stays offline", "storage take-over")
+                .doesNotContain("not in the plan");
         assertThat(recovery.out()).contains("plain:0").doesNotContain("all acknowledged records");
 
         NODE.start();
+        NODE.succeed("storage take-over --uploads keep --yes");
         NODE.write(plain, 10, 11);
         assertThat(newestProducer(plain)).isGreaterThan(lostProducer);
         assertThat(NODE.read(tiered)).hasSize(10);
