@@ -16,6 +16,7 @@ import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.PartitionIds;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.ReplicaName;
+import io.barnabas.metadata.rules.image.StoredClaim;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -128,6 +129,9 @@ public final class RandomCommands {
                     case 0 -> new MetadataCommand.ReserveNodeId(node());
                     case 1 ->
                         new MetadataCommand.PrepareOffsetsTopic(new UUID(1, random.nextLong()), random.nextInt(4));
+                    case 2 ->
+                        new MetadataCommand.ReplaceStorageClaim(
+                                random.nextBoolean() ? StoredClaim.of(image) : text(), text());
                     default -> new MetadataCommand.AllocateProducerIds(node(), random.nextInt(1000));
                 };
         };
