@@ -67,7 +67,7 @@ public final class StatusCommand implements Callable<Integer> {
     @Option(
             names = "--production",
             description =
-                    "Check instead whether the cluster is set up for production: replicas, racks, backups, listeners, certificates, heap, file limits and clocks. The exit code is 1 if there is an objection.")
+                    "Check instead whether the cluster is set up for production: replicas, racks, backups, queues, listeners, certificates, heap, file limits and clocks. The exit code is 1 if there is an objection.")
     private boolean production;
 
     @Override
