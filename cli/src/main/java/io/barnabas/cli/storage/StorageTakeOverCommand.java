@@ -4,6 +4,7 @@ import io.barnabas.cli.shared.ChangeReport;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.Confirmation;
 import io.barnabas.net.broker.objectstore.rules.OwnershipMessages;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -22,7 +23,12 @@ final class StorageTakeOverCommand implements Runnable {
 
     enum Uploads {
         KEEP,
-        DISCARD
+        DISCARD;
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
+        }
     }
 
     @Option(
