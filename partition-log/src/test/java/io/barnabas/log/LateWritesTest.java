@@ -16,6 +16,7 @@ import io.barnabas.log.segment.SegmentFiles;
 import io.barnabas.log.upkeep.KeptReplica;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -133,6 +134,7 @@ class LateWritesTest extends JournaledNode {
             UUID id = two.create("t", LogConfig.DEFAULT);
             two.leader(id).append(Batches.of("x"), Acks.MAJORITY).get();
             Path target = two.disk(NODE, host.directoryOf(id).orElseThrow().equals(two.disk(NODE, 0)) ? 1 : 0);
+            awaitBackgroundWrite(two, host.directoryOf(id).orElseThrow());
             full.failWrites(new IOException("No space left on device"));
 
             assertThatThrownBy(host.place(id, target)::get).hasMessageContaining("No space left");
@@ -143,6 +145,20 @@ class LateWritesTest extends JournaledNode {
             host.place(id, target).get();
             assertThat(Batches.readAll(two.leader(id))).containsExactly("0=x");
         }
+    }
+
+    /** Waits until a disk's writer has gone through its buffers. It then leaves those of closed files to the checkpoint. */
+    private static void awaitBackgroundWrite(LocalHosts hosts, Path disk) throws Exception {
+        UUID open = hosts.create("open", LogConfig.DEFAULT);
+        hosts.host(NODE).place(open, disk).get();
+        hosts.leader(open)
+                .append(Batches.of("x".repeat(100_000)), Acks.MAJORITY)
+                .get();
+        hosts.leader(open).append(Batches.of("buffered"), Acks.MAJORITY).get();
+        Path segment = disk.resolve("partitions/" + open + "/log/00000000000000000000.log");
+        await().atMost(Duration.ofMinutes(1))
+                .until(() ->
+                        Files.readString(segment, StandardCharsets.ISO_8859_1).contains("buffered"));
     }
 
     @Test
