@@ -85,9 +85,10 @@ class LostPrimaryTest {
         // Neither new records at the same offsets nor the deletion of the emptied topics releases the old ones.
         write(100, 110);
         OLD.succeed("topic delete stock clicks");
+        // After the restart, nothing is purged for an hour.
+        awaitSweep();
         OLD.stop();
         OLD.start();
-        awaitSweep();
 
         assertThat(OLD.run("status").out()).contains("has set aside 2 logs");
         OLD.succeed("set-aside restore stock --as stock");
