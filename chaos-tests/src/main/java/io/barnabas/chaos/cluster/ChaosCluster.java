@@ -2,7 +2,7 @@ package io.barnabas.chaos.cluster;
 
 import io.barnabas.cli.local.LocalCluster;
 import io.barnabas.cli.local.NodeWait;
-import io.barnabas.cli.secure.NodeSecurity;
+import io.barnabas.cli.secure.ClientSettings;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.ProgressWait;
 import io.barnabas.net.Causes;
@@ -350,7 +350,7 @@ public final class ChaosCluster implements AutoCloseable {
 
     /** Returns the endpoint of the administrator. For any thread. */
     public Endpoint endpoint() {
-        return endpoint(NodeSecurity.ADMIN);
+        return endpoint(ClientSettings.ADMIN);
     }
 
     /** Returns the bootstrap servers, with the user's login if the cluster is secure. For any thread. */

@@ -1,5 +1,6 @@
 package io.barnabas.chaos.cluster;
 
+import io.barnabas.cli.secure.ClientSettings;
 import io.barnabas.cli.secure.JoinToken;
 import io.barnabas.cli.secure.NodeSecurity;
 import io.barnabas.cli.secure.SettingsText;
@@ -30,7 +31,7 @@ public final class ClusterSecurity {
             join(node, joinToken(node));
             return;
         }
-        Path password = writeOnce("admin.password", login(NodeSecurity.ADMIN).password());
+        Path password = writeOnce("admin.password", login(ClientSettings.ADMIN).password());
         cluster.node(node)
                 .command(
                         "quorum",
@@ -64,7 +65,7 @@ public final class ClusterSecurity {
     /** Only the administrator's password depends on the cluster. A clone has that of its original. For any thread. */
     public Login login(String user) {
         return new Login(
-                user, "password-" + (user.equals(NodeSecurity.ADMIN) ? cluster.clusterId() : user), trustStore.file());
+                user, "password-" + (user.equals(ClientSettings.ADMIN) ? cluster.clusterId() : user), trustStore.file());
     }
 
     /** Returns a file with a user's client settings. For any thread. */

@@ -1,6 +1,6 @@
 package io.barnabas.cli.access;
 
-import io.barnabas.cli.secure.NodeSecurity;
+import io.barnabas.cli.secure.ClientSettings;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Failures;
@@ -37,7 +37,7 @@ final class Passwords {
 
     String get() {
         if (file == null) {
-            return NodeSecurity.newPassword();
+            return ClientSettings.newPassword();
         }
         try {
             String text = UserText.decode(

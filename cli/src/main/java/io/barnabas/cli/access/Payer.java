@@ -1,6 +1,6 @@
 package io.barnabas.cli.access;
 
-import io.barnabas.net.common.security.quota.ClientQuotas;
+import io.barnabas.net.common.security.quota.QuotaKey;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Locale;
@@ -67,7 +67,7 @@ public record Payer(ClientQuotaEntity entity) {
     /** Returns why a quota for this entity can never match a client; empty when it can. */
     public Optional<String> validationErrorAsNew() {
         return entity.entries().entrySet().stream()
-                .flatMap(part -> ClientQuotas.validationErrorAsNew(part.getKey(), part.getValue()).stream())
+                .flatMap(part -> QuotaKey.validationErrorAsNew(part.getKey(), part.getValue()).stream())
                 .findFirst();
     }
 

@@ -7,7 +7,7 @@ import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.PartitionRef;
 import io.barnabas.net.common.kafkaclient.KafkaConnection;
 import io.barnabas.net.feature.share.partition.ShareStates;
-import io.barnabas.net.feature.share.rules.ShareLedger;
+import io.barnabas.net.feature.share.rules.UnfinishedRecords;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -44,7 +44,7 @@ final class ShareProgress {
     private final ClusterClient cluster;
     private final ShareGroupDescription group;
     private final SortedMap<TopicPartition, SharePartitionOffsetInfo> offsets;
-    private final Map<TopicPartition, List<ShareLedger.UnderWay>> underWay;
+    private final Map<TopicPartition, List<UnfinishedRecords>> underWay;
 
     ShareProgress(ClusterClient cluster, Admin admin, ShareGroupDescription group) {
         this.cluster = cluster;
@@ -99,7 +99,7 @@ final class ShareProgress {
         return rows.subList(0, Math.min(SHOWN, rows.size()));
     }
 
-    private static long count(ShareLedger.UnderWay records) {
+    private static long count(UnfinishedRecords records) {
         return records.lastOffset() - records.firstOffset() + 1;
     }
 
@@ -139,7 +139,7 @@ final class ShareProgress {
         return oldest;
     }
 
-    private static Map<TopicPartition, List<ShareLedger.UnderWay>> underWay(
+    private static Map<TopicPartition, List<UnfinishedRecords>> underWay(
             ClusterClient cluster, Admin admin, ShareGroupDescription group, Set<TopicPartition> partitions) {
         List<String> topics =
                 partitions.stream().map(TopicPartition::topic).distinct().toList();
@@ -157,7 +157,7 @@ final class ShareProgress {
                                             .setLeaderEpoch(ONLY_LOOKING))
                                     .toList()));
         }
-        Map<TopicPartition, List<ShareLedger.UnderWay>> underWay = new TreeMap<>(PartitionRef.ORDER);
+        Map<TopicPartition, List<UnfinishedRecords>> underWay = new TreeMap<>(PartitionRef.ORDER);
         try (KafkaConnection connection = cluster.connect(group.coordinator(), TIMEOUT)) {
             ReadShareGroupStateResponseData answer = connection.call(
                     ApiKeys.READ_SHARE_GROUP_STATE, VERSION, request, ReadShareGroupStateResponseData.class);

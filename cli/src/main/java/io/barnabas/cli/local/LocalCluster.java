@@ -126,8 +126,8 @@ public record LocalCluster(Path directory, List<LocalNode> nodes) {
         for (LocalNode node : nodes.subList(1, nodes.size())) {
             new NodeSecurity(node.settings()).join(first.invite(clusterId, List.of(node.host(), HOST, "localhost")));
         }
-        String password = NodeSecurity.newPassword();
-        FirstUsers.add(nodes.getFirst().home().resolve("data"), NodeSecurity.ADMIN, password);
+        String password = ClientSettings.newPassword();
+        FirstUsers.add(nodes.getFirst().home().resolve("data"), ClientSettings.ADMIN, password);
         ClientSettings.writeForAdmin(clientSettings(), bootstrap(), first.authority(), password);
         KnownClusters.remember(bootstrap(), clientSettings());
     }

@@ -4,7 +4,7 @@ import io.barnabas.cli.partition.MoveProgress;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Counts;
-import io.barnabas.metadata.rules.image.NodeOverrides;
+import io.barnabas.net.common.config.DynamicKeys;
 import io.barnabas.net.common.kafkaclient.KafkaConnection;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -63,7 +63,7 @@ final class Draining {
             // A node that is being decommissioned counts as drained.
             resource.configs()
                     .add(new AlterableConfig()
-                            .setName(NodeOverrides.DECOMMISSIONED)
+                            .setName(DynamicKeys.DECOMMISSIONED.name())
                             .setConfigOperation(AlterConfigOp.OpType.DELETE.id())
                             .setValue(null));
         }

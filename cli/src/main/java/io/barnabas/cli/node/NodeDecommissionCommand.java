@@ -11,9 +11,8 @@ import io.barnabas.cli.shared.Output;
 import io.barnabas.cli.shared.PartitionRef;
 import io.barnabas.cli.shared.Permissions;
 import io.barnabas.cli.shared.Progress;
-import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.net.admin.report.NodeRelease;
-import io.barnabas.net.feature.balance.rules.BalanceInput.NodeState;
+import io.barnabas.net.feature.balance.rules.BalanceReport.NodeState;
 import io.barnabas.net.feature.balance.rules.BalanceReport;
 import io.barnabas.net.feature.balance.rules.BalanceReport.Goal;
 import io.barnabas.net.feature.balance.rules.BalanceRequest;
@@ -148,7 +147,7 @@ final class NodeDecommissionCommand implements Runnable {
     private boolean hasBalancer(Admin admin) {
         FinalizedVersionRange level = cluster.get(admin.describeFeatures().featureMetadata())
                 .finalizedFeatures()
-                .get(FeatureLevels.NAME);
+                .get(NodeRelease.LEVELS);
         return level != null && level.maxVersionLevel() >= NodeRelease.BALANCING_LEVEL;
     }
 

@@ -3,7 +3,7 @@ package io.barnabas.cli.node;
 import io.barnabas.cli.balance.BalancerClient;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.Output;
-import io.barnabas.net.feature.balance.rules.BalanceInput.NodeState;
+import io.barnabas.net.feature.balance.rules.BalanceReport.NodeState;
 import io.barnabas.net.feature.balance.rules.BalanceReport;
 import java.time.Duration;
 import java.util.ArrayList;

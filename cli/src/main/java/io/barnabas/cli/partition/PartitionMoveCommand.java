@@ -10,7 +10,7 @@ import io.barnabas.cli.shared.Output;
 import io.barnabas.cli.shared.PartitionRef;
 import io.barnabas.cli.shared.Permissions;
 import io.barnabas.cli.shared.Progress;
-import io.barnabas.net.feature.balance.rules.BalanceInput.NodeState;
+import io.barnabas.net.feature.balance.rules.BalanceReport.NodeState;
 import io.barnabas.net.feature.balance.rules.BalanceReport;
 import java.time.Duration;
 import java.util.Collection;

@@ -254,12 +254,12 @@ final class QuorumFormatCommand implements Runnable {
         }
         // An interrupted run may have printed the password already: it is in the file, and is used again.
         Optional<String> earlier = ClientSettings.passwordOfAdmin(clientSettings());
-        String password = given.or(() -> earlier).orElseGet(NodeSecurity::newPassword);
-        FirstUsers.add(node.metadataDir(), NodeSecurity.ADMIN, password);
+        String password = given.or(() -> earlier).orElseGet(ClientSettings::newPassword);
+        FirstUsers.add(node.metadataDir(), ClientSettings.ADMIN, password);
         if (ofMetrics.isPresent()) {
             FirstUsers.addMonitor(node.metadataDir(), NodeSecurity.MONITOR, ofMetrics.get());
         }
-        String servers = BootstrapServers.of(node);
+        String servers = BootstrapServers.of(node.nodeId(), node.clientAddress(), node.raft().voters());
         ClientSettings.writeForAdmin(clientSettings(), servers, security.authority(), password);
         // Only this node's address is certain to belong to this cluster.
         KnownClusters.remember(node.bootstrap(), clientSettings());

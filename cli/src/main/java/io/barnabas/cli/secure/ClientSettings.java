@@ -5,15 +5,22 @@ import io.barnabas.net.node.data.DurableFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Writes {@code client.properties}, the settings with which Kafka's clients and tools connect to a secure cluster. */
 public final class ClientSettings {
 
-    private static final Pattern ADMIN =
-            Pattern.compile("username=\"" + NodeSecurity.ADMIN + "\" password=\"(\\w+)\";");
+    /** The name of the administrator, who may do everything from the start. */
+    public static final String ADMIN = "admin";
+
+    private static final String LETTERS = "abcdefghijkmnpqrstuvwxyzABCDEFGHJKLMNPQRSTUVWXYZ23456789";
+    private static final int PASSWORD_LETTERS = 24;
+    private static final Pattern ADMIN_LOGIN =
+            Pattern.compile("username=\"" + ADMIN + "\" password=\"(\\w+)\";");
 
     private ClientSettings() {}
 
@@ -39,12 +46,20 @@ public final class ClientSettings {
         if (!Files.exists(file)) {
             return Optional.empty();
         }
-        Matcher login = ADMIN.matcher(PropertiesText.read(file).getProperty("sasl.jaas.config", ""));
+        Matcher login = ADMIN_LOGIN.matcher(PropertiesText.read(file).getProperty("sasl.jaas.config", ""));
         return login.find() ? Optional.of(login.group(1)) : Optional.empty();
     }
 
     /** Writes the administrator's file. */
     public static void writeForAdmin(Path file, String bootstrap, Path authority, String password) throws IOException {
-        DurableFile.replaceSecret(file, of(bootstrap, authority, NodeSecurity.ADMIN, password));
+        DurableFile.replaceSecret(file, of(bootstrap, authority, ADMIN, password));
+    }
+
+    /** Generates a password that cannot be guessed and is easy to type. */
+    public static String newPassword() {
+        return new SecureRandom()
+                .ints(PASSWORD_LETTERS, 0, LETTERS.length())
+                .mapToObj(letter -> String.valueOf(LETTERS.charAt(letter)))
+                .collect(Collectors.joining());
     }
 }

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -16,16 +15,12 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * The keys of a node, in the directory {@code tls} beside its settings: {@code ca.pem} vouches for all nodes of the cluster,
  * {@code node.pem} is the node's own certificate and key. On the first node {@code ca.key} makes certificates for others.
  */
 public final class NodeSecurity {
-
-    /** The name of the administrator, who may do everything from the start. */
-    public static final String ADMIN = "admin";
 
     /** The name of the user who may read the metrics, if the cluster was formatted with a password for it. */
     public static final String MONITOR = "metrics";
@@ -34,9 +29,6 @@ public final class NodeSecurity {
     private static final String IDENTITY_KEY = "raft.ssl.private.key.location";
     static final Duration LIFE = Duration.ofDays(825);
     private static final Pattern HOST = Pattern.compile("://\\[?([^,\\]]+)]?:\\d+");
-    private static final String LETTERS = "abcdefghijkmnpqrstuvwxyzABCDEFGHJKLMNPQRSTUVWXYZ23456789";
-    private static final int PASSWORD_LETTERS = 24;
-
     private final Path settings;
     private final Path directory;
 
@@ -195,13 +187,5 @@ public final class NodeSecurity {
                 PropertiesText.text(settings),
                 "# Written by 'barnabas quorum format' to make the node secure.",
                 SettingsText.secure(read(), DIRECTORY));
-    }
-
-    /** Generates a password that cannot be guessed and is easy to type. */
-    public static String newPassword() {
-        return new SecureRandom()
-                .ints(PASSWORD_LETTERS, 0, LETTERS.length())
-                .mapToObj(letter -> String.valueOf(LETTERS.charAt(letter)))
-                .collect(Collectors.joining());
     }
 }

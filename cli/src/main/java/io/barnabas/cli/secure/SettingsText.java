@@ -48,7 +48,7 @@ public final class SettingsText {
         // PLAIN for clients made with librdkafka before 2.6.1, such as kcat: nodes refuse their SCRAM, as Kafka's do.
         settings.put("sasl.enabled.mechanisms", "SCRAM-SHA-256,SCRAM-SHA-512,PLAIN");
         settings.put("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
-        settings.put("super.users", "User:" + NodeSecurity.ADMIN);
+        settings.put("super.users", "User:" + ClientSettings.ADMIN);
         settings.put("raft.ssl.certificate.chain.location", identity);
         settings.put("raft.ssl.private.key.location", identity);
         settings.put("raft.ssl.trust.certificates.location", directory + "/ca.pem");

@@ -2,7 +2,6 @@ package io.barnabas.cli.shared;
 
 import io.barnabas.net.common.config.HostPort;
 import io.barnabas.net.common.config.Voter;
-import io.barnabas.net.node.settings.NodeConfig;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -39,16 +38,14 @@ public final class BootstrapServers {
      * same host for clients as for the quorum. Otherwise only this node is listed, because a guess could name a network that
      * clients cannot reach, or a host that is not in the other node's certificate.
      */
-    public static String of(NodeConfig node) {
-        HostPort own = node.clientAddress();
-        List<Voter> voters = node.raft().voters();
+    public static String of(int nodeId, HostPort own, List<Voter> voters) {
         boolean areAlike =
                 voters.stream().map(voter -> voter.address().port()).distinct().count() == 1
                         && voters.stream()
-                                .anyMatch(voter -> voter.nodeId() == node.nodeId()
+                                .anyMatch(voter -> voter.nodeId() == nodeId
                                         && voter.address().host().equalsIgnoreCase(own.host()));
         Stream<String> others = voters.stream()
-                .filter(voter -> areAlike && voter.nodeId() != node.nodeId())
+                .filter(voter -> areAlike && voter.nodeId() != nodeId)
                 .map(voter -> voter.address().host());
         return join(Stream.concat(Stream.of(own.host()), others).map(host -> Utils.formatAddress(host, own.port())));
     }

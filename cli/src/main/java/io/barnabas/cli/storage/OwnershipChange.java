@@ -11,7 +11,7 @@ import io.barnabas.net.admin.message.Nothing;
 import io.barnabas.net.broker.objectstore.rules.OwnershipMessages.Action;
 import io.barnabas.net.broker.objectstore.rules.OwnershipMessages.Order;
 import io.barnabas.net.broker.objectstore.rules.OwnershipMessages.Status;
-import io.barnabas.net.broker.objectstore.rules.StorageClaim;
+import io.barnabas.net.broker.objectstore.rules.OwnershipMessages;
 import java.time.Duration;
 import java.util.List;
 import org.apache.kafka.clients.admin.Admin;
@@ -67,7 +67,7 @@ record OwnershipChange(ClusterClient cluster, Confirmation confirmation, ChangeR
             Status status = status(client);
             if (status.owns()) {
                 return status.storageId();
-            } else if (status.state() == StorageClaim.State.OVERTAKEN) {
+            } else if (status.state() == OwnershipMessages.State.OVERTAKEN) {
                 throw new CommandFailedException(
                         "another copy of this cluster has taken the directory; run 'barnabas status'");
             } else if (status.failure().isEmpty()) {

@@ -53,6 +53,8 @@ class BootstrapServersTest {
                 quorum.voters=%s
                 """.formatted(host, voters));
 
-        assertThat(BootstrapServers.of(NodeConfig.read(file, _ -> {}))).isEqualTo(servers);
+        NodeConfig node = NodeConfig.read(file, _ -> {});
+
+        assertThat(BootstrapServers.of(node.nodeId(), node.clientAddress(), node.raft().voters())).isEqualTo(servers);
     }
 }

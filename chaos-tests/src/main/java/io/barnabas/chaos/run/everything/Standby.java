@@ -5,7 +5,7 @@ import io.barnabas.chaos.cluster.ClusterPair;
 import io.barnabas.chaos.rules.everything.PlanStep;
 import io.barnabas.chaos.rules.history.Excuse;
 import io.barnabas.chaos.rules.history.Write;
-import io.barnabas.cli.secure.NodeSecurity;
+import io.barnabas.cli.secure.ClientSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -161,7 +161,7 @@ final class Standby {
     void reverse(List<Terminal.Wait> waits) throws InterruptedException {
         for (Terminal.Wait wait : hasFailedOver ? waits : List.<Terminal.Wait>of()) {
             String options = advised.stream().map(option -> " " + option).collect(Collectors.joining())
-                    + first.terminal().loginOption("--old-config", NodeSecurity.ADMIN)
+                    + first.terminal().loginOption("--old-config", ClientSettings.ADMIN)
                     + second.terminal().loginOption("--source-config", Users.REVERSED_LINK);
             isReversed |= run(second, "link reverse " + NAME + " --yes" + options, wait) == 0;
             OVERWRITE.matcher(lastOutput).results().forEach(advice -> advised.add(advice.group(1)));

@@ -6,7 +6,7 @@ import io.barnabas.chaos.cluster.ChaosCluster;
 import io.barnabas.chaos.rules.everything.PlanStep;
 import io.barnabas.chaos.run.Commentary;
 import io.barnabas.cli.local.NodeProcess;
-import io.barnabas.cli.secure.NodeSecurity;
+import io.barnabas.cli.secure.ClientSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -125,7 +125,7 @@ final class Terminal {
     }
 
     private List<String> connected(String command, String servers) {
-        return words(command, "--bootstrap-server " + servers + loginOption("--client-config", NodeSecurity.ADMIN));
+        return words(command, "--bootstrap-server " + servers + loginOption("--client-config", ClientSettings.ADMIN));
     }
 
     /** Returns a space and an option with a user's client file, or nothing if the cluster is not secure. */

@@ -15,7 +15,7 @@ import io.barnabas.net.admin.report.ReplicaCondition;
 import io.barnabas.net.admin.report.ScheduleCondition;
 import io.barnabas.net.admin.report.SetAsideSummary;
 import io.barnabas.net.admin.report.StorageCondition;
-import io.barnabas.net.broker.health.IdleTransactions;
+import io.barnabas.net.broker.health.NodeReports;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.ParameterizedType;
@@ -242,7 +242,7 @@ class GoldenAdminTest {
         StorageCondition.in(golden).ifPresent(one -> one.addTo(written, line.version()));
         SetAsideSummary.in(golden).addTo(written, line.version());
         DeadLetterCondition.addTo(written, DeadLetterCondition.in(golden), line.version());
-        IdleTransactions.write(written, IdleTransactions.in(golden));
+        NodeReports.addIdleTransactions(written, NodeReports.idleTransactions(golden));
         return new Pair(golden, written);
     }
 

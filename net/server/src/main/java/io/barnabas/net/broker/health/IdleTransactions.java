@@ -3,13 +3,9 @@ package io.barnabas.net.broker.health;
 import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.rules.ProducerEntry;
 import io.barnabas.metadata.rules.access.Operation;
-import io.barnabas.net.admin.field.ReportJson;
-import io.barnabas.net.admin.field.Tags;
 import io.barnabas.net.admin.report.ReplicaCondition;
 import io.barnabas.net.broker.health.rules.IdleTransaction;
 import io.barnabas.net.common.security.access.Access;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -17,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.message.DescribeLogDirsResponseData;
 
-/** Writes and reads the idle transactions of the partitions that a node leads, as JSON in a tagged field of DescribeLogDirs. */
+/** Finds the idle transactions of the partitions that a node leads, for its DescribeLogDirs response. */
 public final class IdleTransactions {
 
     /** Almost all transactions end sooner, so a healthy cluster seldom has to ask its coordinators. */
@@ -55,15 +51,9 @@ public final class IdleTransactions {
                     .limit(MAX_REPORTED)
                     .map(Found::transaction)
                     .toList();
-            write(response, oldest);
+            NodeReports.addIdleTransactions(response, oldest);
             return response;
         });
-    }
-
-    public static void write(DescribeLogDirsResponseData response, List<IdleTransaction> idle) {
-        if (!idle.isEmpty()) {
-            Tags.IDLE_TRANSACTIONS.put(response, ReportJson.write(idle));
-        }
     }
 
     private static boolean holdsBack(PartitionReplica replica) {
@@ -83,14 +73,5 @@ public final class IdleTransactions {
                                 producer.transactionStart()),
                         producer.seenMs()))
                 .toList();
-    }
-
-    public static List<IdleTransaction> in(DescribeLogDirsResponseData response) {
-        String json = Tags.IDLE_TRANSACTIONS.text(response).orElse("[]");
-        try {
-            return List.of(ReportJson.read(json, IdleTransaction[].class));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

@@ -5,16 +5,19 @@ import io.barnabas.log.directory.LogDirectoryStatus;
 import io.barnabas.log.rules.SpaceStage;
 import io.barnabas.metadata.rules.limit.StateLimit;
 import io.barnabas.metadata.rules.limit.StateUsage;
+import io.barnabas.net.admin.field.ReportJson;
 import io.barnabas.net.admin.field.Tags;
 import io.barnabas.net.admin.report.DeadLetterCondition;
 import io.barnabas.net.admin.report.RemoteCondition;
 import io.barnabas.net.admin.report.ReplicaCondition;
 import io.barnabas.net.admin.report.ScheduleCondition;
 import io.barnabas.net.admin.report.SetAsideSummary;
-import io.barnabas.net.broker.FailingWrites;
 import io.barnabas.net.broker.health.rules.Disk;
+import io.barnabas.net.broker.health.rules.IdleTransaction;
 import io.barnabas.net.broker.health.rules.NodeReport;
 import io.barnabas.net.broker.health.rules.NodeReport.Leadership;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.LongBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -72,7 +75,7 @@ public final class NodeReports {
 
     /** Marks a replica as the leader if it is. */
     public static void addLeadership(
-            DescribeLogDirsPartition described, PartitionReplica replica, FailingWrites failing, int version) {
+            DescribeLogDirsPartition described, PartitionReplica replica, Optional<String> writeFailure, int version) {
         if (version >= ReplicaCondition.FIRST_VERSION) {
             replica.commitStatus().ifPresent(status -> {
                 Tags.LEADERSHIP.put(
@@ -91,7 +94,7 @@ public final class NodeReports {
                                     .mapToLong(Integer::longValue)
                                     .toArray());
                 }
-                failing.of(replica).ifPresent(reason -> Tags.LEADER_WRITE_FAILURE.put(described, reason));
+                writeFailure.ifPresent(reason -> Tags.LEADER_WRITE_FAILURE.put(described, reason));
             });
         }
     }
@@ -178,7 +181,7 @@ public final class NodeReports {
                 SetAsideSummary.in(response),
                 usages(response),
                 DeadLetterCondition.in(response),
-                IdleTransactions.in(response));
+                idleTransactions(response));
     }
 
     /** Returns the nodes that have every committed record, as a replica knows them. An earlier release reports all it reaches. */
@@ -211,5 +214,20 @@ public final class NodeReports {
         return IntStream.range(from, numbers.limit())
                 .mapToObj(i -> (int) numbers.get(i))
                 .collect(Collectors.toSet());
+    }
+
+    public static void addIdleTransactions(DescribeLogDirsResponseData response, List<IdleTransaction> idle) {
+        if (!idle.isEmpty()) {
+            Tags.IDLE_TRANSACTIONS.put(response, ReportJson.write(idle));
+        }
+    }
+
+    public static List<IdleTransaction> idleTransactions(DescribeLogDirsResponseData response) {
+        String json = Tags.IDLE_TRANSACTIONS.text(response).orElse("[]");
+        try {
+            return List.of(ReportJson.read(json, IdleTransaction[].class));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

@@ -114,6 +114,6 @@ final class TransactionSurvey {
         DescribeLogDirsResponseData again = (DescribeLogDirsResponseData) transport
                 .ask(leader, Survey.LOG_DIRS_VERSION, new DescribeLogDirsRequestData().setTopics(null))
                 .join();
-        return unknown.stream().filter(IdleTransactions.in(again)::contains);
+        return unknown.stream().filter(NodeReports.idleTransactions(again)::contains);
     }
 }

@@ -3,6 +3,7 @@ package io.barnabas.net.broker.http;
 import io.barnabas.net.Causes;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.http.rules.Session;
+import io.barnabas.net.common.config.SaslNames;
 import io.barnabas.net.common.security.login.HttpSignIn;
 import io.barnabas.net.common.security.login.Identity;
 import io.barnabas.net.common.security.login.Login;
@@ -150,7 +151,7 @@ public final class HttpLogins {
         String stored = passwordHash(name);
         Login login = Login.by(passwords);
         try {
-            login.choose(Mechanisms.PLAIN, false);
+            login.choose(SaslNames.PLAIN, false);
             login.goOn(("\0" + name + "\0" + password).getBytes(StandardCharsets.UTF_8));
             return new Checked(Login.known(login.identity(), password(name, stored)), stored, System.nanoTime());
         } catch (LoginFailedException e) {

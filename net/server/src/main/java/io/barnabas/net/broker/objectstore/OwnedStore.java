@@ -4,6 +4,7 @@ import io.barnabas.log.store.ObjectStore;
 import io.barnabas.log.store.ObjectStore.Content;
 import io.barnabas.log.store.ObjectStore.Listed;
 import io.barnabas.log.store.ObjectStore.Versioned;
+import io.barnabas.net.broker.objectstore.rules.OwnershipMessages;
 import io.barnabas.net.broker.objectstore.rules.StorageClaim;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -69,7 +70,7 @@ final class OwnedStore implements ObjectStore {
             return found;
         }
         StorageClaim claim = ownership.claim();
-        if (claim.state() == StorageClaim.State.OWNER && ownership.isConfirmed()) {
+        if (claim.state() == OwnershipMessages.State.OWNER && ownership.isConfirmed()) {
             ownership.require(true);
         }
         return undo.before(claim.conflict().undone(), key, found);

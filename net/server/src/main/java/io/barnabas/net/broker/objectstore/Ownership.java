@@ -12,7 +12,7 @@ import io.barnabas.net.broker.objectstore.rules.OwnerRecord;
 import io.barnabas.net.broker.objectstore.rules.OwnershipJson;
 import io.barnabas.net.broker.objectstore.rules.StorageClaim;
 import io.barnabas.net.broker.objectstore.rules.StorageClaim.Standing;
-import io.barnabas.net.broker.objectstore.rules.StorageClaim.State;
+import io.barnabas.net.broker.objectstore.rules.OwnershipMessages.State;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.security.SecureRandom;

@@ -11,7 +11,7 @@ import io.barnabas.net.broker.objectstore.rules.OwnershipMessages;
 import io.barnabas.net.broker.objectstore.rules.OwnershipMessages.Action;
 import io.barnabas.net.broker.objectstore.rules.StorageClaim;
 import io.barnabas.net.broker.objectstore.rules.StorageClaim.Standing;
-import io.barnabas.net.broker.objectstore.rules.StorageClaim.State;
+import io.barnabas.net.broker.objectstore.rules.OwnershipMessages.State;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

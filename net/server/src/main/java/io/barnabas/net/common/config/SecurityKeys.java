@@ -9,7 +9,6 @@ import static io.barnabas.net.common.config.ValueType.text;
 import static io.barnabas.net.common.config.ValueType.word;
 
 import io.barnabas.net.common.security.login.Kerberos;
-import io.barnabas.net.common.security.login.Mechanisms;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
@@ -85,7 +84,7 @@ public final class SecurityKeys {
 
     public static final Setting<List<String>> MECHANISMS = LOGINS.add(
             "sasl.enabled.mechanisms",
-            listOf("SCRAM-SHA-256, SCRAM-SHA-512, PLAIN, OAUTHBEARER or GSSAPI", Mechanisms.ALL::contains),
+            listOf("SCRAM-SHA-256, SCRAM-SHA-512, PLAIN, OAUTHBEARER or GSSAPI", SaslNames.ALL::contains),
             "SCRAM-SHA-256,SCRAM-SHA-512",
             """
             SASL mechanisms that clients can authenticate with. Kafka's default is GSSAPI (Kerberos).""");
@@ -223,7 +222,7 @@ public final class SecurityKeys {
 
     /** Whether a node with these settings accepts OAuth tokens on some route. */
     public static boolean acceptsTokens(Map<String, String> settings) {
-        return MECHANISMS.in(settings).contains(Mechanisms.OAUTHBEARER) || settings.containsKey(OIDC_CLIENT_ID.name());
+        return MECHANISMS.in(settings).contains(SaslNames.OAUTHBEARER) || settings.containsKey(OIDC_CLIENT_ID.name());
     }
 
     private static boolean isAddress(String value) {

@@ -5,11 +5,11 @@ import static io.barnabas.net.admin.field.ReportJson.label;
 import io.barnabas.metadata.rules.image.Move;
 import io.barnabas.net.broker.metrics.Family;
 import io.barnabas.net.broker.metrics.Metric;
+import io.barnabas.net.feature.balance.rules.BalanceReport.Obstacle.Kind;
 import io.barnabas.net.feature.balance.rules.BalanceReport;
 import io.barnabas.net.feature.balance.rules.BalanceReport.Moves;
 import io.barnabas.net.feature.balance.rules.BalanceReport.Progress;
 import io.barnabas.net.feature.balance.rules.BalanceSettings.Mode;
-import io.barnabas.net.feature.balance.rules.Plan;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,7 +90,7 @@ final class BalanceMetrics {
             if (goal == BalanceReport.Goal.OTHER) {
                 continue;
             }
-            for (Plan.Obstacle.Kind kind : Plan.Obstacle.Kind.values()) {
+            for (Kind kind : Kind.values()) {
                 obstacles.add(
                         all.stream()
                                 .filter(one -> one.goal() == goal && one.kind() == kind)

@@ -13,6 +13,7 @@ import io.barnabas.net.broker.Broker;
 import io.barnabas.net.common.config.TopicConfigs;
 import io.barnabas.net.common.text.Words;
 import io.barnabas.net.feature.balance.rules.BalanceInput;
+import io.barnabas.net.feature.balance.rules.BalanceReport.Obstacle.Kind;
 import io.barnabas.net.feature.balance.rules.BalanceReport;
 import io.barnabas.net.feature.balance.rules.BalanceRequest;
 import io.barnabas.net.feature.balance.rules.Conclusions;
@@ -115,7 +116,7 @@ final class Rounds {
     private void logBlocks(Plan plan) {
         Set<Move.Reason> now = new HashSet<>();
         for (Plan.Obstacle obstacle : plan.obstacles()) {
-            if (obstacle.kind() == Plan.Obstacle.Kind.BLOCKED) {
+            if (obstacle.kind() == Kind.BLOCKED) {
                 now.add(obstacle.goal());
                 if (!blocked.contains(obstacle.goal())) {
                     LOG.warn("{}", obstacle.text());

@@ -13,7 +13,7 @@ import io.barnabas.net.broker.http.RefusedException;
 import io.barnabas.net.broker.http.Reply;
 import io.barnabas.net.common.security.access.AccessControl;
 import io.barnabas.net.common.security.access.AclBindings;
-import io.barnabas.net.common.security.quota.ClientQuotas;
+import io.barnabas.net.common.security.quota.QuotaKey;
 import io.barnabas.net.schema.format.value.Surrogates;
 import io.netty.handler.codec.http.HttpMethod;
 import java.io.IOException;
@@ -158,7 +158,7 @@ public final class KafkaPage implements Page {
                         .filter(entry -> entry.ops().stream().anyMatch(change -> !change.remove()))
                         .flatMap(entry -> entry.entity().stream())
                         .flatMap(part ->
-                                ClientQuotas.validationErrorAsNew(part.entityType(), part.entityName()).stream());
+                                QuotaKey.validationErrorAsNew(part.entityType(), part.entityName()).stream());
             default -> Stream.empty();
         };
     }

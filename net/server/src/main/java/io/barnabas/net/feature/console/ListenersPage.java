@@ -9,6 +9,7 @@ import io.barnabas.net.broker.http.PageRequest;
 import io.barnabas.net.broker.http.RefusedException;
 import io.barnabas.net.broker.http.Reply;
 import io.barnabas.net.common.config.ListenerProtocols;
+import io.barnabas.net.common.config.SaslNames;
 import io.barnabas.net.common.config.SecurityKeys;
 import io.barnabas.net.common.security.login.Mechanisms;
 import java.io.IOException;
@@ -73,7 +74,7 @@ public final class ListenersPage implements Page {
         }
         return SecurityKeys.MECHANISMS.in(settings()).stream()
                 .filter(name -> !name.startsWith("SCRAM-") || credentials.contains(name))
-                .filter(name -> !name.equals(Mechanisms.PLAIN) || protocol.equals("SASL_SSL"))
+                .filter(name -> !name.equals(SaslNames.PLAIN) || protocol.equals("SASL_SSL"))
                 .toList();
     }
 

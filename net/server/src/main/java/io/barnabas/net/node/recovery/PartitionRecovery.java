@@ -13,7 +13,7 @@ import io.barnabas.net.broker.health.HealthCheck;
 import io.barnabas.net.broker.health.rules.Cause;
 import io.barnabas.net.broker.health.rules.PartitionHealth;
 import io.barnabas.net.broker.objectstore.StorageLayout;
-import io.barnabas.net.broker.objectstore.rules.StorageClaim;
+import io.barnabas.net.broker.objectstore.rules.OwnershipMessages;
 import io.barnabas.net.common.security.access.Access;
 import io.barnabas.net.node.recovery.rules.Loss;
 import io.barnabas.net.node.recovery.rules.PartitionChoice;
@@ -227,7 +227,7 @@ final class PartitionRecovery {
                         .flatMap(topic -> topic.partition(name.partition()))
                         .filter(PartitionInfo::needsRepairFromBucket)
                         .isPresent()
-                && StorageLayout.claim(image()).state() == StorageClaim.State.OVERTAKEN;
+                && StorageLayout.claim(image()).state() == OwnershipMessages.State.OVERTAKEN;
     }
 
     private boolean isCopying(PartitionChoice choice) {

@@ -12,10 +12,10 @@ import io.barnabas.net.common.config.HostPort;
 import io.barnabas.net.common.config.ListenerAddress;
 import io.barnabas.net.common.config.ListenerKey;
 import io.barnabas.net.common.config.NodeKeys;
+import io.barnabas.net.common.config.SaslNames;
 import io.barnabas.net.common.config.SecurityKeys;
 import io.barnabas.net.common.config.Setting;
 import io.barnabas.net.common.config.Voter;
-import io.barnabas.net.common.security.login.Mechanisms;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -153,7 +153,7 @@ final class KafkaSettings {
 
     /** Takes the listeners' JAAS entries for GSSAPI as the one of the node. */
     private void takeKerberosEntries() {
-        if (!settings.getOrDefault(SecurityKeys.MECHANISMS.name(), "").contains(Mechanisms.GSSAPI)) {
+        if (!settings.getOrDefault(SecurityKeys.MECHANISMS.name(), "").contains(SaslNames.GSSAPI)) {
             return;
         }
         String own = SecurityKeys.KERBEROS_JAAS.name();

@@ -3,6 +3,7 @@ package io.barnabas.net.node.settings;
 import io.barnabas.net.Causes;
 import io.barnabas.net.common.config.HostPort;
 import io.barnabas.net.common.config.ListenerKey;
+import io.barnabas.net.common.config.SaslNames;
 import io.barnabas.net.common.config.SecurityKeys;
 import io.barnabas.net.common.config.Setting;
 import io.barnabas.net.common.security.access.AccessControl;
@@ -52,7 +53,7 @@ record SecurityReader(Map<String, String> settings, Function<String, Path> path)
             if (listener.hasLogins()
                     && !listener.isEncrypted()
                     && !isInsecure()
-                    && get(SecurityKeys.MECHANISMS).contains(Mechanisms.PLAIN)) {
+                    && get(SecurityKeys.MECHANISMS).contains(SaslNames.PLAIN)) {
                 problems.add(SecurityKeys.MECHANISMS.name() + " with PLAIN is not allowed on " + listener
                         + ", which would send passwords unencrypted; use PLAIN with SASL_SSL");
             }
@@ -158,7 +159,7 @@ record SecurityReader(Map<String, String> settings, Function<String, Path> path)
     }
 
     private Optional<Kerberos.Settings> kerberos(List<ProtectedListener> listeners) {
-        if (!get(SecurityKeys.MECHANISMS).contains(Mechanisms.GSSAPI)) {
+        if (!get(SecurityKeys.MECHANISMS).contains(SaslNames.GSSAPI)) {
             return Optional.empty();
         }
         return listeners.stream()

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.barnabas.metadata.rules.access.AccessRules;
 import io.barnabas.net.broker.connection.testing.FakeBroker;
 import io.barnabas.net.broker.connection.testing.ServedBroker;
+import io.barnabas.net.common.config.SaslNames;
 import io.barnabas.net.common.security.access.AccessControl;
 import io.barnabas.net.common.security.login.Mechanisms;
 import io.barnabas.net.common.security.login.Tokens;
@@ -161,7 +162,7 @@ class SecureListenerTest {
                             new ScramFormatter(mechanism).generateCredential(PASSWORD, 4096)));
         }
         Mechanisms.Settings settings = new Mechanisms.Settings(
-                List.copyOf(Mechanisms.ALL),
+                List.copyOf(SaslNames.ALL),
                 Duration.ZERO,
                 Duration.ofMillis(10),
                 Optional.of(new Tokens.Settings(

@@ -74,7 +74,7 @@ class TransactionSurveyTest {
 
     private DescribeLogDirsResponseData logDirs() {
         DescribeLogDirsResponseData response = new DescribeLogDirsResponseData();
-        IdleTransactions.write(response, open);
+        NodeReports.addIdleTransactions(response, open);
         return response;
     }
 

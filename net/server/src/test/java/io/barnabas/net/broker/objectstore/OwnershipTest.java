@@ -17,7 +17,7 @@ import io.barnabas.net.broker.objectstore.rules.OwnerRecord;
 import io.barnabas.net.broker.objectstore.rules.OwnershipJson;
 import io.barnabas.net.broker.objectstore.rules.OwnershipMessages.Action;
 import io.barnabas.net.broker.objectstore.rules.StorageClaim;
-import io.barnabas.net.broker.objectstore.rules.StorageClaim.State;
+import io.barnabas.net.broker.objectstore.rules.OwnershipMessages.State;
 import io.barnabas.seeds.Seeds;
 import java.io.IOException;
 import java.nio.ByteBuffer;

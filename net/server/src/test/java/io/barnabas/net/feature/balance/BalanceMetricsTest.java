@@ -10,7 +10,7 @@ import io.barnabas.net.feature.balance.rules.BalanceReport.Moves;
 import io.barnabas.net.feature.balance.rules.BalanceReport.Obstacle;
 import io.barnabas.net.feature.balance.rules.BalanceReport.Progress;
 import io.barnabas.net.feature.balance.rules.BalanceSettings.Mode;
-import io.barnabas.net.feature.balance.rules.Plan.Obstacle.Kind;
+import io.barnabas.net.feature.balance.rules.BalanceReport.Obstacle.Kind;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import io.prometheus.metrics.model.snapshots.Label;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;

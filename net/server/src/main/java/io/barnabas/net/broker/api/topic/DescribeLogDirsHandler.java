@@ -168,7 +168,7 @@ public final class DescribeLogDirsHandler
                         status.scrub().scrubbedAtMs())
                 .addTo(described, version);
         RemoteCondition.of(replica).ifPresent(remote -> remote.addTo(described, version));
-        NodeReports.addLeadership(described, replica, broker.traffic().failing(), version);
+        NodeReports.addLeadership(described, replica, broker.traffic().failing().of(replica), version);
 
         return described;
     }

@@ -7,6 +7,18 @@ public final class OwnershipMessages {
 
     private OwnershipMessages() {}
 
+    /** The state of the cluster's claim to the remote storage. */
+    public enum State {
+        OWNER,
+        OVERTAKEN,
+        /** The next renewal replaces the record of any owner. */
+        TAKING,
+        /** The former owner's last writes are awaited, and perhaps undone. */
+        SETTLING,
+        /** The objects are being copied to another directory. */
+        FORKING
+    }
+
     public enum Action {
         /** Refused if there is a choice between keeping and discarding the other cluster's uploads. */
         TAKE_OVER,
@@ -27,5 +39,5 @@ public final class OwnershipMessages {
      * @param owns whether the cluster has just found its own record in the store
      * @param failure why the work is held up; empty if it is not
      */
-    public record Status(String storageId, StorageClaim.State state, boolean owns, String failure) {}
+    public record Status(String storageId, State state, boolean owns, String failure) {}
 }

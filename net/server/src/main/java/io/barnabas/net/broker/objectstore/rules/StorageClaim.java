@@ -1,6 +1,7 @@
 package io.barnabas.net.broker.objectstore.rules;
 
 import io.barnabas.net.broker.objectstore.rules.OwnershipMessages.Action;
+import io.barnabas.net.broker.objectstore.rules.OwnershipMessages.State;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -28,17 +29,6 @@ public record StorageClaim(
 
     /** A node that keeps restarting extends the newest hold once there are so many. */
     private static final int MAX_HOLDS = 100;
-
-    public enum State {
-        OWNER,
-        OVERTAKEN,
-        /** The next renewal replaces the record of any owner. */
-        TAKING,
-        /** The former owner's last writes are awaited, and perhaps undone. */
-        SETTLING,
-        /** The objects are being copied to another directory. */
-        FORKING
-    }
 
     /** The meaning of the record that is in the store. */
     public enum Standing {

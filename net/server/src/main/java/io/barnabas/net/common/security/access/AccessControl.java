@@ -9,8 +9,6 @@ import io.barnabas.metadata.rules.access.ResourcePattern;
 import io.barnabas.metadata.rules.access.Verdict;
 import io.barnabas.net.RefusalLog;
 import io.barnabas.net.common.security.login.Identity;
-import io.barnabas.net.common.text.HostText;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
@@ -71,7 +69,7 @@ public final class AccessControl {
     public Access of(Identity user, InetSocketAddress remote) {
         return !settings.enforced() || settings.superUsers().contains(user.principal())
                 ? Access.OPEN
-                : new Ruled(rules.get(), caller(user, remote.getAddress()), remote, true);
+                : new Ruled(rules.get(), AccessQuestion.caller(user.principal(), user.groups(), remote.getAddress()), remote, true);
     }
 
     /** Whether a topic has no rules of its own, because those of its target hold. */
@@ -82,11 +80,6 @@ public final class AccessControl {
     /** Returns the access control as it would be after a change of the rules. */
     public AccessControl after(List<AccessRule> added, List<AccessRule> removed) {
         return new AccessControl(settings, () -> rules.get().with(added, removed), originals, governing);
-    }
-
-    static AccessRules.Caller caller(Identity user, InetAddress address) {
-        List<String> spellings = HostText.spellings(address);
-        return new AccessRules.Caller(user.principal(), user.groups(), host -> HostText.covers(host, spellings));
     }
 
     private final class Ruled implements Access {

@@ -5,7 +5,7 @@ import io.barnabas.metadata.rules.access.AccessRules;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.access.ResourceKind;
 import io.barnabas.metadata.rules.access.Verdict;
-import io.barnabas.net.common.security.login.Identity;
+import io.barnabas.net.common.text.HostText;
 import java.net.InetAddress;
 import java.util.Collection;
 import java.util.List;
@@ -36,7 +36,7 @@ public record AccessQuestion(
     public Answer judge(Collection<AclBinding> bindings) {
         AccessRules rules =
                 AccessRules.NONE.with(bindings.stream().map(AclBindings::toRule).toList(), List.of());
-        AccessRules.Caller caller = host.map(address -> AccessControl.caller(Identity.of(principal), address))
+        AccessRules.Caller caller = host.map(address -> caller(principal, Set.of(), address))
                 .orElseGet(() -> new AccessRules.Caller(principal, Set.of(), _ -> false));
         Verdict verdict =
                 rules.judge(caller, Operation.valueOf(operation.name()), ResourceKind.valueOf(type.name()), name);
@@ -44,5 +44,11 @@ public record AccessQuestion(
             case Verdict.ByRule(AccessRule rule) -> new Answer(rule.allows(), Optional.of(rule.toString()));
             case Verdict.NoRule none -> new Answer(false, Optional.empty());
         };
+    }
+
+    /** Returns a user at an address as the access rules see it. Nodes use the same. */
+    public static AccessRules.Caller caller(String principal, Set<String> groups, InetAddress address) {
+        List<String> spellings = HostText.spellings(address);
+        return new AccessRules.Caller(principal, groups, host -> HostText.covers(host, spellings));
     }
 }

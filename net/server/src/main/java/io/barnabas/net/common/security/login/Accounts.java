@@ -1,5 +1,6 @@
 package io.barnabas.net.common.security.login;
 
+import io.barnabas.net.common.config.SaslNames;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
@@ -31,7 +32,7 @@ final class Accounts {
 
     private boolean hasPassword(String name, String mechanism) {
         Map<String, String> proofs = users.get().get(name);
-        return proofs != null && (mechanism.equals(Mechanisms.PLAIN) || proofs.containsKey(mechanism));
+        return proofs != null && (mechanism.equals(SaslNames.PLAIN) || proofs.containsKey(mechanism));
     }
 
     /** Takes the users of the next image. It may be older than a login, so the absence of a name alone ends nothing. */

@@ -1,6 +1,7 @@
 package io.barnabas.net.common.security.login;
 
 import io.barnabas.net.Causes;
+import io.barnabas.net.common.config.SaslNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,7 +69,7 @@ public final class Kerberos {
             try {
                 Map<String, Password> given = jaas.map(text -> Map.of("gssapi.sasl.jaas.config", new Password(text)))
                         .orElse(Map.of());
-                entries = JaasContext.loadServerContext(new ListenerName(listener), Mechanisms.GSSAPI, given)
+                entries = JaasContext.loadServerContext(new ListenerName(listener), SaslNames.GSSAPI, given)
                         .configurationEntries();
             } catch (SecurityException | KafkaException e) {
                 throw new IllegalArgumentException(Causes.message(e), e);
@@ -151,7 +152,7 @@ public final class Kerberos {
             server = Subject.callAs(
                     keys,
                     () -> Sasl.createSaslServer(
-                            Mechanisms.GSSAPI, service, null, Map.of(), questions -> authorize(questions, claimed)));
+                            SaslNames.GSSAPI, service, null, Map.of(), questions -> authorize(questions, claimed)));
         } catch (CompletionException e) {
             throw new SaslException("cannot accept Kerberos tickets: " + Causes.message(e), e);
         }

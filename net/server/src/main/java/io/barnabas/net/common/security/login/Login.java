@@ -1,6 +1,7 @@
 package io.barnabas.net.common.security.login;
 
 import io.barnabas.net.Causes;
+import io.barnabas.net.common.config.SaslNames;
 import io.barnabas.net.tls.ListenerTls;
 import java.time.Duration;
 import java.util.List;
@@ -141,7 +142,7 @@ public final class Login implements Validity {
                 && !known.delegated()
                 && !claimed.isEmpty()
                 && !claimsUser()
-                && !known.mechanism().equals(Mechanisms.OAUTHBEARER)
+                && !known.mechanism().equals(SaslNames.OAUTHBEARER)
                 && revocation().isPresent();
     }
 
@@ -193,7 +194,7 @@ public final class Login implements Validity {
 
     /** Whether checking the client's proof may need a request to an outside party, the issuer of a token. */
     public boolean asksOthers() {
-        return state instanceof State.Proving proving && proving.mechanism().equals(Mechanisms.OAUTHBEARER);
+        return state instanceof State.Proving proving && proving.mechanism().equals(SaslNames.OAUTHBEARER);
     }
 
     /** The mechanisms that the client may choose; none when the connection has no SASL. */
@@ -244,7 +245,7 @@ public final class Login implements Validity {
                         challenge == null && proving.bare());
             }
         } catch (SaslException | SaslAuthenticationException e) {
-            if (proving.mechanism().equals(Mechanisms.GSSAPI)) {
+            if (proving.mechanism().equals(SaslNames.GSSAPI)) {
                 throw refused(
                         "the Kerberos ticket was rejected; see the node's log (GSSAPI)",
                         mechanisms.flatMap(Mechanisms::kerberos).orElseThrow().explained(e));
@@ -282,8 +283,8 @@ public final class Login implements Validity {
     private Validity credentials(State.Proving proving, boolean delegated) {
         return switch (proving.mechanism()) {
             // The JDK does not tell when a ticket ends, and Kafka's clients keep their connections beyond that.
-            case Mechanisms.GSSAPI -> ALWAYS;
-            case Mechanisms.OAUTHBEARER ->
+            case SaslNames.GSSAPI -> ALWAYS;
+            case SaslNames.OAUTHBEARER ->
                 Validity.lasting(tokenLifetime(proving.server()).orElseThrow(), "the token has expired");
             default -> {
                 Claim claim = Objects.requireNonNull(proving.claim().get());

@@ -1,6 +1,7 @@
 package io.barnabas.net.common.security.login;
 
 import io.barnabas.metadata.rules.access.PossibleGroups;
+import io.barnabas.net.common.config.SaslNames;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -20,13 +21,6 @@ import org.apache.kafka.common.security.scram.internals.ScramSaslServer;
 
 /** The SASL mechanisms that a listener offers. */
 public final class Mechanisms {
-
-    public static final String PLAIN = "PLAIN";
-    public static final String OAUTHBEARER = "OAUTHBEARER";
-    public static final String GSSAPI = "GSSAPI";
-
-    /** All mechanisms that this node knows. */
-    public static final Set<String> ALL = Set.of("SCRAM-SHA-256", "SCRAM-SHA-512", PLAIN, OAUTHBEARER, GSSAPI);
 
     private final Settings settings;
     private final LongSupplier clockMs;
@@ -49,7 +43,7 @@ public final class Mechanisms {
 
         /** PLAIN alone, for callers that receive a user's password over a connection that is known to be encrypted. */
         public static final Settings PASSWORDS =
-                new Settings(List.of(PLAIN), Duration.ZERO, Duration.ZERO, Optional.empty());
+                new Settings(List.of(SaslNames.PLAIN), Duration.ZERO, Duration.ZERO, Optional.empty());
     }
 
     /**
@@ -138,11 +132,11 @@ public final class Mechanisms {
      */
     SaslServer begin(String mechanism, Consumer<String> claimed) throws SaslException {
         return switch (mechanism) {
-            case PLAIN -> new PlainSaslServer(questions -> passwords.checkPlain(questions, claimed));
-            case GSSAPI ->
+            case SaslNames.PLAIN -> new PlainSaslServer(questions -> passwords.checkPlain(questions, claimed));
+            case SaslNames.GSSAPI ->
                 kerberos.orElseThrow(() -> new SaslException("no keytab is set"))
                         .begin(claimed);
-            case OAUTHBEARER -> {
+            case SaslNames.OAUTHBEARER -> {
                 Tokens checks = tokens.orElseThrow(() -> new SaslException("no issuer of tokens is set"));
                 yield new OAuthBearerSaslServer((Answers) checks::check);
             }

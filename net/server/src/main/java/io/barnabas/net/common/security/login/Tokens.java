@@ -1,6 +1,7 @@
 package io.barnabas.net.common.security.login;
 
 import io.barnabas.metadata.rules.access.PossibleGroups;
+import io.barnabas.net.common.config.SaslNames;
 import io.barnabas.net.common.security.login.rules.TokenRule;
 import java.io.IOException;
 import java.net.URI;
@@ -164,8 +165,8 @@ public final class Tokens {
 
     /** Returns the groups of the token that has ended an exchange; none for other mechanisms. */
     static Set<String> groupsOf(SaslServer server) {
-        return server.getMechanismName().equals(Mechanisms.OAUTHBEARER)
-                        && server.getNegotiatedProperty(Mechanisms.OAUTHBEARER + ".token") instanceof CheckedToken token
+        return server.getMechanismName().equals(SaslNames.OAUTHBEARER)
+                        && server.getNegotiatedProperty(SaslNames.OAUTHBEARER + ".token") instanceof CheckedToken token
                 ? token.user().identity().groups()
                 : Set.of();
     }

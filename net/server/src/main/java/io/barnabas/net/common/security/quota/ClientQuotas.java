@@ -84,11 +84,4 @@ public final class ClientQuotas {
         return accounts.computeIfAbsent(
                 new Account(key, limit.payer()), account -> new Allowance(windowSeconds, nowNs));
     }
-
-    /** Returns why a quota for this part of an entity can never match a client; empty when it can. */
-    public static Optional<String> validationErrorAsNew(String entityType, @Nullable String name) {
-        return entityType.equals(QuotaEntity.IP) && name != null
-                ? HostText.addressError(name).map(reason -> "the quota can never match: " + reason)
-                : Optional.empty();
-    }
 }

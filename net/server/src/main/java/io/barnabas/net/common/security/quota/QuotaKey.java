@@ -1,8 +1,10 @@
 package io.barnabas.net.common.security.quota;
 
 import io.barnabas.metadata.rules.access.QuotaEntity;
+import io.barnabas.net.common.text.HostText;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The kinds of quotas, with Kafka's names for them. */
 public enum QuotaKey {
@@ -35,5 +37,12 @@ public enum QuotaKey {
         return Stream.of(values())
                 .filter(key -> key.kafkaName.equals(name) && key.ofAddresses == isAddress)
                 .findFirst();
+    }
+
+    /** Returns why a quota for this part of an entity can never match a client; empty when it can. */
+    public static Optional<String> validationErrorAsNew(String entityType, @Nullable String name) {
+        return entityType.equals(QuotaEntity.IP) && name != null
+                ? HostText.addressError(name).map(reason -> "the quota can never match: " + reason)
+                : Optional.empty();
     }
 }

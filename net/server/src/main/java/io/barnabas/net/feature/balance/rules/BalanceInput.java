@@ -3,6 +3,7 @@ package io.barnabas.net.feature.balance.rules;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.Move;
 import io.barnabas.metadata.rules.image.NodeOverrides;
+import io.barnabas.net.feature.balance.rules.BalanceReport.NodeState;
 import java.util.Map;
 
 /**
@@ -22,21 +23,6 @@ public record BalanceInput(
         Map<Integer, NodeLoad> loads,
         Map<Integer, Long> awayMs,
         long stableMs) {
-
-    /** The part that a node plays in a plan. */
-    public enum NodeState {
-        /** It may get replicas and leaders. */
-        OPEN,
-        /** It keeps its replicas and gets no others. */
-        DRAINED,
-        /** It is live, but has not reported or has no disk online. */
-        SILENT,
-        /** It is fenced, and may be restarting. */
-        AWAY,
-        /** It has been fenced for {@code balance.heal.after.ms}. */
-        LOST,
-        DECOMMISSIONED
-    }
 
     public NodeState stateOf(int node) {
         if (NodeOverrides.isDecommissioned(image, node)) {

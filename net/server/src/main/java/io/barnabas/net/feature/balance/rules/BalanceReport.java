@@ -47,17 +47,50 @@ public record BalanceReport(
         OTHER
     }
 
-    /** The reason why a goal is not reached; see {@link Plan.Obstacle}. */
-    public record Obstacle(Goal goal, Plan.Obstacle.Kind kind, String text) {
+    /** The reason why a goal is not reached. */
+    public record Obstacle(Goal goal, Kind kind, String text) {
+
+        /** The way in which an obstacle goes away. */
+        public enum Kind {
+            /** By itself, or when a node that is down comes back. */
+            WAITING,
+            /** When an operator adds a node, makes room or recovers a partition. */
+            BLOCKED,
+            /** It need not: the cluster is as even as its rules and its partitions allow. */
+            NOTE
+        }
 
         /** Whether it keeps a goal from being reached until an operator acts. */
         public boolean blocks(Goal of) {
-            return goal == of && kind == Plan.Obstacle.Kind.BLOCKED;
+            return goal == of && kind == Kind.BLOCKED;
         }
 
         @JsonIgnore
         public boolean isNote() {
-            return kind == Plan.Obstacle.Kind.NOTE;
+            return kind == Kind.NOTE;
+        }
+    }
+
+    /** The part that a node plays in a plan. */
+    public enum NodeState {
+        /** It may get replicas and leaders. */
+        OPEN,
+        /** It keeps its replicas and gets no others. */
+        DRAINED,
+        /** It is live, but has not reported or has no disk online. */
+        SILENT,
+        /** It is fenced, and may be restarting. */
+        AWAY,
+        /** It has been fenced for {@code balance.heal.after.ms}. */
+        LOST,
+        DECOMMISSIONED
+    }
+
+    /** The load of a node. In a plan, leaders are counted by their preferred replicas. */
+    public record Load(long replicas, long leaders, long bytes, long bytesPerSecond) {
+
+        public Load withLeaders(long count) {
+            return new Load(replicas, count, bytes, bytesPerSecond);
         }
     }
 
@@ -75,12 +108,12 @@ public record BalanceReport(
     public record Node(
             int id,
             @Nullable String rack,
-            BalanceInput.NodeState state,
+            NodeState state,
             boolean voter,
             int diskPercent,
             int replicas,
-            Plan.Load load,
-            Plan.Load plannedLoad) {}
+            Load load,
+            Load plannedLoad) {}
 
     /**
      * The progress of a run.

@@ -1,6 +1,6 @@
 package io.barnabas.net.feature.balance.rules;
 
-import io.barnabas.net.feature.balance.rules.BalanceInput.NodeState;
+import io.barnabas.net.feature.balance.rules.BalanceReport.NodeState;
 import java.util.List;
 
 /** A node in a {@link Layout}, with the load that it has after the moves planned so far. */

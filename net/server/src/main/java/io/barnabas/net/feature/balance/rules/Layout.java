@@ -241,11 +241,11 @@ final class Layout {
         return changed;
     }
 
-    Map<Integer, Plan.Load> loads() {
-        Map<Integer, Plan.Load> loads = new LinkedHashMap<>();
+    Map<Integer, BalanceReport.Load> loads() {
+        Map<Integer, BalanceReport.Load> loads = new LinkedHashMap<>();
         hosts.forEach((id, host) -> loads.put(
                 id,
-                new Plan.Load(
+                new BalanceReport.Load(
                         Math.round(host.load(Measure.REPLICAS)),
                         Math.round(host.load(Measure.LEADERS)),
                         Math.round(host.load(Measure.BYTES)),

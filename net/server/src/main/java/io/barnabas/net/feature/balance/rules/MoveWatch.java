@@ -8,7 +8,7 @@ import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.Move;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.PartitionMembers;
-import io.barnabas.net.feature.balance.rules.BalanceInput.NodeState;
+import io.barnabas.net.feature.balance.rules.BalanceReport.NodeState;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -2,6 +2,7 @@ package io.barnabas.net.feature.balance.rules;
 
 import io.barnabas.metadata.rules.image.Move;
 import io.barnabas.net.common.text.Words;
+import io.barnabas.net.feature.balance.rules.BalanceReport.Obstacle.Kind;
 import io.barnabas.net.feature.balance.rules.Plan.Obstacle;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -16,12 +17,12 @@ final class Obstacles {
 
     private final List<Obstacle> others = new ArrayList<>();
 
-    void add(Move.Reason goal, Obstacle.Kind kind, String text) {
+    void add(Move.Reason goal, Kind kind, String text) {
         others.add(new Obstacle(goal, kind, text));
     }
 
     /** @param cause continues the sentence that begins with the names of the partitions */
-    void add(Move.Reason goal, Obstacle.Kind kind, Placed partition, String cause) {
+    void add(Move.Reason goal, Kind kind, Placed partition, String cause) {
         partitions
                 .computeIfAbsent(new Obstacle(goal, kind, cause), _ -> new ArrayList<>())
                 .add(partition.name());

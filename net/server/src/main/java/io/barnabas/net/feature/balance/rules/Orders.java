@@ -11,6 +11,7 @@ import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.NodeOverrides;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.common.text.Words;
+import io.barnabas.net.feature.balance.rules.BalanceReport.Obstacle.Kind;
 import io.barnabas.net.feature.balance.rules.Plan.Obstacle;
 import java.util.HashMap;
 import java.util.List;
@@ -92,7 +93,7 @@ public final class Orders {
 
     private static void requireNoBlock(Plan plan, Reason goal) throws RefusedOrderException {
         Optional<Obstacle> block = plan.obstacles().stream()
-                .filter(obstacle -> obstacle.goal() == goal && obstacle.kind() == Obstacle.Kind.BLOCKED)
+                .filter(obstacle -> obstacle.goal() == goal && obstacle.kind() == Kind.BLOCKED)
                 .findFirst();
         if (block.isPresent()) {
             throw new RefusedOrderException(block.get().text());

@@ -2,6 +2,8 @@ package io.barnabas.net.feature.balance.rules;
 
 import io.barnabas.metadata.rules.MetadataCommand.PlannedMove;
 import io.barnabas.metadata.rules.image.Move;
+import io.barnabas.net.feature.balance.rules.BalanceReport.Load;
+import io.barnabas.net.feature.balance.rules.BalanceReport.Obstacle.Kind;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -43,24 +45,6 @@ public record Plan(
      * @param text whole sentences, with advice where there is some
      */
     public record Obstacle(Move.Reason goal, Kind kind, String text) {
-
-        /** The way in which an obstacle goes away. */
-        public enum Kind {
-            /** By itself, or when a node that is down comes back. */
-            WAITING,
-            /** When an operator adds a node, makes room or recovers a partition. */
-            BLOCKED,
-            /** It need not: the cluster is as even as its rules and its partitions allow. */
-            NOTE
-        }
-    }
-
-    /** The load of a node. In a plan, leaders are counted by their preferred replicas. */
-    public record Load(long replicas, long leaders, long bytes, long bytesPerSecond) {
-
-        Load withLeaders(long count) {
-            return new Load(replicas, count, bytes, bytesPerSecond);
-        }
     }
 
     /** Whether a move is under way and not stalled. A stalled one may never end, so nothing may wait for it. */

@@ -4,10 +4,10 @@ import io.barnabas.metadata.rules.image.Move;
 import io.barnabas.metadata.rules.image.Move.Reason;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.net.common.text.Words;
-import io.barnabas.net.feature.balance.rules.BalanceInput.NodeState;
+import io.barnabas.net.feature.balance.rules.BalanceReport.NodeState;
 import io.barnabas.net.feature.balance.rules.BalanceSettings.Mode;
 import io.barnabas.net.feature.balance.rules.Placed.Freedom;
-import io.barnabas.net.feature.balance.rules.Plan.Obstacle.Kind;
+import io.barnabas.net.feature.balance.rules.BalanceReport.Obstacle.Kind;
 import io.barnabas.net.feature.balance.rules.Plan.Step;
 import io.barnabas.net.feature.balance.rules.Transfer.Goal;
 import java.time.Duration;
@@ -39,7 +39,7 @@ public final class Planner {
     }
 
     private Plan plan() {
-        Map<Integer, Plan.Load> before = layout.loads();
+        Map<Integer, BalanceReport.Load> before = layout.loads();
         Repairs repairs = new Repairs(layout, obstacles);
         repairs.plan();
         explainAbsentNodes();

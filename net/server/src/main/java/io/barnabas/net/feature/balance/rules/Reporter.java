@@ -9,6 +9,7 @@ import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.feature.balance.rules.BalanceReport.Item;
 import io.barnabas.net.feature.balance.rules.BalanceReport.Moves;
+import io.barnabas.net.feature.balance.rules.BalanceReport.Obstacle.Kind;
 import io.barnabas.net.feature.balance.rules.BalanceReport.Progress;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -82,7 +83,7 @@ public final class Reporter {
         Optional<Plan.Obstacle> ofVotes = VoterRule.obstacle(input, voters)
                 .map(reason -> new Plan.Obstacle(
                         Move.Reason.DECOMMISSION,
-                        Plan.Obstacle.Kind.WAITING,
+                        Kind.WAITING,
                         "A decommissioned node is still a voter: " + reason));
         return Stream.concat(plan.obstacles().stream(), ofVotes.stream())
                 .map(one -> new BalanceReport.Obstacle(goalOf(one.goal()), one.kind(), one.text()))

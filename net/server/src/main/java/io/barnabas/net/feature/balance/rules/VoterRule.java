@@ -3,7 +3,7 @@ package io.barnabas.net.feature.balance.rules;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.NodeOverrides;
-import io.barnabas.net.feature.balance.rules.BalanceInput.NodeState;
+import io.barnabas.net.feature.balance.rules.BalanceReport.NodeState;
 import io.barnabas.net.feature.balance.rules.BalanceSettings.Mode;
 import java.util.Comparator;
 import java.util.List;

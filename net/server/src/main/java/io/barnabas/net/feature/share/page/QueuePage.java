@@ -12,7 +12,7 @@ import io.barnabas.net.broker.http.Reply;
 import io.barnabas.net.broker.recordio.PartitionReader;
 import io.barnabas.net.broker.recordio.RecordReader;
 import io.barnabas.net.feature.share.partition.ShareStates;
-import io.barnabas.net.feature.share.rules.ShareLedger;
+import io.barnabas.net.feature.share.rules.UnfinishedRecords;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -145,7 +145,7 @@ public final class QueuePage implements Page {
         return underWay;
     }
 
-    private static Map<String, Object> shown(ShareLedger.UnderWay records) {
+    private static Map<String, Object> shown(UnfinishedRecords records) {
         Map<String, Object> shown = new LinkedHashMap<>();
         shown.put("first", records.firstOffset());
         shown.put("last", records.lastOffset());

@@ -1,7 +1,7 @@
 package io.barnabas.net.feature.share.partition;
 
 import io.barnabas.net.admin.field.Tags;
-import io.barnabas.net.feature.share.rules.ShareLedger;
+import io.barnabas.net.feature.share.rules.UnfinishedRecords;
 import java.util.Optional;
 import org.apache.kafka.common.message.ReadShareGroupStateResponseData.StateBatch;
 
@@ -24,17 +24,17 @@ public final class ShareStates {
      * Is added to the stored delivery count of rejected records that wait for their dead letters. The sum is above every delivery
      * limit, so a count at the limit or above always means that the records are not delivered again.
      */
-    static final int REJECTED = 1_000;
+    public static final int REJECTED = 1_000;
 
     private ShareStates() {}
 
     /** Returns how often the records were delivered. */
-    static int deliveries(StateBatch batch) {
+    public static int deliveries(StateBatch batch) {
         return batch.deliveryCount() % REJECTED;
     }
 
     /** Returns delivered, unfinished records as a state batch, for the pages and tools that show a group's progress. */
-    public static StateBatch of(ShareLedger.UnderWay records) {
+    public static StateBatch of(UnfinishedRecords records) {
         StateBatch batch = new StateBatch()
                 .setFirstOffset(records.firstOffset())
                 .setLastOffset(records.lastOffset())
@@ -50,8 +50,8 @@ public final class ShareStates {
     }
 
     /** Reads the records back from a batch that {@link #of} has made. */
-    public static ShareLedger.UnderWay read(StateBatch batch) {
+    public static UnfinishedRecords read(StateBatch batch) {
         Optional<String> member = Tags.SHARE_MEMBER.text(batch);
-        return new ShareLedger.UnderWay(batch.firstOffset(), batch.lastOffset(), deliveries(batch), member);
+        return new UnfinishedRecords(batch.firstOffset(), batch.lastOffset(), deliveries(batch), member);
     }
 }

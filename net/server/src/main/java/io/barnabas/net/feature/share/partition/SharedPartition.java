@@ -12,6 +12,7 @@ import io.barnabas.net.common.config.GroupConfigs;
 import io.barnabas.net.feature.share.rules.Acknowledgement;
 import io.barnabas.net.feature.share.rules.ShareLedger;
 import io.barnabas.net.feature.share.rules.ShareLedger.Demand;
+import io.barnabas.net.feature.share.rules.UnfinishedRecords;
 import io.barnabas.tasks.Callbacks;
 import io.barnabas.tasks.InternalErrors;
 import java.io.IOException;
@@ -370,7 +371,7 @@ public final class SharedPartition {
      *
      * @param startOffset every record below is processed
      */
-    public record View(int stateEpoch, long startOffset, List<ShareLedger.UnderWay> underWay) {}
+    public record View(int stateEpoch, long startOffset, List<UnfinishedRecords> underWay) {}
 
     /** Returns the state, for pages and tools that show it; empty while it is not known here. */
     public synchronized Optional<View> view() {

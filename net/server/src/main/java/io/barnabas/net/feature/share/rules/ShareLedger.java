@@ -296,11 +296,11 @@ public final class ShareLedger {
     }
 
     /** Returns the delivered records that are not done. */
-    public List<UnderWay> underWay() {
-        List<UnderWay> all = new ArrayList<>();
+    public List<UnfinishedRecords> underWay() {
+        List<UnfinishedRecords> all = new ArrayList<>();
         runs.forEach((first, run) -> {
             if (!(run.delivery() instanceof Done)) {
-                all.add(new UnderWay(
+                all.add(new UnfinishedRecords(
                         first,
                         run.lastOffset(),
                         run.delivery().deliveries(),
@@ -425,12 +425,4 @@ public final class ShareLedger {
      *     records
      */
     public record ReadBatch(long firstOffset, long lastOffset, boolean isForMembers) {}
-
-    /**
-     * Neighbouring records that were delivered and are not done.
-     *
-     * @param deliveries how often they were delivered
-     * @param member the member that holds them now; empty when they wait for the next member
-     */
-    public record UnderWay(long firstOffset, long lastOffset, int deliveries, Optional<String> member) {}
 }

@@ -77,7 +77,7 @@ class OrdersTest {
                 .forEach(cluster::apply);
 
         assertThat(cluster.image.configs()).isEmpty();
-        assertThat(cluster.nodes(2).input().stateOf(2)).isEqualTo(BalanceInput.NodeState.OPEN);
+        assertThat(cluster.nodes(2).input().stateOf(2)).isEqualTo(BalanceReport.NodeState.OPEN);
     }
 
     @Test

@@ -62,15 +62,15 @@ class PlannerAtScaleTest {
 
         plan.steps().forEach(step -> PlanChecks.keepsTheRules(input, step));
         List<Integer> open = input.image().nodes().keySet().stream()
-                .filter(node -> input.stateOf(node) == BalanceInput.NodeState.OPEN)
+                .filter(node -> input.stateOf(node) == BalanceReport.NodeState.OPEN)
                 .toList();
         plan.after()
                 .forEach((node, load) ->
                         assertThat(open.contains(node) || load.replicas() == 0).isTrue());
-        assertThat(deviation(plan.after(), open, Plan.Load::replicas)).isLessThanOrEqualTo(0.1);
-        assertThat(deviation(plan.after(), open, Plan.Load::leaders)).isLessThanOrEqualTo(0.1);
-        assertThat(deviation(plan.after(), open, Plan.Load::bytes)).isLessThanOrEqualTo(0.1);
-        assertThat(deviation(plan.after(), open, Plan.Load::bytesPerSecond)).isLessThanOrEqualTo(0.1);
+        assertThat(deviation(plan.after(), open, BalanceReport.Load::replicas)).isLessThanOrEqualTo(0.1);
+        assertThat(deviation(plan.after(), open, BalanceReport.Load::leaders)).isLessThanOrEqualTo(0.1);
+        assertThat(deviation(plan.after(), open, BalanceReport.Load::bytes)).isLessThanOrEqualTo(0.1);
+        assertThat(deviation(plan.after(), open, BalanceReport.Load::bytesPerSecond)).isLessThanOrEqualTo(0.1);
         double ratio = (double) plan.bytes() / lowerBound(plan, open);
         System.out.printf(
                 Locale.ROOT,
@@ -123,13 +123,13 @@ class PlannerAtScaleTest {
         cluster.node(node, Optional.of("rack-" + node % 5), 10_000 * GB);
     }
 
-    private static double mean(Map<Integer, Plan.Load> loads, List<Integer> open, ToLongFunction<Plan.Load> measure) {
+    private static double mean(Map<Integer, BalanceReport.Load> loads, List<Integer> open, ToLongFunction<BalanceReport.Load> measure) {
         return open.stream().map(loads::get).mapToLong(measure).average().orElseThrow();
     }
 
     /** Returns the largest distance of a node from the mean, as a share of the mean. */
     private static double deviation(
-            Map<Integer, Plan.Load> loads, List<Integer> open, ToLongFunction<Plan.Load> measure) {
+            Map<Integer, BalanceReport.Load> loads, List<Integer> open, ToLongFunction<BalanceReport.Load> measure) {
         double mean = mean(loads, open, measure);
         return open.stream()
                 .mapToDouble(node -> Math.abs(measure.applyAsLong(loads.get(node)) - mean) / mean)
@@ -142,11 +142,11 @@ class PlannerAtScaleTest {
      * and ignore racks, counts and traffic: what nodes above that band have to give, or nodes below it have to get.
      */
     private static double lowerBound(Plan plan, List<Integer> open) {
-        double mean = mean(plan.after(), open, Plan.Load::bytes);
-        double band = mean * deviation(plan.after(), open, Plan.Load::bytes);
+        double mean = mean(plan.after(), open, BalanceReport.Load::bytes);
+        double band = mean * deviation(plan.after(), open, BalanceReport.Load::bytes);
         double given = 0;
         double taken = 0;
-        for (Map.Entry<Integer, Plan.Load> node : plan.before().entrySet()) {
+        for (Map.Entry<Integer, BalanceReport.Load> node : plan.before().entrySet()) {
             long bytes = node.getValue().bytes();
             given += open.contains(node.getKey()) ? Math.max(0, bytes - mean - band) : bytes;
             taken += open.contains(node.getKey()) ? Math.max(0, mean - band - bytes) : 0;

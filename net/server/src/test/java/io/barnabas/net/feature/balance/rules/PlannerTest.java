@@ -13,6 +13,7 @@ import io.barnabas.metadata.rules.image.Move.Reason;
 import io.barnabas.metadata.rules.image.NodeOverrides;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.metadata.rules.image.TopicNames;
+import io.barnabas.net.feature.balance.rules.BalanceReport.Obstacle.Kind;
 import io.barnabas.net.feature.balance.rules.BalanceSettings.Mode;
 import io.barnabas.net.feature.balance.rules.ModelCluster.Figures;
 import io.barnabas.net.feature.balance.rules.Plan.Obstacle;
@@ -31,7 +32,7 @@ class PlannerTest {
 
     private final ModelCluster cluster = new ModelCluster();
 
-    private List<String> obstacles(Obstacle.Kind kind) {
+    private List<String> obstacles(Kind kind) {
         return cluster.plan().obstacles().stream()
                 .filter(one -> one.kind() == kind)
                 .map(Obstacle::text)
@@ -51,7 +52,7 @@ class PlannerTest {
         cluster.topic("b", 8, 1, () -> ONE_GB);
         cluster.nodes(2, 3, 4).after(10_000);
         assertThat(cluster.settle()).isEmpty();
-        assertThat(obstacles(Obstacle.Kind.WAITING)).singleElement().asString().contains("starts in 20 seconds");
+        assertThat(obstacles(Kind.WAITING)).singleElement().asString().contains("starts in 20 seconds");
 
         assertThat(cluster.after(20_000).settle()).hasSize(9);
         assertThat(nodesOf("a")).containsExactly(1, 2, 3, 4);
@@ -90,7 +91,7 @@ class PlannerTest {
         for (int node = 1; node <= 4; node++) {
             cluster.kill(node);
             assertThat(cluster.after(HEAL_AFTER_MS - 1).settle()).isEmpty();
-            assertThat(obstacles(Obstacle.Kind.WAITING).getFirst())
+            assertThat(obstacles(Kind.WAITING).getFirst())
                     .contains("Unless node " + node + " returns", "in 1 second");
             cluster.restart(node);
             assertThat(cluster.after(60_000).settle()).isEmpty();
@@ -108,7 +109,7 @@ class PlannerTest {
         assertThat(cluster.after(HEAL_AFTER_MS).settle().stream().filter(move -> move.bytes() > 0))
                 .hasSize(6)
                 .allMatch(move -> move.reason() == Reason.HEAL && move.adding().equals(List.of(4)));
-        assertThat(obstacles(Obstacle.Kind.BLOCKED))
+        assertThat(obstacles(Kind.BLOCKED))
                 .singleElement()
                 .asString()
                 .contains("single:0 cannot move without a leader", "partition recover");
@@ -119,12 +120,12 @@ class PlannerTest {
         cluster.nodes(1, 2, 3, 4).topic("single", 1, 1, List.of(List.of(4)), () -> ONE_GB);
         cluster.topic("everywhere", 1, 4, List.of(List.of(1, 2, 3, 4)), () -> ONE_GB);
         cluster.kill(4);
-        assertThat(obstacles(Obstacle.Kind.WAITING).getFirst()).startsWith("No other node can take");
+        assertThat(obstacles(Kind.WAITING).getFirst()).startsWith("No other node can take");
 
         cluster.restart(4);
         cluster.topic("usual", 1, 3, List.of(List.of(1, 2, 4)), () -> ONE_GB);
         cluster.kill(4);
-        assertThat(obstacles(Obstacle.Kind.WAITING).getFirst()).contains("1 of its 3 replicas is rebuilt");
+        assertThat(obstacles(Kind.WAITING).getFirst()).contains("1 of its 3 replicas is rebuilt");
     }
 
     @Test
@@ -132,10 +133,10 @@ class PlannerTest {
         cluster.nodes(1, 2, 3).topic("a", 2, 3, () -> ONE_GB);
         cluster.kill(3);
         assertThat(cluster.after(1_000).settle()).isEmpty();
-        assertThat(obstacles(Obstacle.Kind.WAITING).getFirst())
+        assertThat(obstacles(Kind.WAITING).getFirst())
                 .startsWith("No other node can take the replicas of node 3.");
         assertThat(cluster.after(HOUR_MS).settle()).isEmpty();
-        assertThat(obstacles(Obstacle.Kind.BLOCKED))
+        assertThat(obstacles(Kind.BLOCKED))
                 .singleElement()
                 .asString()
                 .contains("a:0, a:1 cannot be moved off node 3", "start --join");
@@ -153,7 +154,7 @@ class PlannerTest {
         cluster.carryOut();
         assertThat(cluster.after(60_000).settle()).isEmpty();
         assertThat(cluster.after(DAY_MS - 1).settle()).isEmpty();
-        assertThat(obstacles(Obstacle.Kind.NOTE).getFirst()).contains("placed manually");
+        assertThat(obstacles(Kind.NOTE).getFirst()).contains("placed manually");
 
         cluster.set(1, NodeOverrides.DECOMMISSIONED, "true");
         assertThat(cluster.plan().steps()).hasSize(2);
@@ -171,7 +172,7 @@ class PlannerTest {
                 .toList();
         hot.forEach(number -> cluster.figures.put(cluster.id("a", number), new Figures(GB, 10 * MB, 10 * MB)));
         assertThat(cluster.after(60_000).settle()).isEmpty();
-        assertThat(obstacles(Obstacle.Kind.NOTE))
+        assertThat(obstacles(Kind.NOTE))
                 .singleElement()
                 .asString()
                 .contains("Traffic is unbalanced", "59 minutes");
@@ -194,7 +195,7 @@ class PlannerTest {
                     0));
             assertThat(cluster.after(HOUR_MS).settle()).isEmpty();
         }
-        assertThat(obstacles(Obstacle.Kind.NOTE))
+        assertThat(obstacles(Kind.NOTE))
                 .singleElement()
                 .asString()
                 .contains("of traffic", "smaller partitions");
@@ -208,7 +209,7 @@ class PlannerTest {
 
         cluster.mode = Mode.ALL;
         assertThat(cluster.after(DAY_MS).settle()).isEmpty();
-        assertThat(obstacles(Obstacle.Kind.NOTE).getFirst()).contains("node 1 does not have enough disk space");
+        assertThat(obstacles(Kind.NOTE).getFirst()).contains("node 1 does not have enough disk space");
     }
 
     @Test
@@ -232,7 +233,7 @@ class PlannerTest {
         cluster.node(3, Optional.of("b"), 1_000 * GB).after(60_000).settle();
 
         assertThat(nodesOf("t")).containsExactly(1, 1, 2, 2, 3, 3, 3, 3);
-        assertThat(obstacles(Obstacle.Kind.NOTE).getFirst()).contains("two replicas into one rack");
+        assertThat(obstacles(Kind.NOTE).getFirst()).contains("two replicas into one rack");
     }
 
     @Test

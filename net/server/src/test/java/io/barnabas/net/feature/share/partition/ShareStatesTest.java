@@ -2,7 +2,7 @@ package io.barnabas.net.feature.share.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.net.feature.share.rules.ShareLedger;
+import io.barnabas.net.feature.share.rules.UnfinishedRecords;
 import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.message.ReadShareGroupStateResponseData;
@@ -17,8 +17,8 @@ class ShareStatesTest {
 
     @Test
     void theHolderOfARecordSurvivesTheProtocol() {
-        ShareLedger.UnderWay held = new ShareLedger.UnderWay(5, 7, 2, Optional.of("anna"));
-        ShareLedger.UnderWay waiting = new ShareLedger.UnderWay(9, 9, 1, Optional.empty());
+        UnfinishedRecords held = new UnfinishedRecords(5, 7, 2, Optional.of("anna"));
+        UnfinishedRecords waiting = new UnfinishedRecords(9, 9, 1, Optional.empty());
         PartitionResult sent = new PartitionResult()
                 .setStateBatches(List.of(
                         ShareStates.of(held),

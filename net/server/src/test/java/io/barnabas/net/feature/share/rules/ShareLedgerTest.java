@@ -192,9 +192,9 @@ class ShareLedgerTest {
         say("a", 108, 109, Kind.RELEASE);
         assertThat(ledger.underWay())
                 .containsExactly(
-                        new ShareLedger.UnderWay(103, 104, 1, Optional.of("a")),
-                        new ShareLedger.UnderWay(106, 107, 1, Optional.of("a")),
-                        new ShareLedger.UnderWay(108, 109, 1, Optional.empty()));
+                        new UnfinishedRecords(103, 104, 1, Optional.of("a")),
+                        new UnfinishedRecords(106, 107, 1, Optional.of("a")),
+                        new UnfinishedRecords(108, 109, 1, Optional.empty()));
     }
 
     @Test

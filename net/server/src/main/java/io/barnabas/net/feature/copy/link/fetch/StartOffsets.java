@@ -7,6 +7,8 @@ import io.barnabas.metadata.rules.image.MirrorGap.Cause;
 import io.barnabas.net.feature.copy.link.message.SourceState;
 import io.barnabas.net.feature.copy.link.source.SourceClients;
 import io.barnabas.net.feature.copy.link.source.SourceQuestions;
+import io.barnabas.net.feature.copy.link.sync.rules.ItemKind;
+import io.barnabas.net.feature.copy.link.sync.rules.SourcePosition;
 import io.barnabas.net.feature.copy.mirror.MirrorPartition;
 import io.barnabas.net.feature.copy.mirror.rules.SourceStart;
 import java.time.Duration;
@@ -224,7 +226,7 @@ final class StartOffsets {
 
     /** Asks the source what its state leaves open. A source with older metadata may delete by a retention that was raised since. */
     private Runnable confirmations(Link now, List<Starts> longer, Set<String> topics, Optional<SourceState> source) {
-        if (source.filter(known -> known.position().isRevertedFor(now)).isPresent()) {
+        if (source.filter(known -> isReverted(known.position(), now)).isPresent()) {
             return () -> longer.forEach(one -> one.state().asked = one.sourceStart());
         }
         Set<String> intact = longer.stream().allMatch(one -> one.deletedBelow() >= one.sourceStart())
@@ -285,5 +287,13 @@ final class StartOffsets {
         LogConfig.Retention retention = copy.config().retention();
         boolean expires = retention.enabled() && retention.ms() >= 0;
         return OffsetSpec.forTimestamp(expires ? Math.max(0, copy.expiryMs() - retention.ms()) : 0);
+    }
+
+    /** Whether the source has lost changes, judged by a link as it was before the source gave this position. */
+    private static boolean isReverted(SourcePosition position, Link link) {
+        return link.items().contains(Link.SOURCE_REVERTED)
+                || ItemKind.SOURCE_POSITION.names(link.items()).stream()
+                        .map(SourcePosition::parse)
+                        .anyMatch(position::isRevertedFrom);
     }
 }

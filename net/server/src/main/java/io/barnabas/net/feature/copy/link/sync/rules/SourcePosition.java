@@ -1,7 +1,6 @@
 package io.barnabas.net.feature.copy.link.sync.rules;
 
 import io.barnabas.metadata.rules.QuorumRecoveryRules;
-import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import java.util.HashMap;
@@ -33,14 +32,6 @@ public record SourcePosition(long index, Map<Long, Integer> registrations) {
                         && registrations.entrySet().stream()
                                 .anyMatch(one -> one.getKey() <= earlier.index
                                         && !one.getValue().equals(earlier.registrations.get(one.getKey()))));
-    }
-
-    /** Whether the source has lost changes, judged by a link as it was before the source gave this position. */
-    public boolean isRevertedFor(Link link) {
-        return link.items().contains(Link.SOURCE_REVERTED)
-                || ItemKind.SOURCE_POSITION.names(link.items()).stream()
-                        .map(SourcePosition::parse)
-                        .anyMatch(this::isRevertedFrom);
     }
 
     /** Returns the stored form, such as {@code 90,7=-1234}. */
