@@ -3,7 +3,7 @@ package io.barnabas.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.cli.container.ContainerStart;
-import io.barnabas.cli.node.NodeStart;
+import io.barnabas.cli.start.NodeStart;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.net.node.container.LocalContainer;
 import io.barnabas.net.node.container.rules.ContainerSettings;

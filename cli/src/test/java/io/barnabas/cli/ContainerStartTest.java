@@ -3,7 +3,7 @@ package io.barnabas.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
-import io.barnabas.cli.node.NodeStart;
+import io.barnabas.cli.start.NodeStart;
 import io.barnabas.net.node.container.rules.Outcome;
 import java.nio.file.Files;
 import java.nio.file.Path;

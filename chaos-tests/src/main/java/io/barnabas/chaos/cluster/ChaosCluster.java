@@ -2,10 +2,10 @@ package io.barnabas.chaos.cluster;
 
 import io.barnabas.cli.local.LocalCluster;
 import io.barnabas.cli.local.NodeWait;
-import io.barnabas.cli.secure.ClientSettings;
+import io.barnabas.cli.shared.ClientSettings;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.ProgressWait;
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.node.data.ClusterId;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;

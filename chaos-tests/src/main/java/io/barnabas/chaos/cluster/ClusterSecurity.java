@@ -1,6 +1,6 @@
 package io.barnabas.chaos.cluster;
 
-import io.barnabas.cli.secure.ClientSettings;
+import io.barnabas.cli.shared.ClientSettings;
 import io.barnabas.cli.secure.JoinToken;
 import io.barnabas.cli.secure.NodeSecurity;
 import io.barnabas.cli.secure.SettingsText;

@@ -6,7 +6,7 @@ import io.barnabas.chaos.run.ChaosRun;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Durations;
 import io.barnabas.cli.shared.Output;
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;

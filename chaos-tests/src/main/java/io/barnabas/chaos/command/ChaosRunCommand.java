@@ -7,7 +7,7 @@ import io.barnabas.chaos.run.load.Journal;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Durations;
 import io.barnabas.cli.shared.Output;
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

@@ -7,7 +7,7 @@ import io.barnabas.chaos.rules.everything.RandomPlans;
 import io.barnabas.chaos.rules.everything.Shrinker;
 import io.barnabas.chaos.run.everything.PlanRun;
 import io.barnabas.cli.shared.CommandFailedException;
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.CharacterCodingException;

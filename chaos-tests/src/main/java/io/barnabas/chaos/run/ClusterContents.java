@@ -2,7 +2,7 @@ package io.barnabas.chaos.run;
 
 import io.barnabas.chaos.rules.check.Findings;
 import io.barnabas.chaos.rules.check.Place;
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;

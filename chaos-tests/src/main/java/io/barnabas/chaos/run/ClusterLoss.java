@@ -5,7 +5,7 @@ import io.barnabas.chaos.cluster.HostCommandException;
 import io.barnabas.chaos.rules.check.Findings;
 import io.barnabas.chaos.rules.check.Judgement;
 import io.barnabas.chaos.rules.check.Place;
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -9,7 +9,7 @@ import io.barnabas.chaos.rules.plan.BucketDamage;
 import io.barnabas.chaos.rules.plan.BucketDamage.Kind;
 import io.barnabas.chaos.run.load.Workloads;
 import io.barnabas.log.tier.rules.SegmentName;
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -8,7 +8,7 @@ import io.barnabas.chaos.rules.plan.Link;
 import io.barnabas.chaos.rules.plan.LinkCondition;
 import io.barnabas.chaos.rules.plan.Victim;
 import io.barnabas.chaos.run.load.Recorder;
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

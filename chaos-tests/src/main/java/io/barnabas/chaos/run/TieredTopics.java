@@ -1,6 +1,6 @@
 package io.barnabas.chaos.run;
 
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.net.admin.field.ReportJson;
-import io.barnabas.net.feature.balance.rules.BalanceReport;
+import io.barnabas.net.admin.message.balance.BalanceReport;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

@@ -16,7 +16,7 @@ import io.barnabas.net.common.config.GroupConfigs;
 import io.barnabas.net.common.config.NodeKeys;
 import io.barnabas.net.common.config.Setting;
 import io.barnabas.net.common.config.TopicConfigs;
-import io.barnabas.net.node.KafkaApis;
+import io.barnabas.net.broker.extension.KafkaApis;
 import io.barnabas.net.node.settings.InvalidNodeConfigException;
 import io.barnabas.net.node.settings.NodeConfig;
 import io.barnabas.net.schema.cache.ParserCache;

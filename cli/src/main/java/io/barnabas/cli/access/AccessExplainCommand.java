@@ -4,7 +4,7 @@ import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.Output;
 import io.barnabas.cli.shared.Program;
 import io.barnabas.cli.shared.Schedules;
-import io.barnabas.net.common.security.access.AccessQuestion;
+import io.barnabas.net.common.security.AccessQuestion;
 import io.barnabas.net.common.text.HostText;
 import io.barnabas.net.common.text.PrincipalText;
 import io.barnabas.net.common.text.Words;

@@ -2,7 +2,7 @@ package io.barnabas.cli.access;
 
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.Schedules;
-import io.barnabas.net.common.security.access.AclBindings;
+import io.barnabas.net.common.security.AclBindings;
 import java.util.List;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.acl.AclBinding;

@@ -3,7 +3,7 @@ package io.barnabas.cli.access;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.Output;
 import io.barnabas.cli.shared.Schedules;
-import io.barnabas.net.common.security.access.AclBindings;
+import io.barnabas.net.common.security.AclBindings;
 import io.barnabas.net.common.text.Controls;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

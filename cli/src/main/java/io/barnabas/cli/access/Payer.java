@@ -1,6 +1,6 @@
 package io.barnabas.cli.access;
 
-import io.barnabas.net.common.security.quota.QuotaKey;
+import io.barnabas.net.common.security.QuotaKey;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Locale;

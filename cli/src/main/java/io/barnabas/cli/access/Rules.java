@@ -3,7 +3,7 @@ package io.barnabas.cli.access;
 import io.barnabas.cli.registry.RegistryLogin;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
-import io.barnabas.net.common.security.access.AclBindings;
+import io.barnabas.net.common.security.AclBindings;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;

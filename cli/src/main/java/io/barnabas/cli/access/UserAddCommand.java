@@ -1,12 +1,12 @@
 package io.barnabas.cli.access;
 
-import io.barnabas.cli.secure.ClientSettings;
+import io.barnabas.cli.shared.ClientSettings;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Failures;
 import io.barnabas.cli.shared.Program;
 import io.barnabas.cli.shared.Schedules;
-import io.barnabas.net.node.data.DurableFile;
+import io.barnabas.net.common.file.DurableFile;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

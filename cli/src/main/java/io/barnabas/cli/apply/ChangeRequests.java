@@ -11,7 +11,7 @@ import io.barnabas.cli.apply.rules.Resource;
 import io.barnabas.cli.apply.rules.Stage;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

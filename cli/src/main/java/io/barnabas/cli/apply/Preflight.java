@@ -19,7 +19,7 @@ import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Permissions;
 import io.barnabas.cli.topic.ReplicationChange;
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.common.config.DynamicKeys;
 import io.barnabas.net.common.config.TopicConfigs;
 import io.barnabas.net.common.text.Spelling;

@@ -18,7 +18,7 @@ import io.barnabas.cli.schema.RegistryContent;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Schedules;
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import java.util.Collection;
 import java.util.IntSummaryStatistics;
 import java.util.List;

@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** The arguments that select set-aside logs. */
-final class Selection {
+public final class Selection {
 
     @Spec(Spec.Target.MIXEE)
     private CommandSpec command;
@@ -52,12 +52,12 @@ final class Selection {
         }
     }
 
-    static String name(Log log) {
+    public static String name(Log log) {
         return log.topic() + ":" + log.partition();
     }
 
     /** Refuses a command line that selects everything by omission. */
-    void requireGiven() {
+    public void requireGiven() {
         if (partitions.isEmpty() && nodes.isEmpty() && ids.isEmpty()) {
             throw new ParameterException(command.commandLine(), "specify a topic, a partition, --node or --id");
         }
@@ -92,7 +92,7 @@ final class Selection {
     }
 
     /** Returns the selected logs. Fails unless all selected nodes answer, and every name and id matches a log. */
-    List<Log> require(SetAsideClient client) {
+    public List<Log> require(SetAsideClient client) {
         Found found = find(client);
         found.requireComplete();
         List<Log> logs = found.logs();

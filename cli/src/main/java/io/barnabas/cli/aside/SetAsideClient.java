@@ -22,7 +22,7 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Sends {@link SetAsideMessages} to the nodes of a cluster, one at a time. For any thread. */
-final class SetAsideClient implements AutoCloseable {
+public final class SetAsideClient implements AutoCloseable {
 
     private static final Duration LIST_TIMEOUT = Duration.ofSeconds(15);
 
@@ -33,7 +33,7 @@ final class SetAsideClient implements AutoCloseable {
     private final Map<Integer, Node> nodes = new TreeMap<>();
     private final Map<Integer, KafkaConnection> connections = new HashMap<>();
 
-    SetAsideClient(ClusterClient cluster) {
+    public SetAsideClient(ClusterClient cluster) {
         this.cluster = cluster;
         try (Admin admin = cluster.admin()) {
             cluster.get(admin.describeCluster(new DescribeClusterOptions().includeFencedBrokers(true))
@@ -60,7 +60,7 @@ final class SetAsideClient implements AutoCloseable {
         }
     }
 
-    synchronized <A> A ask(int node, AdminApi<Query, A> api, Query query) {
+    public synchronized <A> A ask(int node, AdminApi<Query, A> api, Query query) {
         try {
             return send(node, api, query);
         } catch (IOException | AdminException e) {

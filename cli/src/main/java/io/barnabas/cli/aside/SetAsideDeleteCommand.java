@@ -33,7 +33,7 @@ import picocli.CommandLine.Mixin;
             "  barnabas set-aside delete orders:0",
             "  barnabas set-aside delete --node 3 --dry-run"
         })
-final class SetAsideDeleteCommand implements Runnable {
+public final class SetAsideDeleteCommand implements Runnable {
 
     private static final int LOGS_PER_REQUEST = 100;
 

@@ -23,7 +23,7 @@ import picocli.CommandLine.Spec;
         },
         mixinStandardHelpOptions = true,
         footer = {"", "Examples:", "  barnabas set-aside list", "  barnabas set-aside list orders --node 3"})
-final class SetAsideListCommand implements Runnable {
+public final class SetAsideListCommand implements Runnable {
 
     @Spec
     private CommandSpec spec;

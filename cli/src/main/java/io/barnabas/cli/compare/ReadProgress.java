@@ -2,7 +2,7 @@ package io.barnabas.cli.compare;
 
 import io.barnabas.cli.shared.Progress;
 import io.barnabas.cli.shared.rules.Work;
-import io.barnabas.net.feature.copy.compare.RecordReader;
+import io.barnabas.net.common.compare.RecordReader;
 
 /** Shows the progress of reading a known number of offsets, in any number of partitions and clusters. Thread-safe. */
 public final class ReadProgress implements RecordReader.Listener {

@@ -1,7 +1,7 @@
 package io.barnabas.cli.config;
 
 import io.barnabas.cli.shared.CommandFailedException;
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.common.config.SettingText;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.barnabas.cli.container;
 
-import io.barnabas.cli.node.NodeStart;
+import io.barnabas.cli.start.NodeStart;
 import io.barnabas.cli.quorum.Formatting;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.net.common.text.Controls;

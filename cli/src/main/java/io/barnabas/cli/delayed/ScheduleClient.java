@@ -9,7 +9,7 @@ import io.barnabas.net.admin.message.ScheduleMessages.Entry;
 import io.barnabas.net.admin.message.ScheduleMessages.Page;
 import io.barnabas.net.admin.message.ScheduleMessages.Query;
 import io.barnabas.net.common.record.BytesText;
-import io.barnabas.net.feature.find.rules.KeyFormat;
+import io.barnabas.net.admin.message.find.KeyFormat;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

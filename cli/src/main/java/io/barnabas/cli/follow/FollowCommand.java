@@ -5,7 +5,7 @@ import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Output;
 import io.barnabas.cli.shared.Progress;
-import io.barnabas.net.feature.copy.compare.ClusterReader;
+import io.barnabas.net.common.compare.ClusterReader;
 import io.barnabas.net.feature.copy.mirror.CopiedTopics;
 import io.barnabas.net.feature.copy.mirror.rules.TopicSelection;
 import java.io.PrintWriter;

@@ -6,7 +6,7 @@ import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Counts;
 import io.barnabas.cli.shared.Output;
-import io.barnabas.net.feature.share.rules.Redrive;
+import io.barnabas.net.admin.message.share.Redrive;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.clients.admin.Admin;

@@ -1,7 +1,7 @@
 package io.barnabas.cli.link;
 
 import io.barnabas.cli.shared.ClusterClient;
-import io.barnabas.net.feature.copy.link.message.LinkSpec;
+import io.barnabas.net.admin.message.link.LinkSpec;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;

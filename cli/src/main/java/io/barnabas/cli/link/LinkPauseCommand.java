@@ -3,7 +3,7 @@ package io.barnabas.cli.link;
 import io.barnabas.cli.shared.AdminApiClient;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.net.admin.AdminApis;
-import io.barnabas.net.feature.copy.link.message.LinkRequest;
+import io.barnabas.net.admin.message.link.LinkRequest;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;

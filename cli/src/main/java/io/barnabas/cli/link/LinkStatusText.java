@@ -1,8 +1,8 @@
 package io.barnabas.cli.link;
 
 import io.barnabas.cli.shared.Counts;
-import io.barnabas.net.feature.copy.link.status.rules.LinkStatus;
-import io.barnabas.net.feature.copy.link.status.rules.LinkWords;
+import io.barnabas.net.admin.message.link.LinkStatus;
+import io.barnabas.net.admin.message.link.LinkWords;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;

@@ -7,7 +7,7 @@ import io.barnabas.cli.shared.ClientFile;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Failures;
 import io.barnabas.cli.shared.PemText;
-import io.barnabas.net.tls.PemIdentity;
+import io.barnabas.net.common.security.PemIdentity;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;

@@ -1,6 +1,6 @@
 package io.barnabas.cli.local;
 
-import io.barnabas.cli.secure.ClientSettings;
+import io.barnabas.cli.shared.ClientSettings;
 import io.barnabas.cli.secure.JoinToken;
 import io.barnabas.cli.secure.NodeSecurity;
 import io.barnabas.cli.shared.CommandFailedException;
@@ -14,7 +14,7 @@ import io.barnabas.net.common.config.NodeKeys;
 import io.barnabas.net.node.data.ClusterId;
 import io.barnabas.net.node.data.DataDirectory;
 import io.barnabas.net.node.data.DataDirectoryException;
-import io.barnabas.net.node.data.DurableFile;
+import io.barnabas.net.common.file.DurableFile;
 import io.barnabas.net.node.data.FirstUsers;
 import io.barnabas.net.node.settings.NodeConfig;
 import java.io.IOException;

@@ -12,7 +12,7 @@ import io.barnabas.net.common.text.PropertiesText;
 import io.barnabas.net.node.JoinOffer;
 import io.barnabas.net.node.data.DataDirectory;
 import io.barnabas.net.node.data.DataDirectoryException;
-import io.barnabas.net.node.data.DurableFile;
+import io.barnabas.net.common.file.DurableFile;
 import io.barnabas.net.node.data.JoinMark;
 import io.barnabas.net.node.settings.InvalidNodeConfigException;
 import io.barnabas.net.node.settings.NodeConfig;

@@ -4,7 +4,7 @@ import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.net.common.config.HostPort;
 import io.barnabas.net.common.config.Voter;
 import io.barnabas.net.common.text.PropertiesText;
-import io.barnabas.net.node.data.DurableFile;
+import io.barnabas.net.common.file.DurableFile;
 import io.barnabas.net.node.settings.NodeConfig;
 import java.io.IOException;
 import java.util.List;

@@ -7,7 +7,7 @@ import io.barnabas.cli.shared.KnownClusters;
 import io.barnabas.net.common.config.HostPort;
 import io.barnabas.net.common.config.Voter;
 import io.barnabas.net.common.text.PropertiesText;
-import io.barnabas.net.node.data.DurableFile;
+import io.barnabas.net.common.file.DurableFile;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;

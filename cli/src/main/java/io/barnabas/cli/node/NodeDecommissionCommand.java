@@ -12,11 +12,11 @@ import io.barnabas.cli.shared.PartitionRef;
 import io.barnabas.cli.shared.Permissions;
 import io.barnabas.cli.shared.Progress;
 import io.barnabas.net.admin.report.NodeRelease;
-import io.barnabas.net.feature.balance.rules.BalanceReport.NodeState;
-import io.barnabas.net.feature.balance.rules.BalanceReport;
-import io.barnabas.net.feature.balance.rules.BalanceReport.Goal;
-import io.barnabas.net.feature.balance.rules.BalanceRequest;
-import io.barnabas.net.feature.balance.rules.BalanceRequest.Action;
+import io.barnabas.net.admin.message.balance.BalanceReport.NodeState;
+import io.barnabas.net.admin.message.balance.BalanceReport;
+import io.barnabas.net.admin.message.balance.BalanceReport.Goal;
+import io.barnabas.net.admin.message.balance.BalanceRequest;
+import io.barnabas.net.admin.message.balance.BalanceRequest.Action;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,7 +46,7 @@ import picocli.CommandLine.Spec;
         },
         mixinStandardHelpOptions = true,
         footer = {"", "Examples:", "  barnabas node decommission 3", "  barnabas node decommission 4 5 --dry-run"})
-final class NodeDecommissionCommand implements Runnable {
+public final class NodeDecommissionCommand implements Runnable {
 
     @Spec
     private CommandSpec spec;

@@ -27,7 +27,7 @@ import picocli.CommandLine.Spec;
         description = "Show a node's endpoint, disk usage and settings.",
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas node describe 1 --all"})
-final class NodeDescribeCommand implements Runnable {
+public final class NodeDescribeCommand implements Runnable {
 
     @Spec
     private CommandSpec spec;

@@ -20,7 +20,7 @@ import picocli.CommandLine.Spec;
         },
         mixinStandardHelpOptions = true,
         footer = {"", "Examples:", "  barnabas node drain 2", "  barnabas node drain 2 --undo"})
-final class NodeDrainCommand implements Runnable {
+public final class NodeDrainCommand implements Runnable {
 
     @Spec
     private CommandSpec spec;

@@ -3,8 +3,8 @@ package io.barnabas.cli.node;
 import io.barnabas.cli.balance.BalancerClient;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.Output;
-import io.barnabas.net.feature.balance.rules.BalanceReport.NodeState;
-import io.barnabas.net.feature.balance.rules.BalanceReport;
+import io.barnabas.net.admin.message.balance.BalanceReport.NodeState;
+import io.barnabas.net.admin.message.balance.BalanceReport;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -27,7 +27,7 @@ import picocli.CommandLine.Spec;
         description = "List the nodes of the cluster, including fenced nodes, with their leader and replica counts.",
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas node list"})
-final class NodeListCommand implements Runnable {
+public final class NodeListCommand implements Runnable {
 
     private static final Duration BALANCER_TIMEOUT = Duration.ofSeconds(2);
 

@@ -35,7 +35,7 @@ import picocli.CommandLine.Spec;
         },
         mixinStandardHelpOptions = true,
         footer = {"", "Examples:", "  barnabas node log-dirs", "  barnabas node log-dirs 1 --replicas"})
-final class NodeLogDirsCommand implements Runnable {
+public final class NodeLogDirsCommand implements Runnable {
 
     @Spec
     private CommandSpec spec;

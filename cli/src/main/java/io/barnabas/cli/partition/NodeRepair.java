@@ -7,7 +7,7 @@ import io.barnabas.cli.shared.Progress;
 import io.barnabas.cli.shared.Verdicts;
 import io.barnabas.cli.shared.rules.Work;
 import io.barnabas.net.admin.report.ReplicaCondition;
-import io.barnabas.net.broker.health.rules.Finding;
+import io.barnabas.net.admin.health.rules.Finding;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

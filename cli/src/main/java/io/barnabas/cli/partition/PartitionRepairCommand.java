@@ -8,7 +8,7 @@ import io.barnabas.cli.shared.Output;
 import io.barnabas.cli.shared.PartitionRef;
 import io.barnabas.cli.shared.Permissions;
 import io.barnabas.cli.shared.Progress;
-import io.barnabas.net.broker.health.rules.PartitionHealth;
+import io.barnabas.net.admin.health.rules.PartitionHealth;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -7,7 +7,7 @@ import io.barnabas.cli.shared.PartitionRef;
 import io.barnabas.cli.shared.Progress;
 import io.barnabas.net.admin.field.ReportJson;
 import io.barnabas.net.common.text.Controls;
-import io.barnabas.net.feature.verify.rules.Verification;
+import io.barnabas.net.admin.message.Verification;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -6,7 +6,7 @@ import io.barnabas.cli.shared.Confirmation;
 import io.barnabas.cli.shared.PartitionRef;
 import io.barnabas.cli.shared.Permissions;
 import io.barnabas.cli.shared.Progress;
-import io.barnabas.net.feature.verify.rules.Verification;
+import io.barnabas.net.admin.message.Verification;
 import java.util.List;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.TopicPartition;

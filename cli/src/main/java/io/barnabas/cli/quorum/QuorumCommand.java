@@ -1,5 +1,10 @@
 package io.barnabas.cli.quorum;
 
+import io.barnabas.cli.voter.QuorumAddVoterCommand;
+import io.barnabas.cli.voter.QuorumConfirmSettingsCommand;
+import io.barnabas.cli.voter.QuorumRemoveVoterCommand;
+import io.barnabas.cli.voter.QuorumStatusCommand;
+import io.barnabas.cli.voter.QuorumTransferCommand;
 import picocli.CommandLine.Command;
 
 /** The group of quorum commands. */

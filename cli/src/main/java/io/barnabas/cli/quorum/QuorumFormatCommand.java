@@ -1,7 +1,7 @@
 package io.barnabas.cli.quorum;
 
 import io.barnabas.cli.secure.CertificateChanges;
-import io.barnabas.cli.secure.ClientSettings;
+import io.barnabas.cli.shared.ClientSettings;
 import io.barnabas.cli.secure.JoinToken;
 import io.barnabas.cli.secure.NodeSecurity;
 import io.barnabas.cli.shared.BootstrapServers;

@@ -8,7 +8,7 @@ import io.barnabas.cli.shared.Failures;
 import io.barnabas.cli.shared.Output;
 import io.barnabas.cli.shared.Program;
 import io.barnabas.cli.shared.ProgressWait;
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.node.Node;
 import io.barnabas.net.node.data.DataDirectoryException;
 import io.barnabas.net.node.recovery.QuorumRecovery;

@@ -4,7 +4,7 @@ import io.barnabas.cli.secure.CertificateChanges;
 import io.barnabas.cli.secure.NodeSecurity;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Failures;
-import io.barnabas.net.broker.health.rules.ClusterCertificates;
+import io.barnabas.net.admin.health.rules.ClusterCertificates;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

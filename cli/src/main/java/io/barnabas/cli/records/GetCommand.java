@@ -2,9 +2,9 @@ package io.barnabas.cli.records;
 
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.net.common.text.Words;
-import io.barnabas.net.feature.find.rules.FindRequest;
-import io.barnabas.net.feature.find.rules.Findings;
-import io.barnabas.net.feature.find.rules.Match;
+import io.barnabas.net.admin.message.find.FindRequest;
+import io.barnabas.net.admin.message.find.Findings;
+import io.barnabas.net.admin.message.find.Match;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

@@ -2,7 +2,7 @@ package io.barnabas.cli.records;
 
 import io.barnabas.cli.shared.Durations;
 import io.barnabas.net.common.text.TimeText;
-import io.barnabas.net.feature.delay.header.ScheduleHeaders;
+import io.barnabas.net.common.schedule.ScheduleHeaders;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package io.barnabas.cli.restore;
 
-import io.barnabas.cli.restore.rules.InheritedSettings;
+import io.barnabas.cli.apply.rules.InheritedSettings;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Counts;
 import io.barnabas.net.broker.objectstore.StorageUrl;

@@ -5,7 +5,7 @@ import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Failures;
 import io.barnabas.cli.shared.PartitionRef;
 import io.barnabas.cli.shared.rules.Work;
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.common.kafkaclient.KafkaConnection;
 import io.barnabas.net.feature.copy.batch.CopiedBatches;
 import io.barnabas.net.feature.copy.batch.RecordSource;

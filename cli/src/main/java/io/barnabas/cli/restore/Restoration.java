@@ -2,8 +2,8 @@ package io.barnabas.cli.restore;
 
 import io.barnabas.cli.follow.Copies;
 import io.barnabas.cli.shared.CommandFailedException;
-import io.barnabas.net.feature.copy.compare.rules.Comparison;
-import io.barnabas.net.feature.copy.compare.rules.Difference;
+import io.barnabas.net.common.compare.rules.Comparison;
+import io.barnabas.net.common.compare.rules.Difference;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -8,7 +8,7 @@ import io.barnabas.cli.shared.Failures;
 import io.barnabas.cli.shared.From;
 import io.barnabas.cli.shared.Output;
 import io.barnabas.cli.shared.Progress;
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.broker.objectstore.StorageUrl;
 import io.barnabas.net.common.config.TopicConfigs;
 import io.barnabas.net.feature.backup.read.BackupStore;

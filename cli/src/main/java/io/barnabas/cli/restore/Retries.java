@@ -3,7 +3,7 @@ package io.barnabas.cli.restore;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Pause;
 import io.barnabas.cli.shared.ProgressWait;
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.feature.backup.read.BackupStore;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;

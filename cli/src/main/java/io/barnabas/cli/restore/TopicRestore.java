@@ -7,7 +7,7 @@ import io.barnabas.net.common.config.RestoreMark;
 import io.barnabas.net.feature.backup.read.StoredTopic;
 import io.barnabas.net.feature.backup.rules.BackupEntry;
 import io.barnabas.net.feature.copy.batch.RecordSource;
-import io.barnabas.net.feature.copy.compare.rules.Comparison;
+import io.barnabas.net.common.compare.rules.Comparison;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

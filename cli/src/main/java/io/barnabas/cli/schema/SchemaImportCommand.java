@@ -8,7 +8,7 @@ import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Counts;
 import io.barnabas.net.common.text.Controls;
-import io.barnabas.net.feature.copy.compare.rules.Comparison;
+import io.barnabas.net.common.compare.rules.Comparison;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Map;

@@ -3,7 +3,7 @@ package io.barnabas.cli.schema;
 import io.barnabas.cli.access.UserName;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
-import io.barnabas.net.common.security.access.AccessQuestion;
+import io.barnabas.net.common.security.AccessQuestion;
 import io.barnabas.net.common.text.HostText;
 import java.net.InetAddress;
 import java.util.Collection;

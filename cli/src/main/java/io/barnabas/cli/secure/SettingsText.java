@@ -1,5 +1,6 @@
 package io.barnabas.cli.secure;
 
+import io.barnabas.cli.shared.ClientSettings;
 import io.barnabas.net.common.text.PropertiesText;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.barnabas.cli.shared;
 
-import io.barnabas.net.feature.copy.compare.ClusterException;
+import io.barnabas.net.common.compare.ClusterException;
 import org.jspecify.annotations.Nullable;
 
 /** Thrown when a command fails for a reason that fits in one line; the message is that line and says what to do. */

@@ -1,6 +1,6 @@
 package io.barnabas.cli.shared;
 
-import io.barnabas.net.tls.PemIdentity;
+import io.barnabas.net.common.security.PemIdentity;
 import java.security.GeneralSecurityException;
 import java.security.cert.Certificate;
 import java.util.Base64;

@@ -3,7 +3,7 @@ package io.barnabas.cli.storage;
 import io.barnabas.cli.shared.ChangeReport;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.Confirmation;
-import io.barnabas.net.broker.objectstore.rules.OwnershipMessages;
+import io.barnabas.net.admin.message.OwnershipMessages;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 

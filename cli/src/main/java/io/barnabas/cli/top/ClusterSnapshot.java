@@ -5,7 +5,7 @@ import io.barnabas.cli.shared.LogStarts;
 import io.barnabas.cli.shared.TrailingMarkers;
 import io.barnabas.cli.shared.TrailingMarkers.Unread;
 import io.barnabas.cli.shared.Verdicts;
-import io.barnabas.net.broker.health.rules.Verdict;
+import io.barnabas.net.admin.health.rules.Verdict;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;

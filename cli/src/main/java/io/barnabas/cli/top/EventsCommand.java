@@ -9,7 +9,7 @@ import io.barnabas.cli.shared.Output;
 import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.admin.field.ReportJson;
-import io.barnabas.net.broker.events.rules.Event;
+import io.barnabas.net.admin.message.Event;
 import io.barnabas.net.common.text.Controls;
 import io.barnabas.net.common.text.DurationText;
 import java.io.IOException;

@@ -6,7 +6,7 @@ import io.barnabas.cli.shared.Sizes;
 import io.barnabas.net.admin.report.StorageCondition.Method;
 import io.barnabas.net.admin.report.StorageCondition.Requests;
 import io.barnabas.net.admin.report.StorageReport.Totals;
-import io.barnabas.net.broker.health.rules.Verdict;
+import io.barnabas.net.admin.health.rules.Verdict;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.metadata.rules.access.AccessRules;
 import io.barnabas.metadata.rules.access.Operation;
-import io.barnabas.net.common.security.access.Access;
-import io.barnabas.net.common.security.access.AccessControl;
-import io.barnabas.net.common.security.access.AclBindings;
-import io.barnabas.net.common.security.login.Identity;
+import io.barnabas.net.broker.security.access.Access;
+import io.barnabas.net.broker.security.access.AccessControl;
+import io.barnabas.net.common.security.AclBindings;
+import io.barnabas.net.broker.security.login.Identity;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.BitSet;

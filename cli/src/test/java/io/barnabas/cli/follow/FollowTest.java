@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.barnabas.cli.InProcessNode;
 import io.barnabas.cli.Run;
-import io.barnabas.net.feature.copy.compare.rules.RecordTally;
+import io.barnabas.net.common.compare.rules.RecordTally;
 import java.io.StringWriter;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.net.feature.copy.link.source.SourceSettings;
 import io.barnabas.net.tls.Authority;
-import io.barnabas.net.tls.PemIdentity;
+import io.barnabas.net.common.security.PemIdentity;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.barnabas.cli.Run;
-import io.barnabas.cli.secure.ClientSettings;
+import io.barnabas.cli.shared.ClientSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

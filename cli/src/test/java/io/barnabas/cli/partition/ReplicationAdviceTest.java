@@ -2,8 +2,8 @@ package io.barnabas.cli.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.net.broker.health.rules.Cause;
-import io.barnabas.net.broker.health.rules.PartitionHealth;
+import io.barnabas.net.admin.health.rules.Cause;
+import io.barnabas.net.admin.health.rules.PartitionHealth;
 import io.barnabas.net.common.rules.SurvivorRule;
 import java.util.List;
 import java.util.Map;

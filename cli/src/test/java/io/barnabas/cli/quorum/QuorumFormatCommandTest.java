@@ -8,7 +8,7 @@ import io.barnabas.net.node.data.DataDirectory;
 import io.barnabas.net.node.data.JoinMark;
 import io.barnabas.net.node.settings.NodeConfig;
 import io.barnabas.net.tls.Authority;
-import io.barnabas.net.tls.PemIdentity;
+import io.barnabas.net.common.security.PemIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barnabas.cli.Barnabas;
 import io.barnabas.net.common.record.BytesText;
 import io.barnabas.net.common.text.Controls;
-import io.barnabas.net.feature.find.rules.KeyFormat;
+import io.barnabas.net.admin.message.find.KeyFormat;
 import io.barnabas.seeds.Seeds;
 import java.nio.ByteBuffer;
 import java.util.List;

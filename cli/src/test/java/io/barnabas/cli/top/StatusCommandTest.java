@@ -2,9 +2,9 @@ package io.barnabas.cli.top;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.net.broker.health.rules.Finding;
-import io.barnabas.net.broker.health.rules.Severity;
-import io.barnabas.net.broker.health.rules.Verdict;
+import io.barnabas.net.admin.health.rules.Finding;
+import io.barnabas.net.admin.health.rules.Severity;
+import io.barnabas.net.admin.health.rules.Verdict;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;

@@ -10,7 +10,7 @@ import io.barnabas.chaos.rules.history.LogContent;
 import io.barnabas.chaos.rules.history.Write;
 import io.barnabas.chaos.run.load.Inspections;
 import io.barnabas.chaos.run.load.LogReader;
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -6,7 +6,7 @@ import io.barnabas.chaos.rules.everything.PlanTopic;
 import io.barnabas.chaos.rules.everything.RandomPlan;
 import io.barnabas.chaos.rules.history.Fact;
 import io.barnabas.chaos.rules.history.Write;
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -5,7 +5,7 @@ import io.barnabas.chaos.rules.everything.RandomPlan;
 import io.barnabas.chaos.rules.history.Write;
 import io.barnabas.chaos.run.load.KeyedProducer;
 import io.barnabas.chaos.run.load.LogReader;
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

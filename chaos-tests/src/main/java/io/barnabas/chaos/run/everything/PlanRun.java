@@ -14,7 +14,7 @@ import io.barnabas.chaos.run.ChaosRun;
 import io.barnabas.chaos.run.load.Inspections;
 import io.barnabas.chaos.run.load.Journal;
 import io.barnabas.chaos.run.load.Recorder;
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

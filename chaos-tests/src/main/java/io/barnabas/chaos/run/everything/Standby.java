@@ -5,7 +5,7 @@ import io.barnabas.chaos.cluster.ClusterPair;
 import io.barnabas.chaos.rules.everything.PlanStep;
 import io.barnabas.chaos.rules.history.Excuse;
 import io.barnabas.chaos.rules.history.Write;
-import io.barnabas.cli.secure.ClientSettings;
+import io.barnabas.cli.shared.ClientSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

@@ -6,7 +6,7 @@ import io.barnabas.chaos.cluster.ChaosCluster;
 import io.barnabas.chaos.rules.everything.PlanStep;
 import io.barnabas.chaos.run.Commentary;
 import io.barnabas.cli.local.NodeProcess;
-import io.barnabas.cli.secure.ClientSettings;
+import io.barnabas.cli.shared.ClientSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

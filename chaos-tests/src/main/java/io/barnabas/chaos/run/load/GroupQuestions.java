@@ -1,7 +1,7 @@
 package io.barnabas.chaos.run.load;
 
 import io.barnabas.chaos.rules.history.Call;
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -5,7 +5,7 @@ import io.barnabas.chaos.rules.history.Call;
 import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.admin.message.Nothing;
-import io.barnabas.net.broker.health.rules.Verdict;
+import io.barnabas.net.admin.health.rules.Verdict;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;

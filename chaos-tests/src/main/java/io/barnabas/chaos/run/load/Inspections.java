@@ -6,7 +6,7 @@ import io.barnabas.chaos.rules.check.Findings;
 import io.barnabas.chaos.rules.check.Inspection;
 import io.barnabas.chaos.rules.check.Place;
 import io.barnabas.chaos.rules.history.Fact;
-import io.barnabas.net.feature.verify.rules.Verification;
+import io.barnabas.net.admin.message.Verification;
 import io.barnabas.tasks.InternalErrors;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

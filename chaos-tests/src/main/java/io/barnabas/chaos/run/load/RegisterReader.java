@@ -2,7 +2,7 @@ package io.barnabas.chaos.run.load;
 
 import io.barnabas.chaos.rules.history.Answer;
 import io.barnabas.chaos.rules.history.Call;
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

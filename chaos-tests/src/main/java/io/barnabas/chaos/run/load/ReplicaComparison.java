@@ -7,7 +7,7 @@ import io.barnabas.chaos.rules.check.Inspection;
 import io.barnabas.chaos.rules.check.Place;
 import io.barnabas.chaos.rules.check.ReplicaContent;
 import io.barnabas.chaos.rules.history.Fact;
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -17,7 +17,7 @@ import io.barnabas.chaos.run.load.Inspections;
 import io.barnabas.chaos.run.load.Journal;
 import io.barnabas.chaos.run.load.Recorder;
 import io.barnabas.cli.shared.CommandFailedException;
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

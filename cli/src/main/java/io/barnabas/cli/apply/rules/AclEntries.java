@@ -2,7 +2,7 @@ package io.barnabas.cli.apply.rules;
 
 import io.barnabas.cli.access.Rules;
 import io.barnabas.cli.access.Target;
-import io.barnabas.net.common.security.access.AclBindings;
+import io.barnabas.net.common.security.AclBindings;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

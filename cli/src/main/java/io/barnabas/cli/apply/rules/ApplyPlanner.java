@@ -1,7 +1,7 @@
 package io.barnabas.cli.apply.rules;
 
 import io.barnabas.cli.access.Rules;
-import io.barnabas.net.common.security.access.AclBindings;
+import io.barnabas.net.common.security.AclBindings;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;

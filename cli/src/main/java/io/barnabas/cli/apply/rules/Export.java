@@ -3,7 +3,7 @@ package io.barnabas.cli.apply.rules;
 import io.barnabas.cli.access.Payer;
 import io.barnabas.cli.access.Rules;
 import io.barnabas.cli.apply.rules.ConfigurationFile.Place;
-import io.barnabas.net.common.security.access.AclBindings;
+import io.barnabas.net.common.security.AclBindings;
 import io.barnabas.net.common.text.Words;
 import java.util.ArrayList;
 import java.util.List;

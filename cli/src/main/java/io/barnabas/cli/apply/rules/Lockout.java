@@ -1,6 +1,6 @@
 package io.barnabas.cli.apply.rules;
 
-import io.barnabas.net.common.security.access.AccessQuestion;
+import io.barnabas.net.common.security.AccessQuestion;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

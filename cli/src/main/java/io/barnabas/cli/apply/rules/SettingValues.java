@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.barnabas.cli.access.Limits;
 import io.barnabas.net.common.config.SettingText;
-import io.barnabas.net.feature.copy.compare.rules.Description;
+import io.barnabas.net.common.compare.rules.Description;
 import io.barnabas.net.schema.format.SchemaChanges;
 import java.math.BigDecimal;
 import java.util.List;

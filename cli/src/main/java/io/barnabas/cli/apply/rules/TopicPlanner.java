@@ -1,7 +1,6 @@
 package io.barnabas.cli.apply.rules;
 
 import io.barnabas.cli.apply.rules.Configuration.Layout;
-import io.barnabas.cli.restore.rules.InheritedSettings;
 import io.barnabas.net.common.config.DynamicKeys;
 import io.barnabas.net.common.config.NodeKeys;
 import io.barnabas.net.common.config.ScheduleNames;

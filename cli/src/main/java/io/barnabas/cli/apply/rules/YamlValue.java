@@ -2,7 +2,7 @@ package io.barnabas.cli.apply.rules;
 
 import static java.util.Objects.requireNonNull;
 
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.common.text.Spelling;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -5,8 +5,8 @@ import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.barnabas.net.admin.field.ReportJson;
-import io.barnabas.net.feature.balance.rules.BalanceReport;
-import io.barnabas.net.feature.balance.rules.BalanceRequest;
+import io.barnabas.net.admin.message.balance.BalanceReport;
+import io.barnabas.net.admin.message.balance.BalanceRequest;
 import java.util.List;
 
 /** The format of the balancer's requests. Their JSON is also the body of its HTTP route. */

@@ -1,7 +1,7 @@
 package io.barnabas.net.admin;
 
-import io.barnabas.net.feature.find.rules.FindQuestion;
-import io.barnabas.net.feature.find.rules.Findings;
+import io.barnabas.net.admin.message.find.FindQuestion;
+import io.barnabas.net.admin.message.find.Findings;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package io.barnabas.net.admin;
 
 import io.barnabas.net.admin.field.Tags;
-import io.barnabas.net.feature.share.rules.RedriveBatch;
+import io.barnabas.net.admin.message.share.RedriveBatch;
 import java.nio.ByteBuffer;
 import org.apache.kafka.common.utils.Utils;
 

@@ -3,7 +3,7 @@ package io.barnabas.net.broker;
 import io.barnabas.log.AppendOutcome;
 import io.barnabas.log.AppendRefusal;
 import io.barnabas.log.PartitionReplica;
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.tasks.InternalErrors;
 import java.time.Duration;
 import java.util.Map;

@@ -5,7 +5,7 @@ import io.barnabas.net.admin.AdminApi;
 import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.admin.message.Nothing;
-import io.barnabas.net.broker.health.rules.ClusterCertificates;
+import io.barnabas.net.admin.health.rules.ClusterCertificates;
 import io.barnabas.net.node.data.DataDirectory;
 import io.barnabas.net.node.data.DataDirectoryException;
 import io.barnabas.net.node.settings.NodeConfig;

@@ -15,7 +15,7 @@ import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.PartitionIds;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.broker.health.rules.Finding;
+import io.barnabas.net.admin.health.rules.Finding;
 import io.barnabas.net.broker.health.rules.RecoveryFindings;
 import io.barnabas.net.broker.network.NetworkMonitor;
 import io.barnabas.net.broker.network.rules.NetworkState;

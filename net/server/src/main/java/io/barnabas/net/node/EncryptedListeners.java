@@ -1,6 +1,6 @@
 package io.barnabas.net.node;
 
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.common.config.ListenerKey;
 import io.barnabas.net.common.config.SecurityKeys;
 import io.barnabas.net.common.config.Setting;

@@ -7,7 +7,7 @@ import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.Refusal;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.common.config.DefaultReplicationFactor;
 import io.barnabas.net.common.config.ListedTopic;
 import io.barnabas.net.common.config.NodeKeys;

@@ -8,7 +8,7 @@ import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.Refusal;
 import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.NodeOverrides;
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.tasks.Callbacks;
 import io.barnabas.tasks.Task;
 import io.barnabas.tasks.TaskRunner;

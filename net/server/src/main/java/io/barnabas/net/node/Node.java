@@ -1,6 +1,6 @@
 package io.barnabas.net.node;
 
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.node.data.DataDirectoryException;
 import io.barnabas.net.node.recovery.RecoveryProgress;
 import io.barnabas.net.node.settings.NodeConfig;

@@ -7,7 +7,7 @@ import io.barnabas.metadata.group.GroupCoordinator;
 import io.barnabas.metadata.rules.identity.IdentityRule;
 import io.barnabas.metadata.rules.identity.NodeIdentity;
 import io.barnabas.metadata.rules.image.RecoveryState;
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.broker.connection.KafkaListener;
 import io.barnabas.net.broker.connection.PeerRequests;
 import io.barnabas.net.broker.extension.Feature;

@@ -4,7 +4,7 @@ import io.barnabas.metadata.KnownPeers;
 import io.barnabas.metadata.rules.identity.NodeIdentity;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.net.common.config.Voter;
-import io.barnabas.net.node.data.DurableFile;
+import io.barnabas.net.common.file.DurableFile;
 import io.barnabas.net.node.data.FoundingFile;
 import io.barnabas.net.node.data.PeersFile;
 import io.barnabas.net.node.recovery.StoredIdentity;

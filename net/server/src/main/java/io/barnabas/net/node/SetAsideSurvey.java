@@ -6,7 +6,7 @@ import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.net.admin.report.ReplicaCondition;
 import io.barnabas.net.broker.Peers;
-import io.barnabas.net.broker.health.NodeReports;
+import io.barnabas.net.admin.health.NodeReports;
 import io.barnabas.net.node.rules.ErasureRule.LeaderReport;
 import java.time.Duration;
 import java.util.ArrayList;

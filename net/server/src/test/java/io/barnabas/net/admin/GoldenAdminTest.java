@@ -15,7 +15,7 @@ import io.barnabas.net.admin.report.ReplicaCondition;
 import io.barnabas.net.admin.report.ScheduleCondition;
 import io.barnabas.net.admin.report.SetAsideSummary;
 import io.barnabas.net.admin.report.StorageCondition;
-import io.barnabas.net.broker.health.NodeReports;
+import io.barnabas.net.admin.health.NodeReports;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.ParameterizedType;

@@ -1,6 +1,6 @@
 package io.barnabas.net.raft;
 
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.tasks.InternalErrors;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;

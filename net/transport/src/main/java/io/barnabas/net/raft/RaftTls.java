@@ -1,6 +1,6 @@
 package io.barnabas.net.raft;
 
-import io.barnabas.net.tls.PemIdentity;
+import io.barnabas.net.common.security.PemIdentity;
 import io.barnabas.net.tls.RenewedContext;
 import io.barnabas.net.tls.TrustedCas;
 import io.netty.handler.ssl.ClientAuth;

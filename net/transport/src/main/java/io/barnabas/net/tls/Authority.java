@@ -1,5 +1,6 @@
 package io.barnabas.net.tls;
 
+import io.barnabas.net.common.security.PemIdentity;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.math.BigInteger;

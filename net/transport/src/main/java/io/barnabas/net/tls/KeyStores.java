@@ -1,6 +1,7 @@
 package io.barnabas.net.tls;
 
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.security.PemIdentity;
+import io.barnabas.net.common.text.Causes;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.SslContextBuilder;

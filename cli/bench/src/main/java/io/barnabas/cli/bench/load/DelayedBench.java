@@ -10,7 +10,7 @@ import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.ProgressWait;
 import io.barnabas.net.common.config.ScheduleNames;
 import io.barnabas.net.common.config.TopicConfigs;
-import io.barnabas.net.feature.delay.header.ScheduleHeaders;
+import io.barnabas.net.common.schedule.ScheduleHeaders;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@ package io.barnabas.cli.bench.load;
 
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Failures;
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;

@@ -3,7 +3,7 @@ package io.barnabas.net.broker.api;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.access.ResourceKind;
 import io.barnabas.metadata.rules.access.ResourcePattern;
-import io.barnabas.net.common.security.access.Access;
+import io.barnabas.net.broker.security.access.Access;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.utils.Utils;

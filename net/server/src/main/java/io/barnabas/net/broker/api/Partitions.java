@@ -9,7 +9,7 @@ import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.offsets.OffsetsView;
 import io.barnabas.net.common.kafkaclient.TopicIds;
-import io.barnabas.net.common.security.access.Access;
+import io.barnabas.net.broker.security.access.Access;
 import java.util.Optional;
 import java.util.UUID;
 import org.apache.kafka.common.Uuid;

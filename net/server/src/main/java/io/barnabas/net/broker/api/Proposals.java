@@ -12,7 +12,7 @@ import io.barnabas.metadata.rules.MetadataRules;
 import io.barnabas.metadata.rules.Outcome;
 import io.barnabas.metadata.rules.Refusal;
 import io.barnabas.metadata.rules.image.MetadataImage;
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.KafkaErrors;
 import io.barnabas.tasks.InternalErrors;

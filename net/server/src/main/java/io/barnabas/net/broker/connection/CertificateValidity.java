@@ -1,6 +1,6 @@
 package io.barnabas.net.broker.connection;
 
-import io.barnabas.net.common.security.login.Validity;
+import io.barnabas.net.broker.security.login.Validity;
 import io.netty.handler.ssl.SslHandler;
 import java.security.cert.X509Certificate;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package io.barnabas.net.broker.connection;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.access.ResourceKind;
 import io.barnabas.metadata.rules.group.GroupRequest;
-import io.barnabas.net.common.security.access.Access;
+import io.barnabas.net.broker.security.access.Access;
 import java.util.function.Function;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
 import org.apache.kafka.common.message.ReadShareGroupStateRequestData;

@@ -1,8 +1,8 @@
 package io.barnabas.net.broker.connection;
 
 import io.barnabas.net.Sockets;
-import io.barnabas.net.common.security.login.Login;
-import io.barnabas.net.common.security.quota.ClientQuotas;
+import io.barnabas.net.broker.security.login.Login;
+import io.barnabas.net.broker.security.quota.ClientQuotas;
 import io.barnabas.net.frame.FrameMemory;
 import io.barnabas.net.frame.FrameReader;
 import io.netty.bootstrap.ServerBootstrap;

@@ -1,11 +1,11 @@
 package io.barnabas.net.broker.connection;
 
 import io.barnabas.metadata.rules.access.AccessRules;
-import io.barnabas.net.common.security.access.AccessControl;
-import io.barnabas.net.common.security.login.Login;
-import io.barnabas.net.common.security.login.Mechanisms;
-import io.barnabas.net.common.security.login.Validity;
-import io.barnabas.net.common.security.quota.ClientQuotas;
+import io.barnabas.net.broker.security.access.AccessControl;
+import io.barnabas.net.broker.security.login.Login;
+import io.barnabas.net.broker.security.login.Mechanisms;
+import io.barnabas.net.broker.security.login.Validity;
+import io.barnabas.net.broker.security.quota.ClientQuotas;
 import io.barnabas.net.tls.ListenerTls;
 import io.netty.handler.ssl.SslHandler;
 import java.util.Optional;

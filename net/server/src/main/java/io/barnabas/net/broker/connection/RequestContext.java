@@ -1,8 +1,8 @@
 package io.barnabas.net.broker.connection;
 
-import io.barnabas.net.common.security.access.Access;
-import io.barnabas.net.common.security.login.Login;
-import io.barnabas.net.common.security.quota.MutationQuota;
+import io.barnabas.net.broker.security.access.Access;
+import io.barnabas.net.broker.security.login.Login;
+import io.barnabas.net.broker.security.quota.MutationQuota;
 import io.barnabas.net.frame.HeldMemory;
 import io.netty.channel.EventLoop;
 import java.net.InetSocketAddress;

@@ -1,10 +1,10 @@
 package io.barnabas.net.broker.connection;
 
 import io.barnabas.net.admin.field.Tags;
-import io.barnabas.net.common.security.login.Login;
-import io.barnabas.net.common.security.quota.ClientQuotas;
-import io.barnabas.net.common.security.quota.MutationQuota;
-import io.barnabas.net.common.security.quota.QuotaKey;
+import io.barnabas.net.broker.security.login.Login;
+import io.barnabas.net.broker.security.quota.ClientQuotas;
+import io.barnabas.net.broker.security.quota.MutationQuota;
+import io.barnabas.net.common.security.QuotaKey;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;

@@ -1,6 +1,6 @@
 package io.barnabas.net.broker.events;
 
-import io.barnabas.net.broker.events.rules.Event;
+import io.barnabas.net.admin.message.Event;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

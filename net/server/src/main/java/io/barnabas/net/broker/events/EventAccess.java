@@ -2,8 +2,8 @@ package io.barnabas.net.broker.events;
 
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.access.ResourceKind;
-import io.barnabas.net.broker.events.rules.Event;
-import io.barnabas.net.common.security.access.Access;
+import io.barnabas.net.admin.message.Event;
+import io.barnabas.net.broker.security.access.Access;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 

@@ -1,6 +1,6 @@
 package io.barnabas.net.broker.events;
 
-import io.barnabas.net.broker.events.rules.Event;
+import io.barnabas.net.admin.message.Event;
 import io.barnabas.net.broker.events.rules.Timeline;
 import io.barnabas.net.broker.gossip.rules.SharedEntries;
 import java.util.HexFormat;

@@ -2,7 +2,7 @@ package io.barnabas.net.broker.gossip;
 
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.net.admin.AdminException;
-import io.barnabas.net.broker.gossip.rules.Shared;
+import io.barnabas.net.admin.message.Shared;
 import io.barnabas.net.broker.gossip.rules.SharedEntries;
 import io.barnabas.net.broker.gossip.rules.SharedEntries.Changes;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.barnabas.net.broker.health;
 
-import io.barnabas.net.broker.health.rules.Finding;
-import io.barnabas.net.broker.health.rules.Observation;
+import io.barnabas.net.admin.health.rules.Finding;
+import io.barnabas.net.admin.health.rules.Observation;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 

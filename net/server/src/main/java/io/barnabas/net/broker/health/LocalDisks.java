@@ -3,7 +3,7 @@ package io.barnabas.net.broker.health;
 import io.barnabas.log.directory.LogDirectoryStatus;
 import io.barnabas.log.replication.PartitionHost;
 import io.barnabas.log.rules.SpaceStage;
-import io.barnabas.net.broker.health.rules.Disk;
+import io.barnabas.net.admin.health.rules.Disk;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;

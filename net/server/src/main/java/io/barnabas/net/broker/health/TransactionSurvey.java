@@ -1,8 +1,10 @@
 package io.barnabas.net.broker.health;
 
 import io.barnabas.metadata.rules.image.Coordinator;
-import io.barnabas.net.broker.health.rules.IdleTransaction;
-import io.barnabas.net.broker.health.rules.NodeReport;
+import io.barnabas.net.admin.health.NodeReports;
+import io.barnabas.net.admin.health.Survey;
+import io.barnabas.net.admin.health.rules.IdleTransaction;
+import io.barnabas.net.admin.health.rules.NodeReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

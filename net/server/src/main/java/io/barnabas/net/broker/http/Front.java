@@ -1,6 +1,6 @@
 package io.barnabas.net.broker.http;
 
-import io.barnabas.net.common.security.login.Login;
+import io.barnabas.net.broker.security.login.Login;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -2,9 +2,9 @@ package io.barnabas.net.broker.http;
 
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.access.ResourceKind;
-import io.barnabas.net.common.security.access.Access;
-import io.barnabas.net.common.security.login.Login;
-import io.barnabas.net.common.security.login.Validity;
+import io.barnabas.net.broker.security.access.Access;
+import io.barnabas.net.broker.security.login.Login;
+import io.barnabas.net.broker.security.login.Validity;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;

@@ -1,17 +1,17 @@
 package io.barnabas.net.broker.http;
 
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.broker.Broker;
-import io.barnabas.net.broker.http.rules.Session;
+import io.barnabas.net.admin.message.Session;
 import io.barnabas.net.common.config.SaslNames;
-import io.barnabas.net.common.security.login.HttpSignIn;
-import io.barnabas.net.common.security.login.Identity;
-import io.barnabas.net.common.security.login.Login;
-import io.barnabas.net.common.security.login.LoginAudit;
-import io.barnabas.net.common.security.login.LoginFailedException;
-import io.barnabas.net.common.security.login.Mechanisms;
-import io.barnabas.net.common.security.login.Tokens;
-import io.barnabas.net.common.security.login.Validity;
+import io.barnabas.net.broker.security.login.HttpSignIn;
+import io.barnabas.net.broker.security.login.Identity;
+import io.barnabas.net.broker.security.login.Login;
+import io.barnabas.net.broker.security.login.LoginAudit;
+import io.barnabas.net.broker.security.login.LoginFailedException;
+import io.barnabas.net.broker.security.login.Mechanisms;
+import io.barnabas.net.broker.security.login.Tokens;
+import io.barnabas.net.broker.security.login.Validity;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.net.InetSocketAddress;

@@ -2,7 +2,7 @@ package io.barnabas.net.broker.http;
 
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.net.broker.metrics.NodeMetrics;
-import io.barnabas.net.common.security.access.AccessControl;
+import io.barnabas.net.broker.security.access.AccessControl;
 import io.prometheus.metrics.expositionformats.ExpositionFormatWriter;
 import io.prometheus.metrics.expositionformats.ExpositionFormats;
 import io.prometheus.metrics.instrumentation.jvm.JvmMetrics;

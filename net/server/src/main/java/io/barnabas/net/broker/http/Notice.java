@@ -1,7 +1,7 @@
 package io.barnabas.net.broker.http;
 
-import io.barnabas.net.common.security.login.Identity;
-import io.barnabas.net.common.security.login.Login;
+import io.barnabas.net.broker.security.login.Identity;
+import io.barnabas.net.broker.security.login.Login;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.net.InetSocketAddress;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package io.barnabas.net.broker.http;
 import com.google.protobuf.ByteString;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.net.broker.Broker;
-import io.barnabas.net.common.security.login.Identity;
+import io.barnabas.net.broker.security.login.Identity;
 import io.barnabas.net.proto.PageAnswer;
 import io.barnabas.net.proto.PageQuestion;
 import io.netty.handler.codec.http.EmptyHttpHeaders;

@@ -1,7 +1,7 @@
 package io.barnabas.net.broker.http;
 
 import io.barnabas.metadata.rules.image.NodeInfo;
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.admin.AdminApi;
 import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.broker.Broker;

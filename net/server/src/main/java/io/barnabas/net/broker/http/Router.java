@@ -1,12 +1,12 @@
 package io.barnabas.net.broker.http;
 
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.health.HealthCheck;
 import io.barnabas.net.broker.metrics.NodeMetrics;
-import io.barnabas.net.common.security.access.AccessControl;
-import io.barnabas.net.common.security.login.Identity;
-import io.barnabas.net.common.security.login.Login;
+import io.barnabas.net.broker.security.access.AccessControl;
+import io.barnabas.net.broker.security.login.Identity;
+import io.barnabas.net.broker.security.login.Login;
 import io.barnabas.net.proto.PageAnswer;
 import io.barnabas.net.proto.PageQuestion;
 import io.barnabas.net.tls.ListenerTls;

@@ -1,7 +1,7 @@
 package io.barnabas.net.broker.http;
 
-import io.barnabas.net.common.security.quota.ClientQuotas;
-import io.barnabas.net.common.security.quota.QuotaKey;
+import io.barnabas.net.broker.security.quota.ClientQuotas;
+import io.barnabas.net.common.security.QuotaKey;
 import io.netty.handler.codec.http.HttpMethod;
 import java.io.FilterOutputStream;
 import java.io.IOException;

@@ -2,9 +2,9 @@ package io.barnabas.net.broker.http;
 
 import io.barnabas.net.admin.field.ReportJson;
 import io.barnabas.net.broker.health.HealthCheck;
-import io.barnabas.net.broker.health.rules.Severity;
-import io.barnabas.net.common.security.access.Access;
-import io.barnabas.net.common.security.access.AccessControl;
+import io.barnabas.net.admin.health.rules.Severity;
+import io.barnabas.net.broker.security.access.Access;
+import io.barnabas.net.broker.security.access.AccessControl;
 
 /** Serves the health verdict of the whole cluster: all of it as JSON to users, and its status alone to monitors. */
 final class VerdictPage implements Page {

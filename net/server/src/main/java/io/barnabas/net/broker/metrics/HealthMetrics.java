@@ -2,10 +2,10 @@ package io.barnabas.net.broker.metrics;
 
 import io.barnabas.net.admin.field.ReportJson;
 import io.barnabas.net.broker.health.HealthCheck;
-import io.barnabas.net.broker.health.rules.Finding;
-import io.barnabas.net.broker.health.rules.Severity;
-import io.barnabas.net.broker.health.rules.Verdict;
-import io.barnabas.net.common.security.access.Access;
+import io.barnabas.net.admin.health.rules.Finding;
+import io.barnabas.net.admin.health.rules.Severity;
+import io.barnabas.net.admin.health.rules.Verdict;
+import io.barnabas.net.broker.security.access.Access;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import java.util.List;
 import java.util.Optional;

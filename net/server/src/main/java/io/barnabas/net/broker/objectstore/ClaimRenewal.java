@@ -8,7 +8,7 @@ import io.barnabas.net.broker.objectstore.rules.OwnerRecord;
 import io.barnabas.net.broker.objectstore.rules.OwnershipJson;
 import io.barnabas.net.broker.objectstore.rules.StorageClaim;
 import io.barnabas.net.broker.objectstore.rules.StorageClaim.Standing;
-import io.barnabas.net.broker.objectstore.rules.OwnershipMessages.State;
+import io.barnabas.net.admin.message.OwnershipMessages.State;
 import io.barnabas.net.common.config.DynamicKeys;
 import java.io.IOException;
 import java.time.Duration;

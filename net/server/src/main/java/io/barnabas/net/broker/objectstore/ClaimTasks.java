@@ -1,6 +1,6 @@
 package io.barnabas.net.broker.objectstore;
 
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.tasks.Task;
 import java.io.IOException;
 import java.time.Duration;

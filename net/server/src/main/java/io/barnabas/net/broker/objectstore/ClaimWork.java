@@ -10,7 +10,7 @@ import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.broker.objectstore.rules.OwnerObjection;
 import io.barnabas.net.broker.objectstore.rules.OwnerRecord;
 import io.barnabas.net.broker.objectstore.rules.StorageClaim;
-import io.barnabas.net.broker.objectstore.rules.OwnershipMessages.State;
+import io.barnabas.net.admin.message.OwnershipMessages.State;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;

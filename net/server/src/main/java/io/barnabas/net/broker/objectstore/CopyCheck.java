@@ -6,7 +6,7 @@ import io.barnabas.log.tier.rules.RemoteSegment;
 import io.barnabas.log.tier.rules.SegmentName;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import io.barnabas.log.store.ObjectStore;
 import io.barnabas.log.store.ObjectStore.Content;
 import io.barnabas.log.store.ObjectStore.Listed;
 import io.barnabas.log.store.ObjectStore.Versioned;
-import io.barnabas.net.broker.objectstore.rules.OwnershipMessages;
+import io.barnabas.net.admin.message.OwnershipMessages;
 import io.barnabas.net.broker.objectstore.rules.StorageClaim;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -9,7 +9,7 @@ import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.RecoveryState;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.broker.objectstore.rules.StorageClaim;
 import io.barnabas.net.broker.offsets.OffsetLimits;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.barnabas.net.broker.objectstore;
 
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;

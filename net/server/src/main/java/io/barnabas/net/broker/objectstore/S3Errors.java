@@ -1,7 +1,7 @@
 package io.barnabas.net.broker.objectstore;
 
 import io.barnabas.log.store.ArchivedObjectException;
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.common.text.Words;
 import io.barnabas.tasks.ExpectedFailure;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import io.barnabas.log.PartitionReplica.Registration;
 import io.barnabas.metadata.GroupLog;
 import io.barnabas.metadata.GroupLog.Entry;
 import io.barnabas.metadata.rules.image.OffsetsTopic;
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.tasks.InternalErrors;
 import io.barnabas.tasks.NotAvailableException;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package io.barnabas.net.broker.recordio;
 
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.admin.report.RemoteCondition;
 import io.barnabas.net.admin.report.ReplicaCondition;
 import io.barnabas.net.broker.Broker;

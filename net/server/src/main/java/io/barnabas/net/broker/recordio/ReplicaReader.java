@@ -3,7 +3,7 @@ package io.barnabas.net.broker.recordio;
 import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.PartitionReplica.OffsetQuery;
 import io.barnabas.log.ReadOutcome;
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletionException;

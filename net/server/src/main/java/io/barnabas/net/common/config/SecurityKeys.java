@@ -8,7 +8,7 @@ import static io.barnabas.net.common.config.ValueType.password;
 import static io.barnabas.net.common.config.ValueType.text;
 import static io.barnabas.net.common.config.ValueType.word;
 
-import io.barnabas.net.common.security.login.Kerberos;
+import io.barnabas.net.broker.security.login.Kerberos;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,7 @@ package io.barnabas.net.feature.backup;
 import io.barnabas.log.store.ObjectStore;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.RecoveryState;
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.broker.objectstore.ClusterStorage;
 import io.barnabas.net.feature.backup.rules.BackupDifferences;
 import io.barnabas.net.feature.backup.rules.BackupEntry;

@@ -16,7 +16,7 @@ import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.PartitionEnds;
 import io.barnabas.net.broker.objectstore.StorageLayout;
-import io.barnabas.net.common.security.access.AclBindings;
+import io.barnabas.net.common.security.AclBindings;
 import io.barnabas.net.feature.backup.rules.BackupEntry;
 import io.barnabas.net.feature.backup.rules.BackupFormat;
 import io.barnabas.net.feature.backup.rules.BackupName;

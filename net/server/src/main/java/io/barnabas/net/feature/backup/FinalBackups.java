@@ -4,7 +4,7 @@ import io.barnabas.log.store.ObjectStore;
 import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.objectstore.ClusterStorage;
 import io.barnabas.net.broker.objectstore.StorageLayout;

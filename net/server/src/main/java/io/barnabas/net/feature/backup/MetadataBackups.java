@@ -6,7 +6,7 @@ import io.barnabas.metadata.QuorumStatus;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeOverrides;
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.objectstore.BackupStatus;
 import io.barnabas.net.broker.objectstore.ClusterStorage;

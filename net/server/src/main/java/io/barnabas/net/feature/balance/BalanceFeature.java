@@ -6,7 +6,7 @@ import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.admin.AdminDispatcher;
 import io.barnabas.net.broker.extension.Extensions;
 import io.barnabas.net.broker.extension.Feature;
-import io.barnabas.net.feature.balance.rules.BalanceRequest;
+import io.barnabas.net.admin.message.balance.BalanceRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -12,7 +12,7 @@ import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.message.Nothing;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.common.config.NodeKeys;
-import io.barnabas.net.feature.balance.rules.NodeLoad;
+import io.barnabas.net.admin.message.balance.NodeLoad;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

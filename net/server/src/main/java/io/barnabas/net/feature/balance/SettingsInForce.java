@@ -4,8 +4,8 @@ import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.common.config.BalanceKeys;
 import io.barnabas.net.common.config.NodeKeys;
-import io.barnabas.net.feature.balance.rules.BalanceSettings;
-import io.barnabas.net.feature.balance.rules.BalanceSettings.Mode;
+import io.barnabas.net.admin.message.balance.BalanceSettings;
+import io.barnabas.net.admin.message.balance.BalanceSettings.Mode;
 import java.util.Locale;
 import java.util.Map;
 

@@ -2,7 +2,7 @@ package io.barnabas.net.feature.balance;
 
 import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.rules.CommandResult;
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.feature.balance.rules.BalanceInput;
 import io.barnabas.net.feature.balance.rules.VoterRule;
 import io.barnabas.tasks.NotAvailableException;

@@ -11,7 +11,7 @@ import io.barnabas.net.broker.http.Reply;
 import io.barnabas.net.common.config.ListenerProtocols;
 import io.barnabas.net.common.config.SaslNames;
 import io.barnabas.net.common.config.SecurityKeys;
-import io.barnabas.net.common.security.login.Mechanisms;
+import io.barnabas.net.broker.security.login.Mechanisms;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.barnabas.net.feature.console;
 
 import io.barnabas.net.broker.http.UserQuotas;
-import io.barnabas.net.common.security.access.AccessControl;
-import io.barnabas.net.common.security.quota.ClientQuotas;
+import io.barnabas.net.broker.security.access.AccessControl;
+import io.barnabas.net.broker.security.quota.ClientQuotas;
 import io.barnabas.net.feature.schema.SchemaRegistry;
 import java.util.concurrent.Semaphore;
 

@@ -13,7 +13,7 @@ import io.barnabas.net.broker.http.Reply;
 import io.barnabas.net.common.config.Setting;
 import io.barnabas.net.common.config.TopicConfigs;
 import io.barnabas.net.common.config.rules.SettingLosses;
-import io.barnabas.net.common.security.access.AccessControl;
+import io.barnabas.net.broker.security.access.AccessControl;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.barnabas.net.feature.console;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.broker.http.Page;
 import io.barnabas.net.broker.http.PageRequest;
 import io.barnabas.net.broker.http.RefusedException;

@@ -5,7 +5,7 @@ import io.barnabas.net.admin.report.ScheduleCondition;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.extension.Extensions;
 import io.barnabas.net.broker.extension.Feature;
-import io.barnabas.net.common.security.access.AccessControl;
+import io.barnabas.net.broker.security.access.AccessControl;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

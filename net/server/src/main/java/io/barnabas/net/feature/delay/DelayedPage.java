@@ -15,7 +15,7 @@ import io.barnabas.net.broker.http.PageRequest;
 import io.barnabas.net.broker.http.Questions;
 import io.barnabas.net.broker.http.RefusedException;
 import io.barnabas.net.broker.http.Reply;
-import io.barnabas.net.common.security.access.AccessControl;
+import io.barnabas.net.broker.security.access.AccessControl;
 import java.io.IOException;
 import java.util.Optional;
 

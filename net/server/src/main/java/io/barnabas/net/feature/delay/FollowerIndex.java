@@ -3,7 +3,7 @@ package io.barnabas.net.feature.delay;
 import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.rules.BatchHeader;
 import io.barnabas.metadata.rules.image.MetadataImage;
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.objectstore.StorageLayout;
 import io.barnabas.tasks.InternalErrors;

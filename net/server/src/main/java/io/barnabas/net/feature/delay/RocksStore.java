@@ -1,6 +1,6 @@
 package io.barnabas.net.feature.delay;
 
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.feature.delay.rules.SortedStore;
 import io.barnabas.tasks.DatabaseOptions;
 import java.io.IOException;

@@ -2,9 +2,9 @@ package io.barnabas.net.feature.delay;
 
 import io.barnabas.metadata.rules.image.ScheduleTopics;
 import io.barnabas.net.admin.report.ScheduleCondition;
-import io.barnabas.net.broker.health.rules.Finding;
-import io.barnabas.net.broker.health.rules.NodeReport;
-import io.barnabas.net.broker.health.rules.Severity;
+import io.barnabas.net.admin.health.rules.Finding;
+import io.barnabas.net.admin.health.rules.NodeReport;
+import io.barnabas.net.admin.health.rules.Severity;
 import io.barnabas.net.common.text.Words;
 import java.util.ArrayList;
 import java.util.List;

@@ -9,7 +9,7 @@ import io.barnabas.log.TrimOutcome;
 import io.barnabas.metadata.ProducerIds;
 import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.admin.report.ScheduleCondition;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.common.config.TopicConfigs;

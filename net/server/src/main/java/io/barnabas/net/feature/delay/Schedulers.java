@@ -5,7 +5,7 @@ import io.barnabas.metadata.ProducerIds;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.ScheduleTopics;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.admin.report.ScheduleCondition;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.feature.delay.rules.Listing;

@@ -3,7 +3,7 @@ package io.barnabas.net.feature.delay;
 import io.barnabas.log.MemoryShare;
 import io.barnabas.log.rules.BatchHeader;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.recordio.MemoryLease;
 import io.barnabas.net.broker.recordio.PartitionReader;

@@ -3,7 +3,7 @@ package io.barnabas.net.feature.delay;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.image.ScheduleTopics;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.admin.message.ScheduleMessages;
 import io.barnabas.net.admin.message.ScheduleMessages.Position;

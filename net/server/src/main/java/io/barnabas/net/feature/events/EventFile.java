@@ -1,7 +1,7 @@
 package io.barnabas.net.feature.events;
 
 import io.barnabas.net.admin.field.ReportJson;
-import io.barnabas.net.broker.events.rules.Event;
+import io.barnabas.net.admin.message.Event;
 import io.barnabas.net.broker.gossip.rules.SharedEntries;
 import io.barnabas.net.broker.gossip.rules.SharedEntries.Changes;
 import io.barnabas.net.common.text.Words;

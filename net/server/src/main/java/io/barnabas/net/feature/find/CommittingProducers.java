@@ -1,6 +1,6 @@
 package io.barnabas.net.feature.find;
 
-import io.barnabas.net.feature.find.rules.Findings.Reason;
+import io.barnabas.net.admin.message.find.Findings.Reason;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;

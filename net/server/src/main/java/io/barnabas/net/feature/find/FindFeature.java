@@ -4,8 +4,8 @@ import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.extension.Extensions;
 import io.barnabas.net.broker.extension.Feature;
-import io.barnabas.net.common.security.access.AccessControl;
-import io.barnabas.net.common.security.quota.ClientQuotas;
+import io.barnabas.net.broker.security.access.AccessControl;
+import io.barnabas.net.broker.security.quota.ClientQuotas;
 import io.barnabas.net.feature.schema.SchemaRegistry;
 
 /** The search for records by key or header. */

@@ -1,7 +1,7 @@
 package io.barnabas.net.feature.find;
 
 import io.barnabas.log.rules.BatchHeader;
-import io.barnabas.net.feature.find.rules.Match;
+import io.barnabas.net.admin.message.find.Match;
 import java.util.HashMap;
 import java.util.Map;
 

@@ -1,7 +1,7 @@
 package io.barnabas.net.feature.find;
 
-import io.barnabas.net.feature.find.rules.Findings.Problem;
-import io.barnabas.net.feature.find.rules.Findings.Reason;
+import io.barnabas.net.admin.message.find.Findings.Problem;
+import io.barnabas.net.admin.message.find.Findings.Reason;
 
 /** Thrown when the search in a partition cannot continue. */
 final class SearchStoppedException extends Exception {

@@ -1,6 +1,6 @@
 package io.barnabas.net.feature.schema;
 
-import io.barnabas.net.common.security.access.Access;
+import io.barnabas.net.broker.security.access.Access;
 import io.barnabas.net.schema.format.DecodedRecord;
 import io.barnabas.net.schema.format.RecordDecoder;
 import io.barnabas.net.schema.format.SchemaId;

@@ -2,7 +2,7 @@ package io.barnabas.net.feature.schema;
 
 import com.google.protobuf.UnsafeByteOperations;
 import io.barnabas.metadata.rules.image.NodeInfo;
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.http.OtherNodes;
 import io.barnabas.net.broker.http.Page;
@@ -10,7 +10,7 @@ import io.barnabas.net.broker.http.PageRequest;
 import io.barnabas.net.broker.http.RefusedException;
 import io.barnabas.net.broker.http.RegistryRoute;
 import io.barnabas.net.broker.http.Reply;
-import io.barnabas.net.common.security.access.AccessControl;
+import io.barnabas.net.broker.security.access.AccessControl;
 import io.barnabas.net.proto.PageAnswer;
 import io.barnabas.net.schema.rules.RegistryApi;
 import io.barnabas.net.schema.rules.RegistryError;

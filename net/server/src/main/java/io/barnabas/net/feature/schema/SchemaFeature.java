@@ -4,7 +4,7 @@ import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.extension.Extensions;
 import io.barnabas.net.broker.extension.Feature;
 import io.barnabas.net.broker.http.RegistryRoute;
-import io.barnabas.net.common.security.access.AccessControl;
+import io.barnabas.net.broker.security.access.AccessControl;
 
 /** The HTTP routes of the schema registry. */
 public record SchemaFeature(Broker broker, SchemaRegistry schemas, AccessControl control) implements Feature {

@@ -5,7 +5,7 @@ import io.barnabas.log.AppendRefusal;
 import io.barnabas.log.RecordValidator;
 import io.barnabas.log.rules.BatchCheck;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.common.config.Setting;
 import io.barnabas.net.common.config.TopicConfigs;
 import io.barnabas.net.schema.format.SchemaId;

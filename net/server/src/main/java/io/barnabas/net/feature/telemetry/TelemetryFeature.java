@@ -5,7 +5,7 @@ import io.barnabas.net.broker.connection.Api;
 import io.barnabas.net.broker.connection.Gate;
 import io.barnabas.net.broker.extension.Extensions;
 import io.barnabas.net.broker.extension.Feature;
-import io.barnabas.net.common.security.access.AccessControl;
+import io.barnabas.net.broker.security.access.AccessControl;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /** The metrics that clients report about themselves (KIP-714). */

@@ -1,8 +1,8 @@
 package io.barnabas.net.feature.tier;
 
 import io.barnabas.metadata.rules.image.MetadataImage;
-import io.barnabas.net.broker.health.rules.Finding;
-import io.barnabas.net.broker.health.rules.Severity;
+import io.barnabas.net.admin.health.rules.Finding;
+import io.barnabas.net.admin.health.rules.Severity;
 import io.barnabas.net.broker.objectstore.StorageLayout;
 import io.barnabas.net.broker.objectstore.rules.StorageClaim;
 import java.util.List;

@@ -7,7 +7,7 @@ import io.barnabas.net.broker.extension.Extensions;
 import io.barnabas.net.broker.extension.Feature;
 import io.barnabas.net.broker.objectstore.ClusterStorage;
 import io.barnabas.net.broker.objectstore.OwnershipOrders;
-import io.barnabas.net.common.security.access.AccessControl;
+import io.barnabas.net.broker.security.access.AccessControl;
 
 /**
  * The reports on tiered storage, and the requests about its ownership.

@@ -8,7 +8,7 @@ import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.common.rules.DifferingReplicas;
 import io.barnabas.net.feature.verify.rules.LastComparison;
-import io.barnabas.net.feature.verify.rules.Verification;
+import io.barnabas.net.admin.message.Verification;
 import io.barnabas.tasks.Task;
 import java.io.IOException;
 import java.time.Duration;

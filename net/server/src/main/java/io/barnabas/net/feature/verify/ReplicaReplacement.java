@@ -5,11 +5,11 @@ import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.PartitionMembers;
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.common.rules.DifferingReplicas;
-import io.barnabas.net.feature.verify.rules.VerifyMessages;
+import io.barnabas.net.admin.message.VerifyMessages;
 import java.util.UUID;
 
 /**

@@ -2,8 +2,8 @@ package io.barnabas.net.feature.verify;
 
 import io.barnabas.log.ThreadPools;
 import io.barnabas.net.admin.AdminException;
-import io.barnabas.net.feature.verify.rules.Verification;
-import io.barnabas.net.feature.verify.rules.VerifyMessages;
+import io.barnabas.net.admin.message.Verification;
+import io.barnabas.net.admin.message.VerifyMessages;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;

@@ -6,6 +6,7 @@ import io.barnabas.metadata.rules.identity.IdentityFile;
 import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.FeatureLevels.Feature;
 import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.net.common.file.DurableFile;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.UncheckedIOException;

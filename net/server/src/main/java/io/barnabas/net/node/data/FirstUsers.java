@@ -6,6 +6,7 @@ import io.barnabas.metadata.rules.access.AccessRule;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.access.ResourceKind;
 import io.barnabas.metadata.rules.access.ResourcePattern;
+import io.barnabas.net.common.file.DurableFile;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringWriter;

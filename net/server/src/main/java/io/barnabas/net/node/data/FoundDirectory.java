@@ -6,7 +6,7 @@ import io.barnabas.metadata.rules.identity.DirectoryIdentity.Missing;
 import io.barnabas.metadata.rules.identity.DirectoryIdentity.Unreadable;
 import io.barnabas.metadata.rules.identity.IdentityRule;
 import io.barnabas.metadata.rules.identity.IdentityRule.Use;
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.node.settings.NodeConfig;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,5 +1,6 @@
 package io.barnabas.net.node.data;
 
+import io.barnabas.net.common.file.DurableFile;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringWriter;

@@ -1,6 +1,7 @@
 package io.barnabas.net.node.data;
 
 import io.barnabas.metadata.rules.identity.IdentityFile;
+import io.barnabas.net.common.file.DurableFile;
 import io.barnabas.net.raft.AddressBook;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -8,7 +8,7 @@ import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.RecoveryState;
 import io.barnabas.metadata.rules.image.ReplicaName;
 import io.barnabas.metadata.rules.image.TopicNames;
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.PartitionEnds;
 import io.barnabas.net.broker.offsets.OffsetLimits;

@@ -3,7 +3,7 @@ package io.barnabas.net.node.recovery;
 import io.barnabas.metadata.rules.identity.IdentityFile;
 import io.barnabas.metadata.rules.identity.RecoveryEpoch;
 import io.barnabas.net.node.data.DataDirectories;
-import io.barnabas.net.node.data.DurableFile;
+import io.barnabas.net.common.file.DurableFile;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;

@@ -6,7 +6,7 @@ import io.barnabas.metadata.rules.image.ConfigResource;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeOverrides;
 import io.barnabas.metadata.rules.image.RecoveryState;
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.node.recovery.rules.Loss;
 import io.barnabas.tasks.NotAvailableException;

@@ -3,11 +3,11 @@ package io.barnabas.net.broker.connection;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.net.broker.events.EventLog;
-import io.barnabas.net.broker.events.rules.Event;
-import io.barnabas.net.common.security.access.Access;
-import io.barnabas.net.common.security.login.Login;
-import io.barnabas.net.common.security.quota.ClientQuotas;
-import io.barnabas.net.common.security.quota.MutationQuota;
+import io.barnabas.net.admin.message.Event;
+import io.barnabas.net.broker.security.access.Access;
+import io.barnabas.net.broker.security.login.Login;
+import io.barnabas.net.broker.security.quota.ClientQuotas;
+import io.barnabas.net.broker.security.quota.MutationQuota;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.broker.connection.testing.Requests;
 import io.barnabas.net.broker.connection.testing.ServedBrokerTest;
-import io.barnabas.net.node.KafkaApis;
+import io.barnabas.net.broker.extension.KafkaApis;
 import java.io.IOException;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;

@@ -11,7 +11,7 @@ import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.net.PeerRpc;
 import io.barnabas.net.broker.Peers;
 import io.barnabas.net.broker.connection.testing.FakeBroker;
-import io.barnabas.net.common.security.login.Identity;
+import io.barnabas.net.broker.security.login.Identity;
 import io.barnabas.net.proto.PageQuestion;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;

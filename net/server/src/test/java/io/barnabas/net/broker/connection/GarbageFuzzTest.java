@@ -8,7 +8,7 @@ import io.barnabas.net.broker.connection.testing.FakeReplica;
 import io.barnabas.net.broker.connection.testing.KafkaSocket;
 import io.barnabas.net.broker.connection.testing.Requests;
 import io.barnabas.net.broker.connection.testing.ServedBrokerTest;
-import io.barnabas.net.node.KafkaApis;
+import io.barnabas.net.broker.extension.KafkaApis;
 import io.barnabas.seeds.Seeds;
 import java.io.IOException;
 import java.net.SocketException;

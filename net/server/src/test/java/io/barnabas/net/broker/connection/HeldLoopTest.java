@@ -8,7 +8,7 @@ import io.barnabas.net.broker.connection.testing.FakeBroker;
 import io.barnabas.net.broker.connection.testing.KafkaSocket;
 import io.barnabas.net.broker.connection.testing.Requests;
 import io.barnabas.net.frame.FrameMemory;
-import io.barnabas.net.node.KafkaApis;
+import io.barnabas.net.broker.extension.KafkaApis;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;

@@ -8,7 +8,7 @@ import io.barnabas.net.broker.connection.testing.KafkaSocket;
 import io.barnabas.net.broker.connection.testing.Requests;
 import io.barnabas.net.frame.ArrivedFrame;
 import io.barnabas.net.frame.HeldMemory;
-import io.barnabas.net.node.KafkaApis;
+import io.barnabas.net.broker.extension.KafkaApis;
 import io.barnabas.net.testing.Cost;
 import java.io.IOException;
 import java.nio.file.Files;

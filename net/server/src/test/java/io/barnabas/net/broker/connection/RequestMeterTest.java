@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.barnabas.net.broker.connection.testing.FakeBroker;
-import io.barnabas.net.node.KafkaApis;
+import io.barnabas.net.broker.extension.KafkaApis;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;

@@ -7,7 +7,7 @@ import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.broker.connection.testing.FakeBroker;
 import io.barnabas.net.broker.connection.testing.Requests;
 import io.barnabas.net.frame.HeldMemory;
-import io.barnabas.net.node.KafkaApis;
+import io.barnabas.net.broker.extension.KafkaApis;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.barnabas.net.broker.events;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.net.broker.events.rules.Event;
+import io.barnabas.net.admin.message.Event;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;

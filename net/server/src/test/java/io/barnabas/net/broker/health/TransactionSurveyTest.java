@@ -3,8 +3,9 @@ package io.barnabas.net.broker.health;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.metadata.rules.image.Coordinator;
-import io.barnabas.net.broker.health.rules.IdleTransaction;
-import io.barnabas.net.broker.health.rules.NodeReport;
+import io.barnabas.net.admin.health.NodeReports;
+import io.barnabas.net.admin.health.rules.IdleTransaction;
+import io.barnabas.net.admin.health.rules.NodeReport;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -2,8 +2,8 @@ package io.barnabas.net.broker.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.net.common.security.login.Identity;
-import io.barnabas.net.common.security.login.Login;
+import io.barnabas.net.broker.security.login.Identity;
+import io.barnabas.net.broker.security.login.Login;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.metadata.rules.access.QuotaEntity;
 import io.barnabas.metadata.rules.access.Quotas;
-import io.barnabas.net.common.security.login.Identity;
-import io.barnabas.net.common.security.quota.ClientQuotas;
-import io.barnabas.net.common.security.quota.QuotaKey;
+import io.barnabas.net.broker.security.login.Identity;
+import io.barnabas.net.broker.security.quota.ClientQuotas;
+import io.barnabas.net.common.security.QuotaKey;
 import io.netty.handler.codec.http.EmptyHttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import java.io.ByteArrayOutputStream;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.access.AccessRules;
 import io.barnabas.net.broker.connection.testing.FakeBroker;
-import io.barnabas.net.common.security.access.AccessControl;
+import io.barnabas.net.broker.security.access.AccessControl;
 import java.nio.file.Path;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;

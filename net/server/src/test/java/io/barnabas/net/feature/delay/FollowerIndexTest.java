@@ -10,7 +10,7 @@ import io.barnabas.log.PartitionReplica;
 import io.barnabas.metadata.ProducerIds;
 import io.barnabas.net.broker.connection.testing.FakeBroker;
 import io.barnabas.net.broker.connection.testing.FakeReplica;
-import io.barnabas.net.feature.delay.header.ScheduleHeaders;
+import io.barnabas.net.common.schedule.ScheduleHeaders;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.barnabas.net.feature.events;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.net.broker.events.rules.Event;
+import io.barnabas.net.admin.message.Event;
 import io.barnabas.net.broker.gossip.rules.SharedEntries;
 import java.io.IOException;
 import java.nio.file.Files;

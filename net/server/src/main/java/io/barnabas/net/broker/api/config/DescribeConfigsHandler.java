@@ -15,7 +15,7 @@ import io.barnabas.net.common.config.NodeKeys;
 import io.barnabas.net.common.config.NodeSettings;
 import io.barnabas.net.common.config.Setting;
 import io.barnabas.net.common.config.TopicConfigs;
-import io.barnabas.net.common.security.access.Access;
+import io.barnabas.net.broker.security.access.Access;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;

@@ -6,7 +6,7 @@ import io.barnabas.metadata.rules.group.GroupResponse.TopicPartition;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.common.kafkaclient.TopicIds;
-import io.barnabas.net.common.security.access.Access;
+import io.barnabas.net.broker.security.access.Access;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -5,7 +5,7 @@ import io.barnabas.metadata.rules.group.GroupSummary;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
-import io.barnabas.net.common.security.access.Access;
+import io.barnabas.net.broker.security.access.Access;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;

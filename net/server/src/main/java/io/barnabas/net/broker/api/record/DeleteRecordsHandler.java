@@ -19,7 +19,7 @@ import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
 import io.barnabas.net.common.config.Follows;
 import io.barnabas.net.common.config.TopicConfigs;
-import io.barnabas.net.common.security.access.Access;
+import io.barnabas.net.broker.security.access.Access;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

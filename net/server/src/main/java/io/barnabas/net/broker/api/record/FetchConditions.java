@@ -2,7 +2,7 @@ package io.barnabas.net.broker.api.record;
 
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.common.security.access.Access;
+import io.barnabas.net.broker.security.access.Access;
 import org.apache.kafka.common.IsolationLevel;
 
 /**

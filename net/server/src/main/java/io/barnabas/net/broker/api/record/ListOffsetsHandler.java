@@ -3,7 +3,7 @@ package io.barnabas.net.broker.api.record;
 import io.barnabas.log.PartitionReplica.OffsetQuery;
 import io.barnabas.log.PartitionReplica.TimestampOffset;
 import io.barnabas.metadata.rules.access.Operation;
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.api.NamedPartitions;
 import io.barnabas.net.broker.api.Partitions;

@@ -9,7 +9,7 @@ import io.barnabas.net.broker.api.Partitions;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
 import io.barnabas.net.broker.offsets.OffsetsView;
-import io.barnabas.net.common.security.access.Access;
+import io.barnabas.net.broker.security.access.Access;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.Uuid;

@@ -2,7 +2,7 @@ package io.barnabas.net.broker.api.record;
 
 import io.barnabas.log.AppendOutcome;
 import io.barnabas.metadata.rules.access.Operation;
-import io.barnabas.net.common.security.access.Access;
+import io.barnabas.net.broker.security.access.Access;
 import io.barnabas.net.common.text.Words;
 import java.util.List;
 

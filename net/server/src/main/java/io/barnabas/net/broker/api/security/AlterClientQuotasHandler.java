@@ -7,7 +7,7 @@ import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.api.Proposals;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
-import io.barnabas.net.common.security.quota.QuotaKey;
+import io.barnabas.net.common.security.QuotaKey;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

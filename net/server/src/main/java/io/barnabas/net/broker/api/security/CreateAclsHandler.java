@@ -6,7 +6,7 @@ import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.api.Proposals;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
-import io.barnabas.net.common.security.access.AclBindings;
+import io.barnabas.net.common.security.AclBindings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

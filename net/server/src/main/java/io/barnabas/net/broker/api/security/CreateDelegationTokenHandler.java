@@ -9,7 +9,7 @@ import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
 import io.barnabas.net.common.config.SecurityKeys;
-import io.barnabas.net.common.security.login.DelegationTokens;
+import io.barnabas.net.broker.security.login.DelegationTokens;
 import io.barnabas.net.common.text.PrincipalText;
 import java.nio.ByteBuffer;
 import java.util.List;

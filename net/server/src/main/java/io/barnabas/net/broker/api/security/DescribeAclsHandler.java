@@ -3,7 +3,7 @@ package io.barnabas.net.broker.api.security;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
-import io.barnabas.net.common.security.access.AclBindings;
+import io.barnabas.net.common.security.AclBindings;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

@@ -7,7 +7,7 @@ import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.api.Proposals;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
-import io.barnabas.net.common.security.access.Access;
+import io.barnabas.net.broker.security.access.Access;
 import io.barnabas.net.common.text.PrincipalText;
 import java.util.Optional;
 import java.util.Set;

@@ -2,8 +2,8 @@ package io.barnabas.net.broker.api.security;
 
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
-import io.barnabas.net.common.security.login.Login;
-import io.barnabas.net.common.security.login.LoginFailedException;
+import io.barnabas.net.broker.security.login.Login;
+import io.barnabas.net.broker.security.login.LoginFailedException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.message.SaslHandshakeRequestData;

@@ -9,7 +9,7 @@ import io.barnabas.net.broker.api.Proposals;
 import io.barnabas.net.broker.connection.RequestContext;
 import io.barnabas.net.common.config.SecurityKeys;
 import io.barnabas.net.common.config.Setting;
-import io.barnabas.net.common.security.login.DelegationTokens;
+import io.barnabas.net.broker.security.login.DelegationTokens;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

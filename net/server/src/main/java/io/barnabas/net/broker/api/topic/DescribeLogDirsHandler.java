@@ -14,7 +14,7 @@ import io.barnabas.net.broker.api.NamedPartitions;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
 import io.barnabas.net.broker.health.IdleTransactions;
-import io.barnabas.net.broker.health.NodeReports;
+import io.barnabas.net.admin.health.NodeReports;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;

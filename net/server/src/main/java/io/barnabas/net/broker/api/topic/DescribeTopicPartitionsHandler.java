@@ -12,7 +12,7 @@ import io.barnabas.net.broker.api.HashFloodSafe;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
 import io.barnabas.net.common.kafkaclient.TopicIds;
-import io.barnabas.net.common.security.access.Access;
+import io.barnabas.net.broker.security.access.Access;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;

@@ -21,7 +21,7 @@ import io.barnabas.net.broker.connection.CutOffNode;
 import io.barnabas.net.broker.connection.RequestContext;
 import io.barnabas.net.broker.offsets.OffsetsView;
 import io.barnabas.net.common.kafkaclient.TopicIds;
-import io.barnabas.net.common.security.access.Access;
+import io.barnabas.net.broker.security.access.Access;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

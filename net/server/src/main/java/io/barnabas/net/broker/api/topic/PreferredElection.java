@@ -6,7 +6,7 @@ import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.OffsetsTopic;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.api.NamedPartitions;
 import io.barnabas.net.broker.connection.PeerRequests;

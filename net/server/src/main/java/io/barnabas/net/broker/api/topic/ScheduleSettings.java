@@ -4,7 +4,7 @@ import io.barnabas.metadata.rules.ScheduleTopicRules;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.ScheduleTopics;
-import io.barnabas.net.common.security.access.Access;
+import io.barnabas.net.broker.security.access.Access;
 import java.util.Map;
 import java.util.Optional;
 

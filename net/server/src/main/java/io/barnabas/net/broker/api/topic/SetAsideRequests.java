@@ -16,7 +16,7 @@ import io.barnabas.net.admin.message.SetAsideMessages.Query;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.admin.AdminDispatcher;
 import io.barnabas.net.common.rules.MirroredBackLogs;
-import io.barnabas.net.common.security.access.Access;
+import io.barnabas.net.broker.security.access.Access;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.HashSet;

@@ -10,7 +10,7 @@ import io.barnabas.metadata.rules.transaction.TransactionSummary;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
-import io.barnabas.net.common.security.access.Access;
+import io.barnabas.net.broker.security.access.Access;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

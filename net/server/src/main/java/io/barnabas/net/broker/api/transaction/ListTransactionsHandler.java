@@ -9,7 +9,7 @@ import io.barnabas.metadata.rules.transaction.TransactionSummary;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
-import io.barnabas.net.common.security.access.Access;
+import io.barnabas.net.broker.security.access.Access;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.barnabas.net.broker.events.rules;
 
+import io.barnabas.net.admin.message.Event;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

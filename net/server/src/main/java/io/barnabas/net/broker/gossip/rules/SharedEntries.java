@@ -2,6 +2,7 @@ package io.barnabas.net.broker.gossip.rules;
 
 import static java.util.Objects.requireNonNull;
 
+import io.barnabas.net.admin.message.Shared;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

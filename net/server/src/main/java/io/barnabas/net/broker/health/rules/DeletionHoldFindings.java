@@ -2,6 +2,8 @@ package io.barnabas.net.broker.health.rules;
 
 import io.barnabas.metadata.rules.image.DeletionHold;
 import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.net.admin.health.rules.Finding;
+import io.barnabas.net.admin.health.rules.Severity;
 import java.util.List;
 
 /** Reports that deletions wait for the operator. A reverse, which also holds them, has the findings of its link. */

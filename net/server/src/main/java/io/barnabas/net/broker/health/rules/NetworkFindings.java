@@ -1,5 +1,9 @@
 package io.barnabas.net.broker.health.rules;
 
+import io.barnabas.net.admin.health.rules.Finding;
+import io.barnabas.net.admin.health.rules.Severity;
+import io.barnabas.net.admin.health.rules.Verdict;
+import io.barnabas.net.admin.health.rules.Wording;
 import io.barnabas.net.broker.network.rules.NetworkState;
 import io.barnabas.net.broker.network.rules.RouteState;
 import io.barnabas.net.broker.network.rules.RouteTable.Fault;

@@ -1,5 +1,7 @@
 package io.barnabas.net.broker.health.rules;
 
+import io.barnabas.net.admin.health.rules.Finding;
+import io.barnabas.net.admin.health.rules.Severity;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -1,5 +1,8 @@
 package io.barnabas.net.broker.health.rules;
 
+import io.barnabas.net.admin.health.rules.Finding;
+import io.barnabas.net.admin.health.rules.IdleTransaction;
+import io.barnabas.net.admin.health.rules.Severity;
 import java.util.List;
 
 /** Reports open transactions that no coordinator will end, because their state or their marker was lost. */

@@ -1,6 +1,6 @@
 /**
  * The rules of the health verdict. {@code PartitionRule} decides from the reports of a partition's
- * replicas whether it can commit, and {@link HealthRule} makes the findings of the whole cluster.
+ * replicas whether it can commit, and {@code HealthRule} makes the findings of the whole cluster.
  */
 @NullMarked
 package io.barnabas.net.broker.health.rules;

@@ -1,7 +1,7 @@
 package io.barnabas.net.broker.objectstore.rules;
 
-import io.barnabas.net.broker.objectstore.rules.OwnershipMessages.Action;
-import io.barnabas.net.broker.objectstore.rules.OwnershipMessages.State;
+import io.barnabas.net.admin.message.OwnershipMessages.Action;
+import io.barnabas.net.admin.message.OwnershipMessages.State;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

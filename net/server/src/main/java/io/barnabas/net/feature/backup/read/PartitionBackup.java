@@ -6,7 +6,7 @@ import io.barnabas.log.tier.StoredPartition;
 import io.barnabas.log.tier.rules.Manifest;
 import io.barnabas.log.tier.rules.RemoteIndex;
 import io.barnabas.log.tier.rules.RemoteSegment;
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.feature.copy.batch.CopiedBatches;
 import io.barnabas.net.feature.copy.batch.RecordSource;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.barnabas.net.feature.backup.read;
 
 import io.barnabas.log.store.ArchivedObjectException;
 import io.barnabas.log.store.ObjectStore;
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

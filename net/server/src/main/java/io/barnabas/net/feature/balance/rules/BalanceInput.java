@@ -3,7 +3,9 @@ package io.barnabas.net.feature.balance.rules;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.Move;
 import io.barnabas.metadata.rules.image.NodeOverrides;
-import io.barnabas.net.feature.balance.rules.BalanceReport.NodeState;
+import io.barnabas.net.admin.message.balance.BalanceReport.NodeState;
+import io.barnabas.net.admin.message.balance.BalanceSettings;
+import io.barnabas.net.admin.message.balance.NodeLoad;
 import java.util.Map;
 
 /**

@@ -1,6 +1,7 @@
 package io.barnabas.net.feature.balance.rules;
 
-import io.barnabas.net.feature.balance.rules.BalanceReport.NodeState;
+import io.barnabas.net.admin.message.balance.BalanceReport.NodeState;
+import io.barnabas.net.admin.message.balance.NodeLoad;
 import java.util.List;
 
 /** A node in a {@link Layout}, with the load that it has after the moves planned so far. */

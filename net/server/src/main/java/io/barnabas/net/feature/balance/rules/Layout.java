@@ -9,6 +9,8 @@ import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.PartitionMembers;
 import io.barnabas.metadata.rules.image.ReplicaName;
 import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.admin.message.balance.BalanceReport;
+import io.barnabas.net.admin.message.balance.NodeLoad;
 import io.barnabas.net.feature.balance.rules.Placed.Freedom;
 import java.util.ArrayList;
 import java.util.Arrays;

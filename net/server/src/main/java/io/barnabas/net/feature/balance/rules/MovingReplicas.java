@@ -1,6 +1,7 @@
 package io.barnabas.net.feature.balance.rules;
 
 import io.barnabas.metadata.rules.image.Move;
+import io.barnabas.net.admin.message.balance.NodeLoad;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

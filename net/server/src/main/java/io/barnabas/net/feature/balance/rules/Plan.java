@@ -2,8 +2,8 @@ package io.barnabas.net.feature.balance.rules;
 
 import io.barnabas.metadata.rules.MetadataCommand.PlannedMove;
 import io.barnabas.metadata.rules.image.Move;
-import io.barnabas.net.feature.balance.rules.BalanceReport.Load;
-import io.barnabas.net.feature.balance.rules.BalanceReport.Obstacle.Kind;
+import io.barnabas.net.admin.message.balance.BalanceReport.Load;
+import io.barnabas.net.admin.message.balance.BalanceReport.Obstacle.Kind;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

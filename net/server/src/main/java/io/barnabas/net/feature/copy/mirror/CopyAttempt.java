@@ -2,7 +2,7 @@ package io.barnabas.net.feature.copy.mirror;
 
 import static java.util.Objects.requireNonNull;
 
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.feature.copy.batch.CopiedBatches;
 import io.barnabas.net.feature.copy.mirror.Destination.Removed;
 import io.barnabas.net.feature.copy.mirror.Destination.Tail;

@@ -1,6 +1,6 @@
 package io.barnabas.net.feature.copy.mirror;
 
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.common.kafkaclient.KafkaConnection;
 import io.barnabas.net.feature.copy.mirror.MirrorProblem.Kind;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.barnabas.net.feature.copy.mirror;
 
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.feature.copy.mirror.MirrorProblem.Kind;
 import io.barnabas.net.feature.copy.mirror.rules.LagClock;
 import java.util.Objects;

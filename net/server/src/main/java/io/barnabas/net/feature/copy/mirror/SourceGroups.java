@@ -1,6 +1,6 @@
 package io.barnabas.net.feature.copy.mirror;
 
-import io.barnabas.net.feature.copy.compare.rules.Item;
+import io.barnabas.net.common.compare.rules.Item;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package io.barnabas.net.feature.copy.mirror;
 
-import io.barnabas.net.feature.copy.compare.ClusterException;
+import io.barnabas.net.common.compare.ClusterException;
 import java.util.Optional;
 
 /** A reason why a topic of the source is not copied, or not as it is. */

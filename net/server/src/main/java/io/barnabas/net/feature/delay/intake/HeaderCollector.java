@@ -1,7 +1,7 @@
 package io.barnabas.net.feature.delay.intake;
 
 import io.barnabas.log.rules.Pieces;
-import io.barnabas.net.feature.delay.header.ScheduleHeaders;
+import io.barnabas.net.common.schedule.ScheduleHeaders;
 import io.barnabas.net.feature.schema.OtherHeaders;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -3,8 +3,8 @@ package io.barnabas.net.feature.delay.rules;
 import static java.util.Objects.requireNonNull;
 
 import io.barnabas.net.broker.recordio.StoredRecord;
-import io.barnabas.net.feature.delay.header.ScheduleHeaders;
-import io.barnabas.net.feature.delay.header.ScheduleRequest;
+import io.barnabas.net.common.schedule.ScheduleHeaders;
+import io.barnabas.net.common.schedule.ScheduleRequest;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;

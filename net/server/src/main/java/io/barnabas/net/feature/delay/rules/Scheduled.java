@@ -1,7 +1,7 @@
 package io.barnabas.net.feature.delay.rules;
 
 import io.barnabas.net.broker.recordio.StoredRecord;
-import io.barnabas.net.feature.delay.header.ScheduleHeaders;
+import io.barnabas.net.common.schedule.ScheduleHeaders;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

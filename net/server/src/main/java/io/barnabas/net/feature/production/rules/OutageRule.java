@@ -1,6 +1,7 @@
 package io.barnabas.net.feature.production.rules;
 
-import io.barnabas.net.feature.production.rules.ProductionReport.Objection;
+import io.barnabas.net.admin.message.NodeSetup;
+import io.barnabas.net.admin.message.ProductionReport.Objection;
 import io.barnabas.net.feature.production.rules.ProductionRule.Cluster;
 import io.barnabas.net.feature.production.rules.ProductionRule.Node;
 import io.barnabas.net.feature.production.rules.ProductionRule.Topic;

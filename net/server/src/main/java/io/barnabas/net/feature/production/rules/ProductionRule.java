@@ -1,9 +1,11 @@
 package io.barnabas.net.feature.production.rules;
 
+import io.barnabas.net.admin.message.NodeSetup;
+import io.barnabas.net.admin.message.ProductionReport;
 import io.barnabas.net.common.text.Controls;
 import io.barnabas.net.common.text.Words;
-import io.barnabas.net.feature.production.rules.ProductionReport.Check;
-import io.barnabas.net.feature.production.rules.ProductionReport.Objection;
+import io.barnabas.net.admin.message.ProductionReport.Check;
+import io.barnabas.net.admin.message.ProductionReport.Objection;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -15,7 +15,7 @@ import io.barnabas.net.broker.connection.RequestContext;
 import io.barnabas.net.common.kafkaclient.TopicIds;
 import io.barnabas.net.feature.share.partition.SharePlace;
 import io.barnabas.net.feature.share.partition.ShareSessions;
-import io.barnabas.net.feature.share.partition.ShareStates;
+import io.barnabas.net.admin.report.ShareStates;
 import io.barnabas.net.feature.share.partition.SharedPartition;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -11,7 +11,7 @@ import io.barnabas.net.broker.api.group.Coordination;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
 import io.barnabas.net.common.kafkaclient.TopicIds;
-import io.barnabas.net.feature.share.partition.ShareStates;
+import io.barnabas.net.admin.report.ShareStates;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

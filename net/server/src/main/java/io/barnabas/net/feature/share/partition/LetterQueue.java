@@ -1,10 +1,10 @@
 package io.barnabas.net.feature.share.partition;
 
 import io.barnabas.log.PartitionReplica;
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.admin.report.DeadLetterCondition;
 import io.barnabas.net.broker.Broker;
-import io.barnabas.net.feature.share.rules.GivenUp;
+import io.barnabas.net.admin.message.share.GivenUp;
 import io.barnabas.net.feature.share.rules.ShareLedger;
 import io.barnabas.net.feature.share.rules.UnwrittenLetters;
 import io.barnabas.tasks.Callbacks;

@@ -2,6 +2,7 @@ package io.barnabas.net.feature.share.partition;
 
 import io.barnabas.metadata.rules.image.FeatureLevels.Feature;
 import io.barnabas.metadata.rules.image.NodeInfo;
+import io.barnabas.net.admin.report.ShareStates;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.common.kafkaclient.TopicIds;
 import io.barnabas.net.feature.share.rules.ShareLedger;

@@ -4,7 +4,7 @@ import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.image.ConfigResource;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.net.admin.field.ReportJson;
-import io.barnabas.net.feature.share.rules.RedriveBatch;
+import io.barnabas.net.admin.message.share.RedriveBatch;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

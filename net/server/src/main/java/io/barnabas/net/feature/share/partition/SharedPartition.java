@@ -12,7 +12,7 @@ import io.barnabas.net.common.config.GroupConfigs;
 import io.barnabas.net.feature.share.rules.Acknowledgement;
 import io.barnabas.net.feature.share.rules.ShareLedger;
 import io.barnabas.net.feature.share.rules.ShareLedger.Demand;
-import io.barnabas.net.feature.share.rules.UnfinishedRecords;
+import io.barnabas.net.admin.message.share.UnfinishedRecords;
 import io.barnabas.tasks.Callbacks;
 import io.barnabas.tasks.InternalErrors;
 import java.io.IOException;

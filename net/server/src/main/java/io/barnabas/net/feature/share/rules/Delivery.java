@@ -1,5 +1,7 @@
 package io.barnabas.net.feature.share.rules;
 
+import io.barnabas.net.admin.message.share.GivenUp;
+
 /**
  * The delivery state of a record in a share group.
  *

@@ -1,5 +1,6 @@
 package io.barnabas.net.feature.share.rules;
 
+import io.barnabas.net.admin.message.share.GivenUp;
 import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;

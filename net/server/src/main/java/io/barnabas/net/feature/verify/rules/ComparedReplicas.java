@@ -6,6 +6,7 @@ import io.barnabas.log.rules.DigestPage.Fingerprint;
 import io.barnabas.log.rules.DigestPage.Query;
 import io.barnabas.log.rules.DigestPage.State;
 import io.barnabas.metadata.rules.image.ReplicaName;
+import io.barnabas.net.admin.message.Verification;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -4,6 +4,7 @@ import io.barnabas.log.rules.DigestPage;
 import io.barnabas.log.rules.DigestPage.Fingerprint;
 import io.barnabas.log.rules.DigestPage.Preview;
 import io.barnabas.metadata.rules.image.ReplicaName;
+import io.barnabas.net.admin.message.Verification;
 import io.barnabas.net.common.record.BytesText;
 import java.io.IOException;
 import java.nio.ByteBuffer;

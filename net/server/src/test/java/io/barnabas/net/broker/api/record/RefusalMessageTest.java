@@ -7,7 +7,7 @@ import io.barnabas.log.AppendRefusal;
 import io.barnabas.log.TopicSize;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.access.ResourceKind;
-import io.barnabas.net.common.security.access.Access;
+import io.barnabas.net.broker.security.access.Access;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

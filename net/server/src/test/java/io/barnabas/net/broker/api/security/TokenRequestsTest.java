@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.net.broker.api.Caller;
 import io.barnabas.net.broker.connection.testing.FakeBroker;
-import io.barnabas.net.common.security.login.DelegationTokens;
+import io.barnabas.net.broker.security.login.DelegationTokens;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -2,6 +2,7 @@ package io.barnabas.net.broker.events.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.net.admin.message.Event;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

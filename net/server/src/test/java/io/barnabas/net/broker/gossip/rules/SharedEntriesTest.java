@@ -2,6 +2,7 @@ package io.barnabas.net.broker.gossip.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.net.admin.message.Shared;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -4,6 +4,9 @@ import static io.barnabas.net.broker.network.rules.RouteState.BAD;
 import static io.barnabas.net.broker.network.rules.RouteState.GOOD;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.net.admin.health.rules.Finding;
+import io.barnabas.net.admin.health.rules.Severity;
+import io.barnabas.net.admin.health.rules.Verdict;
 import io.barnabas.net.broker.network.rules.NetworkState;
 import io.barnabas.net.broker.network.rules.NetworkState.Timing;
 import io.barnabas.net.broker.network.rules.Route;

@@ -2,6 +2,9 @@ package io.barnabas.net.broker.health.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.net.admin.health.rules.Finding;
+import io.barnabas.net.admin.health.rules.IdleTransaction;
+import io.barnabas.net.admin.health.rules.Severity;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

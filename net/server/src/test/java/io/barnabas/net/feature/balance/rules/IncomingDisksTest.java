@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.metadata.rules.image.Move;
 import io.barnabas.metadata.rules.image.NodeOverrides;
+import io.barnabas.net.admin.message.balance.NodeLoad;
 import io.barnabas.net.feature.balance.rules.ModelCluster.Figures;
 import java.util.ArrayList;
 import java.util.List;

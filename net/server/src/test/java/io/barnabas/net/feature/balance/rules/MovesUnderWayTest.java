@@ -10,6 +10,8 @@ import io.barnabas.metadata.rules.image.NodeOverrides;
 import io.barnabas.metadata.rules.image.PartitionIds;
 import io.barnabas.metadata.rules.image.PartitionMembers;
 import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.admin.message.balance.BalanceReport;
+import io.barnabas.net.admin.message.balance.BalanceSettings;
 import io.barnabas.net.feature.balance.rules.ModelCluster.Figures;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,7 @@ package io.barnabas.net.feature.balance.rules;
 import io.barnabas.metadata.rules.image.Move;
 import io.barnabas.metadata.rules.image.Move.Reason;
 import io.barnabas.metadata.rules.image.PartitionInfo;
-import io.barnabas.net.feature.balance.rules.BalanceReport.NodeState;
+import io.barnabas.net.admin.message.balance.BalanceReport.NodeState;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

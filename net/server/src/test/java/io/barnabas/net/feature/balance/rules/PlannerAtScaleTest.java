@@ -5,6 +5,7 @@ import static io.barnabas.net.feature.balance.rules.ModelCluster.MB;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.metadata.rules.image.NodeOverrides;
+import io.barnabas.net.admin.message.balance.BalanceReport;
 import io.barnabas.net.feature.balance.rules.ModelCluster.Figures;
 import io.barnabas.seeds.Seeds;
 import java.lang.management.ManagementFactory;

@@ -9,6 +9,8 @@ import io.barnabas.metadata.rules.MetadataCommand.MembersChange;
 import io.barnabas.metadata.rules.image.Move;
 import io.barnabas.metadata.rules.image.NodeOverrides;
 import io.barnabas.metadata.rules.image.PartitionInfo;
+import io.barnabas.net.admin.message.balance.BalanceSettings;
+import io.barnabas.net.admin.message.balance.NodeLoad;
 import io.barnabas.net.feature.balance.rules.ModelCluster.Figures;
 import io.barnabas.net.node.rules.IsrChange;
 import io.barnabas.seeds.Seeds;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.admin.message.balance.BalanceReport;
 import io.barnabas.net.feature.balance.rules.ModelCluster.Figures;
 import java.util.List;
 import java.util.Set;

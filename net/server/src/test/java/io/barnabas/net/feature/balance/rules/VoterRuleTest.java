@@ -3,7 +3,7 @@ package io.barnabas.net.feature.balance.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.metadata.rules.image.NodeOverrides;
-import io.barnabas.net.feature.balance.rules.BalanceSettings.Mode;
+import io.barnabas.net.admin.message.balance.BalanceSettings.Mode;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;

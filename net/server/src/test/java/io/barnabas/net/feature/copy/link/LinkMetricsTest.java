@@ -2,8 +2,8 @@ package io.barnabas.net.feature.copy.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.net.feature.copy.link.report.LinkProblem;
-import io.barnabas.net.feature.copy.link.status.rules.LinkStatus;
+import io.barnabas.net.admin.message.link.LinkProblem;
+import io.barnabas.net.admin.message.link.LinkStatus;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -6,7 +6,7 @@ import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.ScheduleTopics;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.broker.clock.rules.ClusterTime;
-import io.barnabas.net.feature.delay.header.ScheduleHeaders;
+import io.barnabas.net.common.schedule.ScheduleHeaders;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;

@@ -3,7 +3,7 @@ package io.barnabas.net.feature.delay.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.net.broker.recordio.StoredRecord;
-import io.barnabas.net.feature.delay.header.ScheduleHeaders;
+import io.barnabas.net.common.schedule.ScheduleHeaders;
 import io.barnabas.seeds.Seeds;
 import java.util.ArrayList;
 import java.util.Arrays;

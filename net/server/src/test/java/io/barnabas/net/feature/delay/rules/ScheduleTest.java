@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.log.MemoryShare;
 import io.barnabas.net.broker.recordio.StoredRecord;
-import io.barnabas.net.feature.delay.header.ScheduleHeaders;
+import io.barnabas.net.common.schedule.ScheduleHeaders;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;

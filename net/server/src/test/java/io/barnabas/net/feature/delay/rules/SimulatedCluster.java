@@ -8,7 +8,7 @@ import io.barnabas.log.rules.ProducerLedger;
 import io.barnabas.log.rules.SequenceCheck;
 import io.barnabas.net.broker.clock.rules.NodeClocks;
 import io.barnabas.net.broker.recordio.StoredRecord;
-import io.barnabas.net.feature.delay.header.ScheduleHeaders;
+import io.barnabas.net.common.schedule.ScheduleHeaders;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.log.replication.rules.Members;
 import io.barnabas.log.replication.rules.ReplicaId;
+import io.barnabas.net.admin.message.NodeSetup;
+import io.barnabas.net.admin.message.ProductionReport;
 import io.barnabas.net.feature.production.rules.ProductionRule.Node;
 import io.barnabas.net.feature.production.rules.ProductionRule.Topic;
 import io.barnabas.seeds.Seeds;

@@ -2,6 +2,8 @@ package io.barnabas.net.feature.share.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.net.admin.message.share.GivenUp;
+import io.barnabas.net.admin.message.share.UnfinishedRecords;
 import io.barnabas.net.feature.share.rules.Acknowledgement.Kind;
 import io.barnabas.net.feature.share.rules.ShareLedger.Demand;
 import io.barnabas.net.feature.share.rules.ShareLedger.Refusal;

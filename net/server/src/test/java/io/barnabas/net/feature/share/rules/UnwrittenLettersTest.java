@@ -2,6 +2,7 @@ package io.barnabas.net.feature.share.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.net.admin.message.share.GivenUp;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -5,7 +5,7 @@ import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.MirrorGap;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.admin.field.ReportJson;
-import io.barnabas.net.feature.copy.link.message.LinkView;
+import io.barnabas.net.admin.message.link.LinkView;
 import io.barnabas.net.feature.copy.link.source.SourceSettings;
 import java.util.Comparator;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.barnabas.net.feature.copy.link.failover;
 
 import io.barnabas.net.admin.AdminException;
-import io.barnabas.net.feature.copy.link.failover.rules.DrainOrder;
-import io.barnabas.net.feature.copy.link.failover.rules.DrainProgress;
-import io.barnabas.net.feature.copy.link.failover.rules.FailoverReport;
+import io.barnabas.net.admin.message.link.DrainOrder;
+import io.barnabas.net.admin.message.link.DrainProgress;
+import io.barnabas.net.admin.message.link.FailoverReport;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.barnabas.net.feature.copy.link.failover;
 
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.net.feature.copy.link.source.SourceClients;
-import io.barnabas.net.feature.copy.link.status.rules.LinkStatus;
+import io.barnabas.net.admin.message.link.LinkStatus;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;

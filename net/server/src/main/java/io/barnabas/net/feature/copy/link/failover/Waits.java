@@ -1,6 +1,6 @@
 package io.barnabas.net.feature.copy.link.failover;
 
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.admin.AdminException;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;

@@ -1,8 +1,8 @@
 package io.barnabas.net.feature.copy.link.fetch;
 
 import io.barnabas.metadata.rules.image.Link;
-import io.barnabas.net.feature.copy.link.report.LinkProblem;
-import io.barnabas.net.feature.copy.link.report.LinkProblem.Kind;
+import io.barnabas.net.admin.message.link.LinkProblem;
+import io.barnabas.net.admin.message.link.LinkProblem.Kind;
 import io.barnabas.net.feature.copy.link.source.SourceProblems;
 import io.barnabas.net.feature.copy.link.status.rules.GapProblems;
 import io.barnabas.net.feature.copy.mirror.MirrorPartition;

@@ -12,7 +12,7 @@ import io.barnabas.metadata.rules.image.MirrorGap;
 import io.barnabas.metadata.rules.image.MirrorTopic;
 import io.barnabas.metadata.rules.image.ScheduleTopics;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.MetadataBarrier;
 import io.barnabas.net.broker.objectstore.StorageLayout;

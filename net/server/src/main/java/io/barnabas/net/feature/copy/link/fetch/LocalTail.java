@@ -7,7 +7,7 @@ import io.barnabas.log.rules.codec.UnreadableRecordsException;
 import io.barnabas.net.broker.RecordMemory;
 import io.barnabas.net.broker.recordio.PartitionReader;
 import io.barnabas.net.broker.recordio.RecordReader;
-import io.barnabas.net.feature.copy.compare.rules.RecordTally;
+import io.barnabas.net.common.compare.rules.RecordTally;
 import io.barnabas.net.feature.copy.mirror.Destination;
 import io.barnabas.net.feature.copy.mirror.rules.Overlap;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.barnabas.net.feature.copy.link.fetch;
 
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.net.broker.Broker;
-import io.barnabas.net.feature.copy.link.report.SyncReport;
+import io.barnabas.net.admin.message.link.SyncReport;
 import io.barnabas.net.feature.copy.link.status.LinkSurvey;
 import java.util.HashMap;
 import java.util.Map;

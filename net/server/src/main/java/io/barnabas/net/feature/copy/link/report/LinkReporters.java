@@ -1,5 +1,7 @@
 package io.barnabas.net.feature.copy.link.report;
 
+import io.barnabas.net.admin.message.link.PartitionReport;
+import io.barnabas.net.admin.message.link.SyncReport;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;

@@ -7,7 +7,7 @@ import io.barnabas.net.broker.RecordMemory;
 import io.barnabas.net.common.config.TopicConfigs;
 import io.barnabas.net.common.kafkaclient.BoundedClients;
 import io.barnabas.net.common.kafkaclient.KafkaConnection;
-import io.barnabas.net.feature.copy.link.report.LinkProblem;
+import io.barnabas.net.admin.message.link.LinkProblem;
 import io.barnabas.net.feature.copy.link.reverse.rules.Blocked;
 import io.barnabas.net.feature.copy.link.reverse.rules.Log;
 import io.barnabas.net.feature.copy.link.reverse.rules.ReverseMachine;

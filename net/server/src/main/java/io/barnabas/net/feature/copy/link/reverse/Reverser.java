@@ -2,13 +2,13 @@ package io.barnabas.net.feature.copy.link.reverse;
 
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.MetadataImage;
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.broker.Broker;
-import io.barnabas.net.feature.copy.link.message.ReverseMessages.Progress;
-import io.barnabas.net.feature.copy.link.message.ReverseMessages.Stage;
-import io.barnabas.net.feature.copy.link.report.LinkProblem;
+import io.barnabas.net.admin.message.link.ReverseMessages.Progress;
+import io.barnabas.net.admin.message.link.ReverseMessages.Stage;
+import io.barnabas.net.admin.message.link.LinkProblem;
 import io.barnabas.net.feature.copy.link.report.LinkReporters;
-import io.barnabas.net.feature.copy.link.report.SyncReport;
+import io.barnabas.net.admin.message.link.SyncReport;
 import io.barnabas.net.feature.copy.link.reverse.rules.Blocked;
 import io.barnabas.tasks.InternalErrors;
 import io.barnabas.tasks.RunningTask;

@@ -8,7 +8,7 @@ import io.barnabas.net.broker.PartitionEnds;
 import io.barnabas.net.feature.copy.link.source.SourceQuestions;
 import io.barnabas.net.feature.copy.link.status.rules.CheckpointRule;
 import io.barnabas.net.feature.copy.link.status.rules.LinkLayout;
-import io.barnabas.net.feature.copy.link.status.rules.LinkStatus;
+import io.barnabas.net.admin.message.link.LinkStatus;
 import io.barnabas.net.feature.copy.link.status.rules.MirroredBackRule;
 import io.barnabas.tasks.Task;
 import java.time.Duration;

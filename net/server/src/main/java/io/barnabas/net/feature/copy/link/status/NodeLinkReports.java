@@ -1,6 +1,6 @@
 package io.barnabas.net.feature.copy.link.status;
 
-import static io.barnabas.net.feature.copy.link.report.PartitionReport.UNKNOWN;
+import static io.barnabas.net.admin.message.link.PartitionReport.UNKNOWN;
 
 import io.barnabas.log.PartitionReplica;
 import io.barnabas.metadata.rules.image.Link;
@@ -9,8 +9,8 @@ import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.feature.copy.link.report.LinkReporters;
-import io.barnabas.net.feature.copy.link.report.PartitionReport;
-import io.barnabas.net.feature.copy.link.status.rules.NodeLinkReport;
+import io.barnabas.net.admin.message.link.PartitionReport;
+import io.barnabas.net.admin.message.link.NodeLinkReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,7 @@ package io.barnabas.net.feature.copy.link.sync;
 import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.admin.message.Nothing;
-import io.barnabas.net.feature.copy.link.report.PartitionReport;
+import io.barnabas.net.admin.message.link.PartitionReport;
 import io.barnabas.net.feature.copy.link.source.SourceQuestions;
 import io.barnabas.net.feature.copy.link.status.LinkSurvey;
 import io.barnabas.net.feature.copy.link.status.rules.LinkLayout;

@@ -4,7 +4,7 @@ import io.barnabas.metadata.rules.LinkCommand;
 import io.barnabas.metadata.rules.image.FeatureLevels.Feature;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.StoredProblem;
-import io.barnabas.net.feature.copy.link.report.LinkProblem;
+import io.barnabas.net.admin.message.link.LinkProblem;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;

@@ -4,7 +4,7 @@ import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.admin.field.Tags;
 import io.barnabas.net.common.kafkaclient.TopicIds;
-import io.barnabas.net.feature.copy.compare.rules.Item;
+import io.barnabas.net.common.compare.rules.Item;
 import io.barnabas.net.feature.copy.link.sync.rules.OffsetPlan;
 import io.barnabas.net.feature.copy.link.sync.rules.OffsetPlan.Position;
 import java.time.Duration;

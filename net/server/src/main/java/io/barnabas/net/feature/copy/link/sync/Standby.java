@@ -9,7 +9,7 @@ import io.barnabas.metadata.rules.Outcome;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.feature.copy.link.sync.rules.ItemKind;
 import io.barnabas.net.feature.copy.link.sync.rules.ItemPlan;

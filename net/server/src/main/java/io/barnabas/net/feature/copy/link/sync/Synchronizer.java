@@ -3,7 +3,7 @@ package io.barnabas.net.feature.copy.link.sync;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.feature.copy.link.report.LinkReporters;
-import io.barnabas.net.feature.copy.link.report.SyncReport;
+import io.barnabas.net.admin.message.link.SyncReport;
 import io.barnabas.tasks.NotAvailableException;
 import io.barnabas.tasks.RunningTask;
 import io.barnabas.tasks.Task;

@@ -1,6 +1,6 @@
 package io.barnabas.net.feature.copy.mirror.rules;
 
-import io.barnabas.net.feature.copy.compare.rules.Description;
+import io.barnabas.net.common.compare.rules.Description;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -14,7 +14,7 @@ import io.barnabas.net.common.config.LostTopic;
 import io.barnabas.net.common.config.TopicConfigs;
 import io.barnabas.net.common.kafkaclient.TopicIds;
 import io.barnabas.net.common.text.Words;
-import io.barnabas.net.feature.copy.link.message.LinkView;
+import io.barnabas.net.admin.message.link.LinkView;
 import io.barnabas.net.feature.copy.mirror.rules.TopicSelection;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

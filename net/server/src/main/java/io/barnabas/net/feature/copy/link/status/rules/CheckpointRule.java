@@ -2,6 +2,7 @@ package io.barnabas.net.feature.copy.link.status.rules;
 
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.LinkCheckpoint;
+import io.barnabas.net.admin.message.link.LinkStatus;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.barnabas.net.feature.copy.link.status.rules;
 
 import io.barnabas.metadata.rules.image.MirrorGap;
-import io.barnabas.net.feature.copy.link.report.LinkProblem;
+import io.barnabas.net.admin.message.link.LinkProblem;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -19,7 +19,7 @@ public enum ItemKind {
     GROUP_SETTINGS("group-settings:"),
     GROUP_OFFSETS(Link.GROUP_OFFSETS),
     SHARE_OFFSETS("share-offsets:"),
-    /** The link's own note of a {@link SourcePosition}. */
+    /** The link's own note of a {@code SourcePosition}. */
     SOURCE_POSITION(Link.SOURCE_POSITION),
     /** A failed-over link of the source, whose items this link has taken over. */
     INHERITANCE("inherited:");

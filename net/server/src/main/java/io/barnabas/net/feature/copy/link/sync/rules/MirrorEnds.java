@@ -1,7 +1,7 @@
 package io.barnabas.net.feature.copy.link.sync.rules;
 
-import io.barnabas.net.feature.copy.link.report.LinkProblem;
-import io.barnabas.net.feature.copy.link.status.rules.LinkStatus;
+import io.barnabas.net.admin.message.link.LinkProblem;
+import io.barnabas.net.admin.message.link.LinkStatus;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -2,7 +2,7 @@ package io.barnabas.net.feature.copy.link.sync.rules;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.barnabas.net.feature.copy.compare.rules.Item;
+import io.barnabas.net.common.compare.rules.Item;
 import io.barnabas.net.feature.copy.link.sync.rules.OffsetPlan.Position;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.barnabas.net.feature.copy.link.sync.rules;
 
 import io.barnabas.log.rules.LogConfig;
-import io.barnabas.net.feature.copy.link.report.LinkProblem;
-import io.barnabas.net.feature.copy.link.report.LinkProblem.Kind;
-import io.barnabas.net.feature.copy.link.report.PartitionReport;
+import io.barnabas.net.admin.message.link.LinkProblem;
+import io.barnabas.net.admin.message.link.LinkProblem.Kind;
+import io.barnabas.net.admin.message.link.PartitionReport;
 import io.barnabas.net.feature.copy.link.status.rules.LinkLayout;
 import java.util.HashMap;
 import java.util.List;

@@ -2,10 +2,12 @@ package io.barnabas.net.feature.copy.link.failover.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.net.feature.copy.link.failover.rules.FailoverReport.Obstacle;
-import io.barnabas.net.feature.copy.link.failover.rules.FailoverReport.Outcome;
-import io.barnabas.net.feature.copy.link.report.LinkProblem.Kind;
-import io.barnabas.net.feature.copy.link.status.rules.LinkStatus;
+import io.barnabas.net.admin.message.link.FailoverReport.Obstacle;
+import io.barnabas.net.admin.message.link.FailoverReport.Outcome;
+import io.barnabas.net.admin.message.link.FailoverReport;
+import io.barnabas.net.admin.message.link.LedMirror;
+import io.barnabas.net.admin.message.link.LinkProblem.Kind;
+import io.barnabas.net.admin.message.link.LinkStatus;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.TopicPartition;

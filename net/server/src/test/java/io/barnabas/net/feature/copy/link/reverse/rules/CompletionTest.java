@@ -2,8 +2,8 @@ package io.barnabas.net.feature.copy.link.reverse.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.net.feature.copy.link.message.ReverseMessages.Stage;
-import io.barnabas.net.feature.copy.link.status.rules.LinkStatus;
+import io.barnabas.net.admin.message.link.ReverseMessages.Stage;
+import io.barnabas.net.admin.message.link.LinkStatus;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

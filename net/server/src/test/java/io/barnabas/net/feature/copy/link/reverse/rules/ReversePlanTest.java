@@ -14,7 +14,7 @@ import io.barnabas.metadata.rules.image.MirrorTopic;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.common.kafkaclient.TopicIds;
-import io.barnabas.net.feature.copy.link.message.LinkView;
+import io.barnabas.net.admin.message.link.LinkView;
 import io.barnabas.net.feature.copy.link.reverse.rules.ReversePlan.PrimaryTopic;
 import java.util.ArrayList;
 import java.util.HashMap;

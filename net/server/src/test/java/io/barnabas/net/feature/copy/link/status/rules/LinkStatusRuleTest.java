@@ -1,6 +1,6 @@
 package io.barnabas.net.feature.copy.link.status.rules;
 
-import static io.barnabas.net.feature.copy.link.report.PartitionReport.UNKNOWN;
+import static io.barnabas.net.admin.message.link.PartitionReport.UNKNOWN;
 import static io.barnabas.net.feature.copy.link.sync.rules.SourceEvidence.agreedWithinMs;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,14 +10,17 @@ import io.barnabas.metadata.rules.image.LinkCheckpoint;
 import io.barnabas.metadata.rules.image.LinkSource;
 import io.barnabas.metadata.rules.image.MirrorTopic;
 import io.barnabas.net.admin.field.ReportJson;
-import io.barnabas.net.broker.health.rules.Finding;
-import io.barnabas.net.broker.health.rules.Severity;
+import io.barnabas.net.admin.health.rules.Finding;
+import io.barnabas.net.admin.health.rules.Severity;
+import io.barnabas.net.admin.message.link.LinkStatus;
+import io.barnabas.net.admin.message.link.LinkWords;
+import io.barnabas.net.admin.message.link.NodeLinkReport;
 import io.barnabas.net.feature.copy.link.LinkFindings;
-import io.barnabas.net.feature.copy.link.report.LinkProblem;
-import io.barnabas.net.feature.copy.link.report.PartitionReport;
-import io.barnabas.net.feature.copy.link.report.SyncReport;
-import io.barnabas.net.feature.copy.link.report.SyncReport.Subject;
-import io.barnabas.net.feature.copy.link.status.rules.LinkStatus.Condition;
+import io.barnabas.net.admin.message.link.LinkProblem;
+import io.barnabas.net.admin.message.link.PartitionReport;
+import io.barnabas.net.admin.message.link.SyncReport;
+import io.barnabas.net.admin.message.link.SyncReport.Subject;
+import io.barnabas.net.admin.message.link.LinkStatus.Condition;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@ package io.barnabas.net.feature.copy.link.sync.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.net.feature.copy.compare.rules.Item;
+import io.barnabas.net.common.compare.rules.Item;
 import io.barnabas.net.feature.copy.link.sync.rules.OffsetPlan.Position;
 import io.barnabas.net.feature.copy.link.sync.rules.OffsetPlan.Sides;
 import io.barnabas.net.feature.copy.link.sync.rules.OffsetSnapshots.Snapshot;

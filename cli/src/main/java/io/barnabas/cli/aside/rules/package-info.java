@@ -1,5 +1,0 @@
-/** The selection of the records that can be restored from the files of a set-aside log. */
-@NullMarked
-package io.barnabas.cli.aside.rules;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Predicts the outcome of changes to the metadata quorum. */
-@NullMarked
-package io.barnabas.cli.quorum.rules;
-
-import org.jspecify.annotations.NullMarked;

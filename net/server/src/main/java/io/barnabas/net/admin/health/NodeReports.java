@@ -1,0 +1,233 @@
+package io.barnabas.net.admin.health;
+
+import io.barnabas.log.PartitionReplica;
+import io.barnabas.log.directory.LogDirectoryStatus;
+import io.barnabas.log.rules.SpaceStage;
+import io.barnabas.metadata.rules.limit.StateLimit;
+import io.barnabas.metadata.rules.limit.StateUsage;
+import io.barnabas.net.admin.field.ReportJson;
+import io.barnabas.net.admin.field.Tags;
+import io.barnabas.net.admin.report.DeadLetterCondition;
+import io.barnabas.net.admin.report.RemoteCondition;
+import io.barnabas.net.admin.report.ReplicaCondition;
+import io.barnabas.net.admin.report.ScheduleCondition;
+import io.barnabas.net.admin.report.SetAsideSummary;
+import io.barnabas.net.admin.health.rules.Disk;
+import io.barnabas.net.admin.health.rules.IdleTransaction;
+import io.barnabas.net.admin.health.rules.NodeReport;
+import io.barnabas.net.admin.health.rules.NodeReport.Leadership;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.LongBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.message.DescribeLogDirsResponseData;
+import org.apache.kafka.common.message.DescribeLogDirsResponseData.DescribeLogDirsPartition;
+import org.apache.kafka.common.message.DescribeLogDirsResponseData.DescribeLogDirsResult;
+import org.apache.kafka.common.message.DescribeLogDirsResponseData.DescribeLogDirsTopic;
+
+/** Writes and reads the parts of a {@link NodeReport} that a DescribeLogDirs response carries in {@link Tags}. */
+public final class NodeReports {
+
+    private static final int FIXED_NUMBERS = 3;
+    private static final int USAGE_NUMBERS = 3;
+
+    private NodeReports() {}
+
+    /** Adds the stage of a log directory's volume, and whether its disk is slow. */
+    public static void addDisk(
+            DescribeLogDirsResult described, LogDirectoryStatus directory, boolean isSlow, int version) {
+        if (version >= ReplicaCondition.FIRST_VERSION) {
+            Tags.DISK.put(
+                    described,
+                    directory.stage().ordinal(),
+                    directory.limits().resumeBytes(),
+                    isSlow ? 1 : 0,
+                    directory.lacksFiles() ? 1 : 0);
+        }
+    }
+
+    private static Disk disk(DescribeLogDirsResult directory) {
+        Optional<LongBuffer> space = Tags.DISK.numbers(directory, 2);
+        SpaceStage[] stages = SpaceStage.values();
+        return Disk.of(
+                        directory.logDir(),
+                        directory.errorCode() != 0,
+                        directory.totalBytes(),
+                        directory.usableBytes(),
+                        stages[
+                                space.map(numbers -> Math.clamp(numbers.get(0), 0, stages.length - 1))
+                                        .orElse(0)],
+                        space.map(numbers -> numbers.get(1)).orElse(0L))
+                .withSlow(space.filter(numbers -> numbers.limit() > 2 && numbers.get(2) != 0)
+                        .isPresent())
+                .withLackOfFiles(space.filter(numbers -> numbers.limit() > 3 && numbers.get(3) != 0)
+                        .isPresent());
+    }
+
+    /** Marks a replica as the leader if it is. */
+    public static void addLeadership(
+            DescribeLogDirsPartition described, PartitionReplica replica, Optional<String> writeFailure, int version) {
+        if (version >= ReplicaCondition.FIRST_VERSION) {
+            replica.commitStatus().ifPresent(status -> {
+                Tags.LEADERSHIP.put(
+                        described,
+                        LongStream.concat(
+                                        LongStream.of(status.epoch(), status.required(), status.isStalled() ? 1 : 0),
+                                        status.reached().stream().mapToLong(Integer::longValue))
+                                .toArray());
+                Tags.LEADER_HOLDERS.put(
+                        described,
+                        status.holders().stream().mapToLong(Integer::longValue).toArray());
+                if (!status.delayRemovals().isEmpty()) {
+                    Tags.LEADER_DELAYED_REMOVALS.put(
+                            described,
+                            status.delayRemovals().stream()
+                                    .mapToLong(Integer::longValue)
+                                    .toArray());
+                }
+                writeFailure.ifPresent(reason -> Tags.LEADER_WRITE_FAILURE.put(described, reason));
+            });
+        }
+    }
+
+    /** Completes a response with the replicas that are in no log directory, as when theirs was removed from {@code log.dirs}. */
+    public static void complete(DescribeLogDirsResponseData response, List<PartitionReplica> unplaced, int version) {
+        if (version >= ReplicaCondition.FIRST_VERSION) {
+            Tags.UNPLACED_REPLICAS.put(
+                    response,
+                    unplaced.stream()
+                            .flatMap(replica -> replica.status().failure().stream()
+                                    .map(reason -> replica.topic() + " " + replica.partition() + " "
+                                            + reason.replaceAll("\\R", " ")))
+                            .collect(Collectors.joining("\n")));
+        }
+    }
+
+    /** Adds the usage of the node's limits. */
+    public static void addUsages(DescribeLogDirsResponseData response, List<StateUsage> usages, int version) {
+        if (version >= ReplicaCondition.FIRST_VERSION) {
+            Tags.STATE_USAGES.put(
+                    response,
+                    usages.stream()
+                            .flatMapToLong(
+                                    usage -> LongStream.of(usage.kind().ordinal(), usage.bytes(), usage.limitBytes()))
+                            .toArray());
+        }
+    }
+
+    private static List<StateUsage> usages(DescribeLogDirsResponseData response) {
+        LongBuffer numbers = Tags.STATE_USAGES.numbers(response, 0).orElse(LongBuffer.allocate(0));
+        StateLimit[] kinds = StateLimit.values();
+        List<StateUsage> usages = new ArrayList<>();
+        for (int at = 0; at + USAGE_NUMBERS <= numbers.limit(); at += USAGE_NUMBERS) {
+            long kind = numbers.get(at);
+            if (kind >= 0 && kind < kinds.length) {
+                usages.add(new StateUsage(kinds[(int) kind], numbers.get(at + 1), numbers.get(at + 2)));
+            }
+        }
+        return usages;
+    }
+
+    /** Whether a response marks the replicas that lead. */
+    static boolean marksLeaders(DescribeLogDirsResponseData response) {
+        return Tags.UNPLACED_REPLICAS.isIn(response);
+    }
+
+    /** @param leaders the leaders among the replicas, for a response that does not mark them */
+    public static NodeReport read(DescribeLogDirsResponseData response, Map<TopicPartition, Leadership> leaders) {
+        List<Disk> disks = new ArrayList<>();
+        Map<TopicPartition, NodeReport.Replica> replicas = new HashMap<>();
+        Map<String, ScheduleCondition> schedules = new HashMap<>();
+        Map<TopicPartition, RemoteCondition> remote = RemoteCondition.in(response);
+        for (DescribeLogDirsResult directory : response.results()) {
+            disks.add(disk(directory));
+            for (DescribeLogDirsTopic topic : directory.topics()) {
+                for (DescribeLogDirsPartition described : topic.partitions()) {
+                    if (!described.isFutureKey()) {
+                        TopicPartition id = new TopicPartition(topic.name(), described.partitionIndex());
+                        ScheduleCondition.of(described).ifPresent(condition -> schedules.put(topic.name(), condition));
+                        replicas.put(
+                                id,
+                                new NodeReport.Replica(
+                                        directory.logDir(),
+                                        described.partitionSize(),
+                                        ReplicaCondition.of(described).failure(),
+                                        leadership(described).or(() -> Optional.ofNullable(leaders.get(id))),
+                                        remote.containsKey(id)
+                                                && remote.get(id).status().refusesProducers()));
+                    }
+                }
+            }
+        }
+        Tags.UNPLACED_REPLICAS.text(response).orElse("").lines().forEach(line -> {
+            String[] words = line.split(" ", 3);
+            replicas.put(
+                    new TopicPartition(words[0], Integer.parseInt(words[1])),
+                    new NodeReport.Replica("", 0, Optional.of(words[2]), Optional.empty(), false));
+        });
+        return new NodeReport(
+                disks,
+                replicas,
+                schedules,
+                SetAsideSummary.in(response),
+                usages(response),
+                DeadLetterCondition.in(response),
+                idleTransactions(response));
+    }
+
+    /** Returns the nodes that have every committed record, as a replica knows them. An earlier release reports all it reaches. */
+    public static Set<Integer> holders(DescribeLogDirsPartition described) {
+        return leadership(described)
+                .filter(leader -> !leader.isStalled())
+                .map(leader -> Tags.LEADER_HOLDERS
+                        .numbers(described, 0)
+                        .map(numbers -> nodes(numbers, 0))
+                        .orElse(leader.reached()))
+                .orElse(Set.of());
+    }
+
+    private static Optional<Leadership> leadership(DescribeLogDirsPartition described) {
+        return Tags.LEADERSHIP
+                .numbers(described, FIXED_NUMBERS)
+                .map(numbers -> new Leadership(
+                        (int) numbers.get(0),
+                        nodes(numbers, FIXED_NUMBERS),
+                        (int) numbers.get(1),
+                        numbers.get(2) != 0,
+                        Tags.LEADER_WRITE_FAILURE.text(described),
+                        Tags.LEADER_DELAYED_REMOVALS
+                                .numbers(described, 0)
+                                .map(ids -> nodes(ids, 0))
+                                .orElse(Set.of())));
+    }
+
+    private static Set<Integer> nodes(LongBuffer numbers, int from) {
+        return IntStream.range(from, numbers.limit())
+                .mapToObj(i -> (int) numbers.get(i))
+                .collect(Collectors.toSet());
+    }
+
+    public static void addIdleTransactions(DescribeLogDirsResponseData response, List<IdleTransaction> idle) {
+        if (!idle.isEmpty()) {
+            Tags.IDLE_TRANSACTIONS.put(response, ReportJson.write(idle));
+        }
+    }
+
+    public static List<IdleTransaction> idleTransactions(DescribeLogDirsResponseData response) {
+        String json = Tags.IDLE_TRANSACTIONS.text(response).orElse("[]");
+        try {
+            return List.of(ReportJson.read(json, IdleTransaction[].class));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,297 @@
+package io.barnabas.net.admin.message.share;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.InvalidRecordException;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.InvalidTimestampException;
+import org.apache.kafka.common.errors.RecordBatchTooLargeException;
+import org.apache.kafka.common.errors.RecordTooLargeException;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
+import org.apache.kafka.common.record.internal.DefaultRecordBatch;
+import org.apache.kafka.common.record.internal.RecordBatch;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.apache.kafka.common.utils.Utils;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes a share group's dead letters back to their source partitions, for the command and the console. Any user who may
+ * write to the dead letter topic can forge a letter's source, so only partitions that the group reads are destinations. A
+ * letter that is not written stays in the dead letter topic, and blocks no other.
+ *
+ * @param <X> the exception that ends a redrive
+ */
+public final class Redrive<X extends Exception> {
+
+    /** A larger record is written alone. */
+    static final int BATCH_BYTES = 512 << 10;
+
+    static final int BATCH_RECORDS = 500;
+
+    /** Access to the cluster, with the permissions of the user who redrives. */
+    public interface Cluster<X extends Exception> {
+
+        /** Returns the partitions in which the group has a start offset. */
+        Set<TopicPartition> groupPartitions() throws X;
+
+        /** Reads the record that a letter points to; empty if it was deleted. */
+        Optional<SimpleRecord> original(TopicPartition source, long offset) throws X, TooLargeException;
+
+        /** Fails unless the user may write to the partitions and commit the progress. */
+        void requirePermissions(Collection<TopicPartition> destinations) throws X;
+
+        /**
+         * Sends letters of one partition and destination as a {@link RedriveBatch}.
+         *
+         * @return empty if the node runs an earlier release, for which {@link #write} and {@link #commit} remain
+         */
+        Optional<RedriveBatch.Outcome> writeOnce(List<Letter> letters) throws X;
+
+        /** Writes letters, and returns the reasons for those whose batch was {@linkplain #isRejection rejected}. */
+        Map<Letter, String> write(List<Letter> letters) throws X;
+
+        /** Returns the progress in a partition of the dead letter topic, which the redrive changes. */
+        RedriveProgress progress(int partition);
+
+        /** Stores the progress in all partitions. */
+        void commit() throws X;
+    }
+
+    /** The record that a letter points to exceeds the memory for one record. */
+    public static final class TooLargeException extends Exception {
+        private static final long serialVersionUID = 1L;
+    }
+
+    /**
+     * A record to write, with the partition and offset of its dead letter.
+     *
+     * @param from the offset from which on no other letter of the group precedes it unsent
+     */
+    public record Letter(int partition, long from, long offset, TopicPartition destination, SimpleRecord record) {}
+
+    /**
+     * The numbers of dead letters by outcome.
+     *
+     * @param topics the redriven letters by destination
+     * @param gone the letters whose original records were deleted
+     * @param foreign the letters whose source is not a partition of the group
+     * @param rejected the letters that their destination rejects
+     * @param problems one sentence for each reason why letters were left
+     */
+    public record Result(
+            SortedMap<String, Integer> topics, int gone, int foreign, int rejected, List<String> problems) {
+
+        public int redriven() {
+            return topics.values().stream().mapToInt(Integer::intValue).sum();
+        }
+    }
+
+    private final Cluster<X> cluster;
+    private final boolean dryRun;
+    private final Set<TopicPartition> groupPartitions;
+    private final List<Letter> batch = new ArrayList<>();
+    private final SortedMap<String, Integer> topics = new TreeMap<>();
+    private long batchBytes;
+    private int gone;
+    private int foreign;
+    private int rejected;
+    private int untracked;
+    private int tooLarge;
+    private String lastRejection = "";
+
+    public Redrive(Cluster<X> cluster, boolean dryRun) throws X {
+        this.cluster = cluster;
+        this.dryRun = dryRun;
+        this.groupPartitions = cluster.groupPartitions();
+    }
+
+    /** Whether a write failed because of the size or content of its records, so that other records can be written. */
+    public static boolean isRejection(@Nullable Throwable failure) {
+        return failure instanceof RecordTooLargeException
+                || failure instanceof RecordBatchTooLargeException
+                || failure instanceof InvalidRecordException
+                || failure instanceof InvalidTimestampException;
+    }
+
+    /** Redrives the dead letter at a partition and offset, at the latest in {@link #finish}. */
+    public void add(int partition, long offset, SimpleRecord letter) throws X {
+        LetterNotes notes = new LetterNotes(List.of(letter.headers()));
+        if (!groupPartitions.contains(notes.source())) {
+            foreign++;
+            return;
+        }
+        Optional<SimpleRecord> record;
+        try {
+            record = letter.key() != null || letter.value() != null
+                    ? Optional.of(letter)
+                    : cluster.original(notes.source(), notes.offset())
+                            .filter(found -> notes.matchesTimestamp(found.timestamp()));
+        } catch (TooLargeException e) {
+            tooLarge++;
+            return;
+        }
+        if (record.isEmpty()) {
+            gone++;
+            return;
+        }
+        SimpleRecord copy = copy(record.get());
+        int size = DefaultRecordBatch.sizeInBytes(List.of(copy));
+        if (batchBytes + size > BATCH_BYTES || batch.size() == BATCH_RECORDS) {
+            flush();
+        }
+        batch.add(new Letter(partition, cluster.progress(partition).firstWith(offset), offset, notes.source(), copy));
+        batchBytes += size;
+    }
+
+    /** Returns a record without the letter's headers, which does not retain the buffer that it was read from. */
+    private static SimpleRecord copy(SimpleRecord record) {
+        return new SimpleRecord(
+                RecordBatch.NO_TIMESTAMP,
+                Utils.toNullableArray(record.key()),
+                Utils.toNullableArray(record.value()),
+                LetterNotes.without(List.of(record.headers())).stream()
+                        .map(header -> new RecordHeader(header.key(), header.value()))
+                        .toArray(Header[]::new));
+    }
+
+    /** Writes the remaining letters. */
+    public Result finish() throws X {
+        flush();
+        List<String> problems = new ArrayList<>();
+        if (gone > 0) {
+            problems.add(left(gone, "the original records were deleted"));
+        }
+        if (foreign > 0) {
+            problems.add(
+                    left(foreign, "the group has no offset in the source partition, so the headers may be forged"));
+        }
+        if (rejected > 0) {
+            problems.add(left(rejected, "the topic rejects the records: " + lastRejection));
+        }
+        if (tooLarge > 0) {
+            problems.add(
+                    left(tooLarge, "the records exceed the node's limit for one record; use 'barnabas group redrive'"));
+        }
+        if (untracked > 0) {
+            problems.add(left(
+                    untracked,
+                    "too many gaps lie between the redriven dead letters to track them. Redrive without a filter,"
+                            + " or fix the reason why the others are left, and run the redrive again"));
+        }
+        return new Result(topics, gone, foreign, rejected, problems);
+    }
+
+    private static String left(int count, String reason) {
+        return count + (count == 1 ? " dead letter" : " dead letters") + " cannot be redriven, because " + reason;
+    }
+
+    private void flush() throws X {
+        List<Letter> letters = List.copyOf(batch);
+        batch.clear();
+        batchBytes = 0;
+        if (letters.isEmpty()) {
+            return;
+        }
+        // Letters that are written but cannot be committed would be written again by every run.
+        cluster.requirePermissions(
+                letters.stream().map(Letter::destination).distinct().toList());
+        if (dryRun) {
+            redrive(letters);
+            return;
+        }
+        for (List<Letter> alike : letters.stream()
+                .collect(Collectors.groupingBy(
+                        letter -> Map.entry(letter.partition(), letter.destination()),
+                        LinkedHashMap::new,
+                        Collectors.toList()))
+                .values()) {
+            redriveOnce(alike);
+        }
+    }
+
+    /** Has the node write the letters that no other redrive has written. A batch that it leaves is retried in halves. */
+    private void redriveOnce(List<Letter> wanted) throws X {
+        RedriveProgress progress = cluster.progress(wanted.getFirst().partition());
+        List<Letter> letters = wanted.stream()
+                .filter(letter -> !progress.contains(letter.offset()))
+                .toList();
+        if (letters.isEmpty()) {
+            return;
+        }
+        Optional<RedriveBatch.Outcome> answer = cluster.writeOnce(letters);
+        if (answer.isEmpty()) {
+            if (topics.isEmpty()) {
+                cluster.commit();
+            }
+            redrive(letters);
+            return;
+        }
+        RedriveBatch.Outcome outcome = answer.get();
+        progress.restore(outcome.position(), outcome.text());
+        if (outcome.written()) {
+            topics.merge(letters.getFirst().destination().topic(), letters.size(), Integer::sum);
+        } else if (letters.size() > 1) {
+            redriveOnce(letters.subList(0, letters.size() / 2));
+            redriveOnce(letters.subList(letters.size() / 2, letters.size()));
+        } else if (!outcome.rejection().isEmpty()) {
+            rejected++;
+            lastRejection = outcome.rejection();
+        } else if (!progress.contains(letters.getFirst().offset())) {
+            untracked++;
+        }
+    }
+
+    /**
+     * Counts letters in a dry run, or writes and then commits them for an earlier release. The parts are so small that the
+     * commit succeeds whichever letters are rejected.
+     */
+    private void redrive(List<Letter> letters) throws X {
+        if (isTrackable(letters)) {
+            for (Letter letter : dryRun ? letters : write(letters)) {
+                cluster.progress(letter.partition()).add(letter.from(), letter.offset());
+                topics.merge(letter.destination().topic(), 1, Integer::sum);
+            }
+            if (!dryRun) {
+                cluster.commit();
+            }
+        } else if (letters.size() > 1) {
+            redrive(letters.subList(0, letters.size() / 2));
+            redrive(letters.subList(letters.size() / 2, letters.size()));
+        } else {
+            untracked++;
+        }
+    }
+
+    /** Returns the letters that were written. Rejected letters are retried in halves, until each has failed alone. */
+    private List<Letter> write(List<Letter> letters) throws X {
+        Map<Letter, String> rejections = cluster.write(letters);
+        List<Letter> written = new ArrayList<>();
+        List<Letter> again = new ArrayList<>();
+        letters.forEach(letter -> (rejections.containsKey(letter) ? again : written).add(letter));
+        if (again.size() == 1 && written.isEmpty()) {
+            rejected++;
+            lastRejection = rejections.values().iterator().next();
+        } else if (!again.isEmpty()) {
+            int half = Math.ceilDiv(again.size(), 2);
+            written.addAll(write(again.subList(0, half)));
+            if (half < again.size()) {
+                written.addAll(write(again.subList(half, again.size())));
+            }
+        }
+        return written;
+    }
+
+    private boolean isTrackable(List<Letter> letters) {
+        return letters.stream().collect(Collectors.groupingBy(Letter::partition)).entrySet().stream()
+                .allMatch(some -> cluster.progress(some.getKey()).hasRoomForAnyOf(some.getValue()));
+    }
+}

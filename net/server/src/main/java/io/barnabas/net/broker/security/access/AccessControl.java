@@ -1,0 +1,170 @@
+package io.barnabas.net.broker.security.access;
+
+import io.barnabas.metadata.rules.access.AccessRule;
+import io.barnabas.metadata.rules.access.AccessRules;
+import io.barnabas.metadata.rules.access.Operation;
+import io.barnabas.metadata.rules.access.PossibleGroups;
+import io.barnabas.metadata.rules.access.ResourceKind;
+import io.barnabas.metadata.rules.access.ResourcePattern;
+import io.barnabas.metadata.rules.access.Verdict;
+import io.barnabas.net.RefusalLog;
+import io.barnabas.net.broker.security.login.Identity;
+import io.barnabas.net.common.security.AccessQuestion;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/** Authorizes clients by the cluster's access rules (ACLs). */
+public final class AccessControl {
+
+    private static final RefusalLog AUDIT = new RefusalLog(LoggerFactory.getLogger("io.barnabas.audit"), Level.INFO);
+
+    /** The resource name with which Kafka checks whether a client may access any resource of a kind. */
+    private static final String SOME_NAME = "hardcode";
+
+    private final Settings settings;
+    private final Supplier<AccessRules> rules;
+    private final Function<String, Optional<String>> originals;
+    private final UnaryOperator<String> governing;
+
+    /**
+     * How the access rules are applied.
+     *
+     * @param enforced whether they are applied at all
+     * @param superUsers {@code super.users}, as {@code User:name}; no rule restricts them
+     * @param openWithoutRules {@code allow.everyone.if.no.acl.found}
+     */
+    public record Settings(boolean enforced, Set<String> superUsers, boolean openWithoutRules) {
+
+        /** No access rules. */
+        public static final Settings NONE = new Settings(false, Set.of(), false);
+    }
+
+    public AccessControl(Settings settings, Supplier<AccessRules> rules) {
+        this(settings, rules, _ -> Optional.empty(), UnaryOperator.identity());
+    }
+
+    /**
+     * @param originals gives, for a topic that holds records taken from another topic, the name of that one. Reading them needs
+     *     permission for both, since a rule with a wildcard or a prefix may cover only the first.
+     * @param governing gives the topic whose rules alone hold for a topic: its target for a schedule topic, and else itself
+     */
+    public AccessControl(
+            Settings settings,
+            Supplier<AccessRules> rules,
+            Function<String, Optional<String>> originals,
+            UnaryOperator<String> governing) {
+        this.governing = governing;
+        this.settings = settings;
+        this.rules = rules;
+        this.originals = originals;
+    }
+
+    /** Returns a client's permissions by the rules as they are now. */
+    public Access of(Identity user, InetSocketAddress remote) {
+        return !settings.enforced() || settings.superUsers().contains(user.principal())
+                ? Access.OPEN
+                : new Ruled(rules.get(), AccessQuestion.caller(user.principal(), user.groups(), remote.getAddress()), remote, true);
+    }
+
+    /** Whether a topic has no rules of its own, because those of its target hold. */
+    public boolean isSchedule(String topic) {
+        return !governing.apply(topic).equals(topic);
+    }
+
+    /** Returns the access control as it would be after a change of the rules. */
+    public AccessControl after(List<AccessRule> added, List<AccessRule> removed) {
+        return new AccessControl(settings, () -> rules.get().with(added, removed), originals, governing);
+    }
+
+    private final class Ruled implements Access {
+        private final AccessRules current;
+        private final AccessRules.Caller caller;
+        private final InetSocketAddress remote;
+        private final boolean audited;
+
+        Ruled(AccessRules current, AccessRules.Caller caller, InetSocketAddress remote, boolean audited) {
+            this.current = current;
+            this.caller = caller;
+            this.remote = remote;
+            this.audited = audited;
+        }
+
+        @Override
+        public boolean allows(Operation operation, ResourceKind kind, String name) {
+            if (!judge(operation, kind, name)) {
+                return false;
+            }
+            Optional<String> original = operation == Operation.READ && kind == ResourceKind.TOPIC
+                    ? originals.apply(name)
+                    : Optional.empty();
+            return original.isEmpty() || judge(operation, kind, original.get());
+        }
+
+        private boolean judge(Operation operation, ResourceKind kind, String asked) {
+            String name = kind == ResourceKind.TOPIC ? governing.apply(asked) : asked;
+            Verdict verdict = current.judge(caller, operation, kind, name);
+            boolean allowed = isAllowed(verdict);
+            if (!allowed && audited) {
+                tell(operation, new ResourcePattern(kind, false, name), verdict);
+            }
+            return allowed;
+        }
+
+        private boolean isAllowed(Verdict verdict) {
+            return switch (verdict) {
+                case Verdict.ByRule(AccessRule rule) -> rule.allows();
+                case Verdict.NoRule(boolean resourceHasRules) -> settings.openWithoutRules() && !resourceHasRules;
+            };
+        }
+
+        private void tell(Operation operation, ResourcePattern resource, Verdict verdict) {
+            String what = caller.principal() + " may not " + operation + " " + resource;
+            String why = switch (verdict) {
+                case Verdict.ByRule(AccessRule rule) -> "the matching ACL is: " + rule;
+                case Verdict.NoRule ignored -> "no ACL allows it";
+            };
+            if (caller.groups().contains(PossibleGroups.ALL)) {
+                why += "; the user's groups cannot be read from the token";
+            }
+            AUDIT.refused(what, remote, what + " from " + remote.getAddress().getHostAddress() + ": " + why);
+        }
+
+        @Override
+        public boolean allowsAny(Operation operation, ResourceKind kind) {
+            return isAllowed(current.judge(caller, operation, kind, SOME_NAME))
+                    || current.allowsAny(caller, operation, kind);
+        }
+
+        @Override
+        @SuppressWarnings("ReferenceEquality") // the rules are immutable, and comparing all of them would take too long
+        public boolean isSameAs(Access other) {
+            return other instanceof Ruled that
+                    && current == that.current
+                    && settings.equals(that.settings())
+                    && caller.principal().equals(that.caller.principal())
+                    && caller.groups().equals(that.caller.groups())
+                    && remote.getAddress().equals(that.remote.getAddress());
+        }
+
+        @Override
+        public Access now() {
+            return new Ruled(rules.get(), caller, remote, audited);
+        }
+
+        private Settings settings() {
+            return settings;
+        }
+
+        @Override
+        public Access quietly() {
+            return new Ruled(current, caller, remote, false);
+        }
+    }
+}

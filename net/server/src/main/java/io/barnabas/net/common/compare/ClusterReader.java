@@ -1,0 +1,191 @@
+package io.barnabas.net.common.compare;
+
+import static java.util.Objects.requireNonNull;
+
+import io.barnabas.net.common.text.Causes;
+import io.barnabas.net.common.compare.rules.Description;
+import io.barnabas.net.common.compare.rules.Item;
+import io.barnabas.net.common.compare.rules.RecordTally;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
+import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
+import org.apache.kafka.clients.admin.ListTopicsOptions;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.SharePartitionOffsetInfo;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.GroupIdNotFoundException;
+
+/**
+ * Describes a running cluster, Barnabas or Kafka. Each method adds to a description and may be repeated after a {@link
+ * ClusterException}. Topics and groups that the cluster does not have are left out.
+ */
+public record ClusterReader(ClusterAccess cluster, Admin admin) {
+
+    /** The number of topics or groups in one request, so that it is answered in time. */
+    private static final int PAGE = 100;
+
+    /** Adds topics with their partitions, start and end offsets, and all settings in force; returns the partitions. */
+    public List<TopicPartition> topics(Description into, Collection<String> names) {
+        List<String> present =
+                cluster
+                        .get(admin.listTopics(new ListTopicsOptions().listInternal(true))
+                                .names())
+                        .stream()
+                        .filter(names::contains)
+                        .toList();
+        List<TopicPartition> all = new ArrayList<>();
+        for (List<String> page : pages(present, PAGE)) {
+            List<TopicPartition> partitions = new ArrayList<>();
+            cluster.get(admin.describeTopics(page).allTopicNames()).forEach((name, topic) -> {
+                into.topic(name, topic.partitions().size());
+                topic.partitions().forEach(one -> partitions.add(new TopicPartition(name, one.partition())));
+            });
+            settings(page)
+                    .forEach((name, config) -> config.entries().stream()
+                            .filter(entry -> entry.value() != null)
+                            .forEach(entry -> into.setting(name, entry.name(), entry.value())));
+            Map<TopicPartition, Long> starts = cluster.offsets(admin, partitions, OffsetSpec.earliest());
+            cluster.offsets(admin, partitions, OffsetSpec.latest())
+                    .forEach((partition, end) -> into.offsets(partition, requireNonNull(starts.get(partition)), end));
+            all.addAll(partitions);
+        }
+        return all;
+    }
+
+    /** Returns all settings of topics, with the source of each value. */
+    public Map<String, Config> settings(Collection<String> topics) {
+        return settings(topics, ClusterReader::fail);
+    }
+
+    /** As {@link #settings(Collection)}, but a topic that cannot be read goes to {@code failures} and is left out. */
+    public Map<String, Config> settings(Collection<String> topics, BiConsumer<String, ClusterException> failures) {
+        Map<String, Config> settings = new HashMap<>();
+        for (List<String> page : pages(topics, PAGE)) {
+            admin.describeConfigs(page.stream()
+                            .map(name -> new ConfigResource(ConfigResource.Type.TOPIC, name))
+                            .toList())
+                    .values()
+                    .forEach((topic, answer) -> add(settings, topic.name(), () -> cluster.get(answer), failures));
+        }
+        return settings;
+    }
+
+    private static <K, V> void add(Map<K, V> into, K key, Supplier<V> read, BiConsumer<K, ClusterException> failures) {
+        try {
+            into.put(key, read.get());
+        } catch (ClusterException e) {
+            failures.accept(key, e);
+        }
+    }
+
+    private static void fail(Object unused, ClusterException failure) {
+        throw failure;
+    }
+
+    /**
+     * Reads the range of each tally into it, and adds the number and the checksum of the records. All partitions are read together.
+     *
+     * @return the partitions that could not be read, whose records are described as unknown
+     */
+    public Set<TopicPartition> records(
+            Description into, Map<TopicPartition, RecordTally> tallies, RecordReader.Listener progress) {
+        Map<TopicPartition, RecordTally.Range> ranges = new HashMap<>();
+        tallies.forEach((partition, tally) -> ranges.put(partition, tally.range()));
+        try (RecordReader reader = new RecordReader(cluster, progress)) {
+            Map<TopicPartition, String> failures = reader.read(
+                    ranges,
+                    (partition, record) ->
+                            requireNonNull(tallies.get(partition)).add(record));
+            tallies.forEach(into::records);
+            failures.forEach(
+                    (partition, reason) -> into.unknown(Item.partition(partition), Description.RECORDS, reason));
+            return failures.keySet();
+        }
+    }
+
+    /** Adds the positions of the consumer groups and share groups among some items, such as those of another description. */
+    public void positions(Description into, Collection<Item> items) {
+        committed(items)
+                .forEach((group, positions) ->
+                        positions.forEach((partition, position) -> into.position(group, partition, position.offset())));
+    }
+
+    /** Returns the committed offsets of the consumer groups, and the start offsets of the share groups, among some items. */
+    public Map<Item, Map<TopicPartition, OffsetAndMetadata>> committed(Collection<Item> items) {
+        return committed(items, ClusterReader::fail);
+    }
+
+    /** As {@link #committed(Collection)}, but a group that cannot be read goes to {@code failures} and is left out. */
+    public Map<Item, Map<TopicPartition, OffsetAndMetadata>> committed(
+            Collection<Item> items, BiConsumer<Item, ClusterException> failures) {
+        Map<Item, Map<TopicPartition, OffsetAndMetadata>> all = new HashMap<>();
+        for (List<String> page : pages(names(items, Item.Kind.GROUP), PAGE)) {
+            var answers = admin.listConsumerGroupOffsets(
+                    page.stream().collect(Collectors.toMap(id -> id, _ -> new ListConsumerGroupOffsetsSpec())));
+            page.forEach(id -> add(
+                    all,
+                    Item.group(id, false),
+                    () -> ofGroup(id, answers.partitionsToOffsetAndMetadata(id)),
+                    failures));
+        }
+        for (List<String> page : pages(names(items, Item.Kind.SHARE_GROUP), PAGE)) {
+            var answers = admin.listShareGroupOffsets(
+                    page.stream().collect(Collectors.toMap(id -> id, _ -> new ListShareGroupOffsetsSpec())));
+            page.forEach(id -> add(
+                    all,
+                    Item.group(id, true),
+                    () -> starts(ofGroup(id, answers.partitionsToOffsetInfo(id))),
+                    failures));
+        }
+        return all;
+    }
+
+    private static Map<TopicPartition, OffsetAndMetadata> starts(Map<TopicPartition, SharePartitionOffsetInfo> infos) {
+        return infos.entrySet().stream()
+                .filter(info -> info.getValue().startOffset() >= 0)
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey,
+                        info -> new OffsetAndMetadata(info.getValue().startOffset())));
+    }
+
+    private <T> Map<TopicPartition, T> ofGroup(String id, KafkaFuture<Map<TopicPartition, T>> answer) {
+        try {
+            return cluster.get(answer).entrySet().stream()
+                    .filter(position -> position.getValue() != null)
+                    .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+        } catch (ClusterException e) {
+            if (e.isCausedBy(GroupIdNotFoundException.class)) {
+                return Map.of();
+            }
+            throw cluster.failure(
+                    "cannot read the offsets of group " + id + " at " + cluster.bootstrap() + ": " + Causes.message(e),
+                    e.getCause());
+        }
+    }
+
+    private static List<String> names(Collection<Item> items, Item.Kind kind) {
+        return items.stream()
+                .filter(item -> item.kind() == kind)
+                .map(Item::name)
+                .distinct()
+                .toList();
+    }
+
+    private static <T> List<List<T>> pages(Collection<T> things, int size) {
+        return things.stream().gather(Gatherers.windowFixed(size)).toList();
+    }
+}

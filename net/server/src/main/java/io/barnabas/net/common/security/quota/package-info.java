@@ -1,8 +1,0 @@
-/**
- * Quotas: how much each client may use of a node, and how long a client over its quota is throttled (KIP-13, 124, 219, 546,
- * 599, 612).
- */
-@NullMarked
-package io.barnabas.net.common.security.quota;
-
-import org.jspecify.annotations.NullMarked;

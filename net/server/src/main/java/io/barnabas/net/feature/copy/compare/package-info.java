@@ -1,9 +1,0 @@
-/**
- * Reads running clusters with Kafka's own clients, for commands and links that copy from one to another.
- * {@link ClusterReader} describes a cluster, and {@link io.barnabas.net.feature.copy.compare.rules.Comparison} finds
- * the differences between two descriptions.
- */
-@NullMarked
-package io.barnabas.net.feature.copy.compare;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Describes the source and the result of a copy in the same terms, and finds the differences between them. */
-@NullMarked
-package io.barnabas.net.feature.copy.compare.rules;
-
-import org.jspecify.annotations.NullMarked;

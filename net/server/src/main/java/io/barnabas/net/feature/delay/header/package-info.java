@@ -1,5 +1,0 @@
-/** The headers with which producers schedule records. Parsing is pure: the time is an argument. */
-@NullMarked
-package io.barnabas.net.feature.delay.header;
-
-import org.jspecify.annotations.NullMarked;
