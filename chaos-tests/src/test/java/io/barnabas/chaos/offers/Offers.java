@@ -4,19 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.barnabas.cli.testing.BarnabasExtension;
-import io.barnabas.log.DecompressionBudget;
-import io.barnabas.log.metrics.LogMetrics;
-import io.barnabas.log.replication.PartitionHost;
-import io.barnabas.net.broker.Broker;
-import io.barnabas.net.broker.BrokerSettings;
-import io.barnabas.net.broker.RecordMemory;
 import io.barnabas.net.broker.connection.Api;
-import io.barnabas.net.broker.events.EventLog;
+import io.barnabas.net.broker.connection.testing.FakeBroker;
 import io.barnabas.net.common.config.GroupConfigs;
 import io.barnabas.net.common.config.NodeKeys;
 import io.barnabas.net.common.config.Setting;
 import io.barnabas.net.common.config.TopicConfigs;
-import io.barnabas.net.broker.extension.KafkaApis;
+import io.barnabas.net.node.AllFeatures;
 import io.barnabas.net.node.settings.InvalidNodeConfigException;
 import io.barnabas.net.node.settings.NodeConfig;
 import io.barnabas.net.schema.cache.ParserCache;
@@ -24,7 +18,6 @@ import io.barnabas.net.schema.rules.RegistryApi;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Modifier;
-import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -204,33 +197,14 @@ final class Offers {
         schema.path("properties").properties().forEach(field -> fields(name + " " + field.getKey(), field.getValue()));
     }
 
-    private static SortedSet<String> kafka() throws InvalidNodeConfigException {
-        BrokerSettings settings = NodeConfig.of(
-                        Path.of(""), Map.of("node.id", "1", "log.dirs", "data", "quorum.voters", "1@localhost:9192"))
-                .broker();
-        Map<Class<?>, Object> answers = Map.of(
-                BrokerSettings.class,
-                settings,
-                int.class,
-                1,
-                RecordMemory.class,
-                RecordMemory.of(1 << 30, DecompressionBudget.alone()),
-                PartitionHost.class,
-                Proxy.newProxyInstance(
-                        Offers.class.getClassLoader(),
-                        new Class<?>[] {PartitionHost.class},
-                        (_, _, _) -> new LogMetrics()));
-        // The handlers are created and never called.
-        Broker broker = (Broker) Proxy.newProxyInstance(
-                Offers.class.getClassLoader(),
-                new Class<?>[] {Broker.class},
-                (proxy, method, arguments) -> method.getReturnType() == EventLog.class
-                        ? new EventLog(1, () -> 0)
-                        : answers.get(method.getReturnType()));
+    private static SortedSet<String> kafka() {
         Offers offers = new Offers();
-        for (Api<?, ?> api : KafkaApis.of(broker, Runnable::run).served()) {
-            for (int version = api.minVersion(); version <= api.maxVersion(); version++) {
-                offers.lines.add(api.key() + " " + version);
+        // Without a topic, the broker creates no file.
+        try (FakeBroker broker = new FakeBroker(Path.of("target"))) {
+            for (Api<?, ?> api : AllFeatures.apis(broker).served()) {
+                for (int version = api.minVersion(); version <= api.maxVersion(); version++) {
+                    offers.lines.add(api.key() + " " + version);
+                }
             }
         }
         return offers.lines;

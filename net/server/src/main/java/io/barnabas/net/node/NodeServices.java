@@ -1,6 +1,5 @@
 package io.barnabas.net.node;
 
-import io.barnabas.metadata.rules.access.AccessRules;
 import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.admin.AdminHandler;
@@ -84,24 +83,6 @@ public final class NodeServices {
             ClusterStorage storage,
             Path directory,
             Monitoring monitoring) {
-
-        /** Returns the options of a node without security and files, whose features are never started. */
-        public static Options plain() {
-            return new Options(
-                    new AccessControl(AccessControl.Settings.NONE, () -> AccessRules.NONE),
-                    ClientQuotas.NONE,
-                    Optional.empty(),
-                    HttpSignIn.PASSWORDS,
-                    NodeChecks.TlsCheck.WITHOUT_TLS,
-                    new ClusterStorage(),
-                    Path.of("metadata"),
-                    new Monitoring(
-                            Map.of(),
-                            new Certificates(),
-                            new RequestLatencies(),
-                            true,
-                            new ProductionFeature.Site(Optional.empty(), List.of())));
-        }
     }
 
     /**
@@ -224,6 +205,7 @@ public final class NodeServices {
         return new Router(
                 broker,
                 pages,
+                ConsoleFeature.openApi(),
                 options.logins().map(passwords -> new HttpLogins(broker, passwords, options.signIn(), sessions)),
                 allowedHosts);
     }

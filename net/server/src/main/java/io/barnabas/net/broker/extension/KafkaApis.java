@@ -74,9 +74,7 @@ import io.barnabas.net.broker.api.transaction.InitProducerIdHandler;
 import io.barnabas.net.broker.api.transaction.ListTransactionsHandler;
 import io.barnabas.net.broker.api.transaction.WriteTxnMarkersHandler;
 import io.barnabas.net.broker.connection.Api;
-import io.barnabas.net.broker.connection.ApiTable;
 import io.barnabas.net.broker.connection.Gate;
-import io.barnabas.net.node.NodeServices;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -109,15 +107,6 @@ public final class KafkaApis {
     /** The decisions that features make for the broker's own handlers. */
     public record Hooks(
             TopicIntake intake, Function<TopicInfo, CompletableFuture<Void>> beforeDeleting, NodeChecks settings) {}
-
-    /**
-     * Returns the table of all APIs, for a broker whose features do no background work.
-     *
-     * @param logins threads that check passwords
-     */
-    public static ApiTable of(Broker broker, Executor logins) {
-        return new NodeServices(broker, NodeServices.Options.plain()).apis(logins);
-    }
 
     public static List<Api<?, ?>> all(Broker broker, Extensions features, Hooks hooks, Executor logins) {
         MetadataHandler metadata = new MetadataHandler(broker);

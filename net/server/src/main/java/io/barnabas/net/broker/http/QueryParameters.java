@@ -6,6 +6,7 @@ import io.barnabas.net.common.text.Spelling;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.URL;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -19,7 +20,6 @@ import java.util.TreeMap;
 final class QueryParameters {
 
     private static final String API = "/api/";
-    private static final String DOCUMENT = "/io/barnabas/net/feature/console/assets/openapi.json";
 
     /** The routes that select or write records. Others ignore unknown parameters, which released clients may send. */
     private static final Set<String> STRICT = Set.of("/api/v1/records", "/api/v1/find", "/api/v1/dead-letters");
@@ -33,8 +33,8 @@ final class QueryParameters {
     /** For each route, whether a parameter may be repeated. */
     private final Map<Route, Map<String, Boolean>> routes = new HashMap<>();
 
-    QueryParameters() {
-        for (Map.Entry<String, JsonNode> path : document().path("paths").properties()) {
+    QueryParameters(URL openApi) {
+        for (Map.Entry<String, JsonNode> path : read(openApi).path("paths").properties()) {
             if (path.getKey().startsWith(API)) {
                 String prefix = path.getKey().replaceFirst("\\{.*", "");
                 for (Map.Entry<String, JsonNode> operation : path.getValue().properties()) {
@@ -46,8 +46,8 @@ final class QueryParameters {
         }
     }
 
-    private static JsonNode document() {
-        try (InputStream document = QueryParameters.class.getResourceAsStream(DOCUMENT)) {
+    private static JsonNode read(URL openApi) {
+        try (InputStream document = openApi.openStream()) {
             return new ObjectMapper().readTree(document);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

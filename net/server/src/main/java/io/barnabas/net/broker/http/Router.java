@@ -15,6 +15,7 @@ import io.netty.handler.codec.http.HttpHeaders;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
+import java.net.URL;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -33,15 +34,17 @@ public final class Router implements Front {
 
     private final OtherNodes others;
     private final KnownHosts hosts;
-    private final QueryParameters parameters = new QueryParameters();
+    private final QueryParameters parameters;
     private final Optional<HttpLogins> logins;
 
     /**
      * @param pages by the prefix of their paths
+     * @param openApi the OpenAPI document of the pages
      * @param logins empty when HTTP requests are not authenticated
      * @param allowedHosts {@code http.allowed.hosts}
      */
-    public Router(Broker broker, Map<String, Page> pages, Optional<HttpLogins> logins, List<String> allowedHosts) {
+    public Router(Broker broker, Map<String, Page> pages, URL openApi, Optional<HttpLogins> logins, List<String> allowedHosts) {
+        this.parameters = new QueryParameters(openApi);
         this.hosts = new KnownHosts(broker, allowedHosts);
         this.others = new OtherNodes(broker);
         this.pages.putAll(pages);

@@ -8,13 +8,13 @@ import static io.barnabas.net.common.config.ValueType.password;
 import static io.barnabas.net.common.config.ValueType.text;
 import static io.barnabas.net.common.config.ValueType.word;
 
-import io.barnabas.net.broker.security.login.Kerberos;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.kafka.common.security.kerberos.KerberosShortNamer;
 
 /** The settings in {@code node.properties} about encryption, logins and access rules. */
 public final class SecurityKeys {
@@ -132,7 +132,7 @@ public final class SecurityKeys {
             keytab.""");
     public static final Setting<List<String>> KERBEROS_RULES = LOGINS.add(
             "sasl.kerberos.principal.to.local.rules",
-            listOf("DEFAULT or a RULE as in Kafka", Kerberos::isRule),
+            listOf("DEFAULT or a RULE as in Kafka", SecurityKeys::isKerberosRule),
             "DEFAULT",
             """
             Rules that map a Kerberos principal to a user name. The first matching rule applies. DEFAULT uses the
@@ -229,6 +229,16 @@ public final class SecurityKeys {
         try {
             return Set.of("https", "http", "file")
                     .contains(String.valueOf(URI.create(value).getScheme()));
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+    }
+
+    /** Whether a text is one of {@code sasl.kerberos.principal.to.local.rules}. */
+    private static boolean isKerberosRule(String text) {
+        try {
+            KerberosShortNamer.fromUnparsedRules("", List.of(text));
+            return true;
         } catch (IllegalArgumentException e) {
             return false;
         }

@@ -11,7 +11,9 @@ import io.barnabas.net.broker.security.login.Mechanisms;
 import io.barnabas.tasks.RunningTask;
 import io.barnabas.tasks.Task;
 import io.barnabas.tasks.TaskRunner;
+import java.net.URL;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
@@ -40,6 +42,11 @@ public final class ConsoleFeature implements Feature {
         this.metrics = metrics;
         this.logins = logins;
         this.history = new History(broker, control);
+    }
+
+    /** Returns the OpenAPI document of all HTTP routes, which the console serves among its files. */
+    public static URL openApi() {
+        return Objects.requireNonNull(ConsoleFeature.class.getResource("assets/openapi.json"));
     }
 
     @Override

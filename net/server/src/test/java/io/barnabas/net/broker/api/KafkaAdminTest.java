@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.barnabas.metadata.QuorumStatus;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.image.FeatureLevels;
+import io.barnabas.net.broker.connection.ListenerSecurity;
 import io.barnabas.net.broker.connection.testing.FakeBroker;
 import io.barnabas.net.broker.connection.testing.ServedBroker;
+import io.barnabas.net.node.AllFeatures;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
@@ -88,7 +90,7 @@ class KafkaAdminTest {
                             node,
                             broker.quorum().image().node(node).orElseThrow().epoch()));
         }
-        served = new ServedBroker(broker);
+        served = AllFeatures.serve(broker, ListenerSecurity.NONE);
         admin = Admin.create(Map.of("bootstrap.servers", bootstrap()));
     }
 

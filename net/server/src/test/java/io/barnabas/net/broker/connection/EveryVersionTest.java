@@ -3,9 +3,11 @@ package io.barnabas.net.broker.connection;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.broker.connection.testing.FakeBroker;
 import io.barnabas.net.broker.connection.testing.Requests;
+import io.barnabas.net.broker.connection.testing.ServedBroker;
 import io.barnabas.net.broker.connection.testing.ServedBrokerTest;
-import io.barnabas.net.broker.extension.KafkaApis;
+import io.barnabas.net.node.AllFeatures;
 import java.io.IOException;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -15,11 +17,16 @@ import org.junit.jupiter.api.Test;
 /** Every version that ApiVersions promises can be asked, and its response reads back to the last byte. */
 class EveryVersionTest extends ServedBrokerTest {
 
+    @Override
+    protected ServedBroker serve(FakeBroker fake) throws IOException {
+        return AllFeatures.serve(fake, ListenerSecurity.NONE);
+    }
+
     @Test
     void everyVersionOfEveryApiIsAnswered() throws IOException {
         TopicInfo topic = broker.createTopic("typical", 1);
         int answered = 0;
-        for (Api<?, ?> api : KafkaApis.of(broker, Runnable::run).served()) {
+        for (Api<?, ?> api : AllFeatures.apis(broker).served()) {
             for (int version = api.minVersion(); version <= api.maxVersion(); version++) {
                 ApiMessage response =
                         client.call(api.key(), version, Requests.typical(api.key(), version, topic), ApiMessage.class);
@@ -40,8 +47,8 @@ class EveryVersionTest extends ServedBrokerTest {
                     ApiVersionsResponseData.class);
             assertThat(response.errorCode()).isZero();
             assertThat(response.apiKeys())
-                    .hasSize(KafkaApis.of(broker, Runnable::run).served().size());
-            for (Api<?, ?> api : KafkaApis.of(broker, Runnable::run).served()) {
+                    .hasSize(AllFeatures.apis(broker).served().size());
+            for (Api<?, ?> api : AllFeatures.apis(broker).served()) {
                 var told = response.apiKeys().find(api.key().id);
                 assertThat(told.maxVersion()).as("%s", api.key()).isEqualTo(api.maxVersion());
                 assertThat(told.minVersion())

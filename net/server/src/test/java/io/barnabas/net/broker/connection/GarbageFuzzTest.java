@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.broker.connection.testing.FakeBroker;
 import io.barnabas.net.broker.connection.testing.FakeReplica;
 import io.barnabas.net.broker.connection.testing.KafkaSocket;
 import io.barnabas.net.broker.connection.testing.Requests;
+import io.barnabas.net.broker.connection.testing.ServedBroker;
 import io.barnabas.net.broker.connection.testing.ServedBrokerTest;
-import io.barnabas.net.broker.extension.KafkaApis;
+import io.barnabas.net.node.AllFeatures;
 import io.barnabas.seeds.Seeds;
 import java.io.IOException;
 import java.net.SocketException;
@@ -47,6 +49,11 @@ class GarbageFuzzTest extends ServedBrokerTest {
     private SplittableRandom random;
     private long seed;
     private TopicInfo target;
+
+    @Override
+    protected ServedBroker serve(FakeBroker fake) throws IOException {
+        return AllFeatures.serve(fake, ListenerSecurity.NONE);
+    }
 
     @BeforeEach
     void startSteadyClient() throws IOException {
@@ -169,13 +176,13 @@ class GarbageFuzzTest extends ServedBrokerTest {
     }
 
     private Api<?, ?> anyApi() {
-        var served = KafkaApis.of(broker, Runnable::run).served();
+        var served = AllFeatures.apis(broker).served();
         return served.stream().skip(random.nextInt(served.size())).findFirst().orElseThrow();
     }
 
     @Test
     void bodiesCutShort() throws IOException {
-        for (Api<?, ?> api : KafkaApis.of(broker, Runnable::run).served()) {
+        for (Api<?, ?> api : AllFeatures.apis(broker).served()) {
             for (int version = api.minVersion(); version <= api.maxVersion(); version++) {
                 byte[] whole = frame(api.key(), version);
                 for (int round = 0; round < 3; round++) {
@@ -188,7 +195,7 @@ class GarbageFuzzTest extends ServedBrokerTest {
 
     @Test
     void halfFramesThatAreLeftHanging() throws IOException {
-        for (Api<?, ?> api : KafkaApis.of(broker, Runnable::run).served()) {
+        for (Api<?, ?> api : AllFeatures.apis(broker).served()) {
             byte[] whole = frame(api.key(), api.maxVersion());
             throwIn(Arrays.copyOf(whole, random.nextInt(1, whole.length)));
         }
@@ -196,7 +203,7 @@ class GarbageFuzzTest extends ServedBrokerTest {
 
     @Test
     void bytesTurnedOver() throws IOException {
-        for (Api<?, ?> api : KafkaApis.of(broker, Runnable::run).served()) {
+        for (Api<?, ?> api : AllFeatures.apis(broker).served()) {
             if (COSTLY.contains(api.key())) {
                 continue;
             }

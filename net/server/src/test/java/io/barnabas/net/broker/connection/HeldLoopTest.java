@@ -7,8 +7,8 @@ import io.barnabas.net.OpenFiles;
 import io.barnabas.net.broker.connection.testing.FakeBroker;
 import io.barnabas.net.broker.connection.testing.KafkaSocket;
 import io.barnabas.net.broker.connection.testing.Requests;
+import io.barnabas.net.broker.connection.testing.ServedBroker;
 import io.barnabas.net.frame.FrameMemory;
-import io.barnabas.net.broker.extension.KafkaApis;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
@@ -38,7 +38,7 @@ class HeldLoopTest {
                                 new ConnectionLimit("max.connections", 10, OpenFiles.forNodes()),
                                 Duration.ofMinutes(1),
                                 ListenerSecurity.NONE),
-                        KafkaApis.of(broker, Runnable::run))) {
+                        ServedBroker.apis(broker, Runnable::run))) {
             listener.bind();
             listener.open();
             // The first of the loops: where a listener would be that takes turns with its clients.

@@ -13,7 +13,7 @@ import io.barnabas.net.broker.security.login.Login;
 import io.barnabas.net.broker.security.quota.ClientQuotas;
 import io.barnabas.net.broker.security.quota.MutationQuota;
 import io.barnabas.net.frame.HeldMemory;
-import io.barnabas.net.broker.extension.KafkaApis;
+import io.barnabas.net.node.AllFeatures;
 import io.barnabas.net.tls.ListenerTls;
 import io.barnabas.seeds.Seeds;
 import io.netty.buffer.ByteBuf;
@@ -90,7 +90,7 @@ class LinearWorkTest {
                                         topic.id(), topic.name(), partition, 1, -1, "x".repeat(1_000)))
                                 .toList(),
                         true));
-        apis = KafkaApis.of(broker, Runnable::run);
+        apis = AllFeatures.apis(broker);
     }
 
     @AfterEach

@@ -8,7 +8,7 @@ import io.barnabas.net.broker.connection.testing.KafkaSocket;
 import io.barnabas.net.broker.connection.testing.Requests;
 import io.barnabas.net.frame.ArrivedFrame;
 import io.barnabas.net.frame.HeldMemory;
-import io.barnabas.net.broker.extension.KafkaApis;
+import io.barnabas.net.node.AllFeatures;
 import io.barnabas.net.testing.Cost;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,7 +22,7 @@ public final class RequestDecoderFuzz {
     private static final int LENGTH_BYTES = 4;
     private static final MemoryShare MEMORY = new MemoryShare("fuzzing", 1);
     private static final FakeBroker BROKER = broker();
-    private static final ApiTable APIS = KafkaApis.of(BROKER, Runnable::run);
+    private static final ApiTable APIS = AllFeatures.apis(BROKER);
     private static final RequestDecoder DECODER = new RequestDecoder(APIS, 16 << 20);
 
     private RequestDecoderFuzz() {}

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.barnabas.net.broker.connection.testing.FakeBroker;
-import io.barnabas.net.broker.extension.KafkaApis;
+import io.barnabas.net.node.AllFeatures;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
@@ -81,7 +81,7 @@ class RequestMeterTest {
     @Test
     void everyRequestWithHashCollectionsIsKnown(@TempDir Path directory) {
         try (FakeBroker broker = new FakeBroker(directory)) {
-            for (Api<?, ?> api : KafkaApis.of(broker, Runnable::run).served()) {
+            for (Api<?, ?> api : AllFeatures.apis(broker).served()) {
                 ApiKeys key = api.key();
                 assertThat(RequestDecoder.HASHED.contains(key))
                         .as("%s is in RequestDecoder.HASHED", key)

@@ -6,8 +6,8 @@ import io.barnabas.log.MemoryShare;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.broker.connection.testing.FakeBroker;
 import io.barnabas.net.broker.connection.testing.Requests;
+import io.barnabas.net.broker.connection.testing.ServedBroker;
 import io.barnabas.net.frame.HeldMemory;
-import io.barnabas.net.broker.extension.KafkaApis;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -89,7 +89,7 @@ class TurnsTest {
     @Test
     void anAnswerWithManyPartitionsTakesLong(@TempDir Path directory) {
         try (FakeBroker broker = new FakeBroker(directory)) {
-            ApiTable apis = KafkaApis.of(broker, Runnable::run);
+            ApiTable apis = ServedBroker.apis(broker, Runnable::run);
             TopicInfo small = broker.createTopic("small", 1);
             assertThat(takesLong(apis, Requests.typical(ApiKeys.METADATA, 13, small), 50))
                     .isFalse();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.net.broker.security.login.Identity;
+import io.barnabas.net.feature.console.ConsoleFeature;
 import io.netty.handler.codec.http.EmptyHttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.QueryStringDecoder;
@@ -17,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class QueryParametersTest {
 
-    private static final QueryParameters PARAMETERS = new QueryParameters();
+    private static final QueryParameters PARAMETERS = new QueryParameters(ConsoleFeature.openApi());
 
     private static PageRequest request(String method, String uri) {
         QueryStringDecoder parts = new QueryStringDecoder(uri);

@@ -11,6 +11,7 @@ import io.barnabas.metadata.rules.access.ResourceKind;
 import io.barnabas.metadata.rules.access.ResourcePattern;
 import io.barnabas.metadata.rules.image.ConfigResource;
 import io.barnabas.metadata.rules.image.FeatureLevels;
+import io.barnabas.net.broker.connection.ListenerSecurity;
 import io.barnabas.net.broker.connection.testing.FakeBroker;
 import io.barnabas.net.broker.connection.testing.ServedBroker;
 import io.barnabas.net.broker.security.access.AccessControl;
@@ -29,6 +30,7 @@ import io.barnabas.net.feature.share.page.DeadLettersPage;
 import io.barnabas.net.feature.share.page.QueuePage;
 import io.barnabas.net.feature.telemetry.ClientsPage;
 import io.barnabas.net.feature.tier.StoragePage;
+import io.barnabas.net.node.AllFeatures;
 import io.barnabas.net.node.NodeServices;
 import io.barnabas.net.tls.Authority;
 import io.barnabas.net.tls.Certificates;
@@ -89,7 +91,7 @@ class RouterTest {
     @BeforeEach
     void serve() throws Exception {
         broker = new FakeBroker(directory);
-        served = new ServedBroker(broker);
+        served = AllFeatures.serve(broker, ListenerSecurity.NONE);
         broker.createTopic("orders", 2);
         Map<String, Object> client = Map.of("bootstrap.servers", "127.0.0.1:" + served.port(), "linger.ms", "0");
         try (KafkaProducer<String, String> producer =
@@ -118,7 +120,7 @@ class RouterTest {
         try (ListenerTls tls = new ListenerTls(Map.of("ssl.keystore.location", store.toString()), "none", "DEFAULT")) {
             certificates.add(tls.context());
         }
-        NodeServices.Options plain = NodeServices.Options.plain();
+        NodeServices.Options plain = AllFeatures.options();
         NodeServices services = new NodeServices(
                 broker,
                 new NodeServices.Options(
@@ -465,7 +467,7 @@ class RouterTest {
                                 "auto.offset.reset", "earliest"),
                         new StringDeserializer(),
                         new StringDeserializer())) {
-            site.open(served.services().pages(Optional::empty, List.of()));
+            site.open(AllFeatures.services(broker).pages(Optional::empty, List.of()));
             consumer.subscribe(List.of("orders"));
             long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
             String told = "";

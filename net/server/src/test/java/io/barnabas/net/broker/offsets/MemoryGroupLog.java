@@ -2,7 +2,6 @@ package io.barnabas.net.broker.offsets;
 
 import io.barnabas.metadata.GroupLog;
 import io.barnabas.metadata.rules.group.GroupRecord;
-import io.barnabas.net.feature.copy.link.reverse.rules.Tail;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;

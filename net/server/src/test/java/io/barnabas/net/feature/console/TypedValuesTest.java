@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.broker.connection.ListenerSecurity;
 import io.barnabas.net.broker.connection.testing.FakeBroker;
 import io.barnabas.net.broker.connection.testing.ServedBroker;
 import io.barnabas.net.broker.http.Page;
@@ -18,6 +19,7 @@ import io.barnabas.net.broker.security.login.Identity;
 import io.barnabas.net.broker.security.quota.ClientQuotas;
 import io.barnabas.net.feature.schema.ReadableSchemas;
 import io.barnabas.net.feature.schema.SchemaRegistry;
+import io.barnabas.net.node.AllFeatures;
 import io.netty.handler.codec.http.EmptyHttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.QueryStringDecoder;
@@ -55,7 +57,7 @@ class TypedValuesTest {
     @BeforeEach
     void serve() throws Exception {
         broker = new FakeBroker(directory);
-        served = new ServedBroker(broker);
+        served = AllFeatures.serve(broker, ListenerSecurity.NONE);
         broker.createTopic("orders", 2);
         records = new RecordsPage(
                 broker, control, new SchemaRegistry(broker), new UserQuotas(ClientQuotas.NONE), new Semaphore(1));

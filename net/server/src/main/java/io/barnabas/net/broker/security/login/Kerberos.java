@@ -117,16 +117,6 @@ public final class Kerberos {
         begin(name -> {}).dispose();
     }
 
-    /** Whether a text is one of {@code sasl.kerberos.principal.to.local.rules}. */
-    public static boolean isRule(String text) {
-        try {
-            KerberosShortNamer.fromUnparsedRules("", List.of(text));
-            return true;
-        } catch (IllegalArgumentException e) {
-            return false;
-        }
-    }
-
     /** Returns the default realm of {@code krb5.conf}, which the JDK adds to a name without a realm. */
     private static Optional<String> defaultRealm() {
         try {

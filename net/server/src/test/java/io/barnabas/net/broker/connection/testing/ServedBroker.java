@@ -1,17 +1,26 @@
 package io.barnabas.net.broker.connection.testing;
 
+import io.barnabas.log.RecordValidator;
 import io.barnabas.net.ConnectionLimit;
 import io.barnabas.net.OpenFiles;
+import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.api.config.NodeChecks;
+import io.barnabas.net.broker.api.record.TopicIntake;
+import io.barnabas.net.broker.connection.ApiTable;
 import io.barnabas.net.broker.connection.KafkaEventLoops;
 import io.barnabas.net.broker.connection.KafkaListener;
 import io.barnabas.net.broker.connection.KafkaListenerConfig;
 import io.barnabas.net.broker.connection.ListenerSecurity;
 import io.barnabas.net.broker.connection.RequestLatencies;
+import io.barnabas.net.broker.extension.Extensions;
+import io.barnabas.net.broker.extension.KafkaApis;
 import io.barnabas.net.frame.FrameMemory;
-import io.barnabas.net.node.NodeServices;
 import io.barnabas.net.tls.ListenerTls;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
 
 /** A fake broker behind a real listener on a free port. Closing it fails when a slice was not given back. */
 public final class ServedBroker implements AutoCloseable {
@@ -20,7 +29,6 @@ public final class ServedBroker implements AutoCloseable {
 
     private final FakeBroker broker;
     private final KafkaEventLoops loops = new KafkaEventLoops(THREADS);
-    private final NodeServices services;
     private final KafkaListener listener;
     private final ListenerSecurity security;
 
@@ -30,18 +38,23 @@ public final class ServedBroker implements AutoCloseable {
     }
 
     public ServedBroker(FakeBroker broker, int maxConnections, Duration idleTimeout) throws IOException {
-        this(broker, maxConnections, idleTimeout, ListenerSecurity.NONE);
+        this(broker, maxConnections, idleTimeout, ListenerSecurity.NONE, logins -> apis(broker, logins));
     }
 
     /** Serves those whom {@code security} lets in. */
     public ServedBroker(FakeBroker broker, ListenerSecurity security) throws IOException {
-        this(broker, 100, Duration.ofMinutes(1), security);
+        this(broker, security, logins -> apis(broker, logins));
     }
 
-    private ServedBroker(FakeBroker broker, int maxConnections, Duration idleTimeout, ListenerSecurity security)
+    /** @param apis makes the table of APIs, given the threads that check passwords */
+    public ServedBroker(FakeBroker broker, ListenerSecurity security, Function<Executor, ApiTable> apis)
+            throws IOException {
+        this(broker, 100, Duration.ofMinutes(1), security, apis);
+    }
+
+    private ServedBroker(FakeBroker broker, int maxConnections, Duration idleTimeout, ListenerSecurity security, Function<Executor, ApiTable> apis)
             throws IOException {
         this.broker = broker;
-        this.services = new NodeServices(broker, NodeServices.Options.plain());
         this.listener = new KafkaListener(
                 loops,
                 new FrameMemory("tests", 256 << 20, broker.settings().maxRequestBytes()),
@@ -53,11 +66,22 @@ public final class ServedBroker implements AutoCloseable {
                         new ConnectionLimit("max.connections", maxConnections, OpenFiles.forNodes()),
                         idleTimeout,
                         security),
-                services.apis(loops.logins()));
+                apis.apply(loops.logins()));
         this.security = security;
         listener.bind();
         listener.open();
         broker.register(FakeBroker.ID, listener.port());
+    }
+
+    /** Returns the broker's own APIs, without those of the features. */
+    public static ApiTable apis(Broker broker, Executor logins) {
+        KafkaApis.Hooks hooks = new KafkaApis.Hooks(
+                (_, _, _) -> new TopicIntake.Append(RecordValidator.NONE),
+                _ -> CompletableFuture.completedFuture(null),
+                new NodeChecks(
+                        (_, _) -> CompletableFuture.failedFuture(new UnsupportedOperationException("no balancer")),
+                        NodeChecks.TlsCheck.WITHOUT_TLS));
+        return new ApiTable(KafkaApis.all(broker, new Extensions(broker), hooks, logins));
     }
 
     /** The broker behind it. */
@@ -66,10 +90,6 @@ public final class ServedBroker implements AutoCloseable {
     }
 
     /** The port it serves. */
-    public NodeServices services() {
-        return services;
-    }
-
     public int port() {
         return listener.port();
     }

@@ -19,8 +19,13 @@ public abstract class ServedBrokerTest {
     @BeforeEach
     protected void serve() throws IOException {
         broker = new FakeBroker(directory);
-        served = new ServedBroker(broker);
+        served = serve(broker);
         client = served.connect();
+    }
+
+    /** Serves the broker's own APIs. */
+    protected ServedBroker serve(FakeBroker fake) throws IOException {
+        return new ServedBroker(fake);
     }
 
     @AfterEach

@@ -11,8 +11,8 @@ import io.barnabas.net.broker.connection.Api;
 import io.barnabas.net.broker.connection.testing.FakeBroker;
 import io.barnabas.net.broker.connection.testing.KafkaSocket;
 import io.barnabas.net.broker.connection.testing.Requests;
-import io.barnabas.net.broker.extension.KafkaApis;
 import io.barnabas.net.common.security.AclBindings;
+import io.barnabas.net.node.AllFeatures;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -178,7 +178,7 @@ final class AccessMatrix {
                     Path.of(arguments[arguments.length - 1]),
                     of(
                             new RealKafka(Integer.parseInt(arguments[0]), admin),
-                            KafkaApis.of(broker, Runnable::run).served()));
+                            AllFeatures.apis(broker).served()));
         }
     }
 

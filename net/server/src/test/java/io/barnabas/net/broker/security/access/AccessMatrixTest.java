@@ -10,7 +10,7 @@ import io.barnabas.net.broker.connection.testing.FakeBroker;
 import io.barnabas.net.broker.connection.testing.KafkaSocket;
 import io.barnabas.net.broker.connection.testing.ServedBroker;
 import io.barnabas.net.broker.security.quota.ClientQuotas;
-import io.barnabas.net.broker.extension.KafkaApis;
+import io.barnabas.net.node.AllFeatures;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +39,7 @@ class AccessMatrixTest {
         AccessControl control = new AccessControl(
                 new AccessControl.Settings(true, Set.of(), false),
                 () -> broker.quorum().image().security().rules());
-        try (ServedBroker served = new ServedBroker(
+        try (ServedBroker served = AllFeatures.serve(
                 broker, new ListenerSecurity(Optional.empty(), Optional.empty(), control, ClientQuotas.NONE))) {
             TopicInfo topic = broker.createTopic("orders", 1);
             List<String> answers = AccessMatrix.of(
@@ -66,7 +66,7 @@ class AccessMatrixTest {
                             broker.quorum().apply(new MetadataCommand.ChangeAccessRules(rules, List.of()));
                         }
                     },
-                    KafkaApis.of(broker, Runnable::run).served());
+                    AllFeatures.apis(broker).served());
             Files.write(Path.of("target/access-matrix.txt"), answers);
             assertThat(answers)
                     .isEqualTo(Files.readAllLines(
