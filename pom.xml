@@ -12,14 +12,18 @@
 
   <modules>
     <module>chaos-tests/seeds</module>
-    <module>net/tasks</module>
+    <module>metadata-quorum/tasks</module>
     <!-- Maven starts modules in this order, and the longest chain of modules begins here. -->
     <module>partition-log</module>
     <module>metadata-quorum</module>
     <module>net/testing</module>
     <module>net/registry</module>
+    <module>net/protocol</module>
     <module>net/transport</module>
-    <module>net/server</module>
+    <module>net/broker</module>
+    <module>net/features</module>
+    <module>net/node</module>
+    <module>cli/commands</module>
     <module>cli</module>
     <module>cli/bench</module>
     <module>cli/packages</module>
@@ -179,7 +183,45 @@
       </dependency>
       <dependency>
         <groupId>io.barnabas</groupId>
+        <artifactId>net-protocol</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.barnabas</groupId>
+        <artifactId>net-broker</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.barnabas</groupId>
+        <artifactId>net-broker</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.barnabas</groupId>
+        <artifactId>net-features</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.barnabas</groupId>
+        <artifactId>net-features</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.barnabas</groupId>
         <artifactId>net</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.barnabas</groupId>
+        <artifactId>net</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.barnabas</groupId>
+        <artifactId>cli-commands</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -191,6 +233,12 @@
         <groupId>io.barnabas</groupId>
         <artifactId>cli</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.barnabas</groupId>
+        <artifactId>cli</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
       </dependency>
 
       <dependency>
@@ -664,6 +712,19 @@
               </manifest>
             </archive>
           </configuration>
+          <executions>
+            <!-- A module gives this a phase if later modules use its test helpers. The jar is also made, empty, when tests are skipped. -->
+            <execution>
+              <id>test-helpers</id>
+              <phase>none</phase>
+              <goals>
+                <goal>test-jar</goal>
+              </goals>
+              <configuration>
+                <skip>false</skip>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>

@@ -10,6 +10,7 @@
   </parent>
 
   <artifactId>cli</artifactId>
+  <description>The program barnabas, with the commands that run a node, open its files or copy records</description>
 
   <properties>
     <cli.directory>${project.basedir}</cli.directory>
@@ -21,8 +22,8 @@
       <artifactId>net</artifactId>
     </dependency>
     <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
+      <groupId>io.barnabas</groupId>
+      <artifactId>cli-commands</artifactId>
     </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>
@@ -41,15 +42,6 @@
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
-    </dependency>
-    <!-- For 'export' and 'apply'. -->
-    <dependency>
-      <groupId>org.snakeyaml</groupId>
-      <artifactId>snakeyaml-engine</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>me.tongfei</groupId>
-      <artifactId>progressbar</artifactId>
     </dependency>
     <dependency>
       <groupId>ch.qos.logback</groupId>
@@ -84,18 +76,13 @@
       </resource>
     </resources>
     <plugins>
-      <!-- The tests of cli/bench run commands with the same helpers. The jar is also made, empty, when tests are skipped. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <goals>
-              <goal>test-jar</goal>
-            </goals>
-            <configuration>
-              <skip>false</skip>
-            </configuration>
+            <id>test-helpers</id>
+            <phase>package</phase>
           </execution>
         </executions>
       </plugin>

@@ -40,7 +40,6 @@
     <dependency>
       <groupId>io.barnabas</groupId>
       <artifactId>cli</artifactId>
-      <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

@@ -43,9 +43,8 @@ class ArchitectureTest {
                       | feature.schema        |
                       | feature.backup        | feature.copy.batch
                       | feature.copy          | feature.copy.batch
-                      | feature.copy.link     | feature.copy.mirror feature.copy.compare feature.copy.batch
-                      | feature.copy.mirror   | feature.copy.compare feature.copy.batch
-                      | feature.copy.compare  |
+                      | feature.copy.link     | feature.copy.mirror feature.copy.batch
+                      | feature.copy.mirror   | feature.copy.batch
                       | feature.copy.batch    |
                       | feature.balance       |
                       | feature.tier          |
@@ -69,23 +68,28 @@ class ArchitectureTest {
                       | broker.offsets        |
                       | broker.network        |
                       | broker.clock          |
-            protocol  | admin                 | admin.message admin.field
-                      | common.rules          | admin.report
-                      | admin.report          | admin.field
-                      | admin.message         |
-                      | admin.field           |
-            common    | common.config         | common.security.login common.text
-                      | common.kafkaclient    |
-                      | common.record         | common.text
-                      | common.security.access | common.security.login common.text
-                      | common.security.login | common.text
-                      | common.security.quota | common.text
-                      | common.text           |
                       | proto                 |
+            security  | broker.security.access | broker.security.login
+                      | broker.security.login |
+                      | broker.security.quota |
             transport | raft                  | frame tls (root)
                       | frame                 |
                       | tls                   | (root)
                       | (root)                |
+            protocol  | admin                 | admin.health admin.message admin.field
+                      | admin.health          | admin.report admin.field
+                      | common.rules          | admin.report
+                      | admin.report          | admin.message admin.field
+                      | admin.message         |
+                      | admin.field           |
+            common    | common.compare        | common.kafkaclient common.text
+                      | common.config         | common.text
+                      | common.file           |
+                      | common.kafkaclient    |
+                      | common.record         | common.text
+                      | common.schedule       | common.text
+                      | common.security       | common.text
+                      | common.text           |
             registry  | schema.cache          | schema.rules schema.format
                       | schema.rules          | schema.format
                       | schema.format         |
@@ -328,7 +332,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule rulesArePure = classes()
             .that()
-            .resideInAPackage("..rules..")
+            .resideInAnyPackage("..rules..", "io.barnabas.net.admin.message..")
             .should()
             .onlyDependOnClassesThat()
             .resideOutsideOfPackages(

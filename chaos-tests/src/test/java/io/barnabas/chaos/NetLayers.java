@@ -14,7 +14,7 @@ import java.util.TreeSet;
 
 /**
  * A table of the layers of {@code io.barnabas.net}, from the top down. A package may import all lower layers, and those packages of
- * its own layer that its row names. The table of admin requests may also name the value types of higher layers.
+ * its own layer that its row names.
  */
 final class NetLayers {
 
@@ -56,7 +56,7 @@ final class NetLayers {
             }
             for (Dependency dependency : origin.getDirectDependenciesFromSelf()) {
                 JavaClass target = dependency.getTargetClass().getBaseComponentType();
-                if (isInNet(target) && !mayImport(from, rowOf(target)) && !isAdminMessage(from, target)) {
+                if (isInNet(target) && !mayImport(from, rowOf(target))) {
                     violations.add(from + " -> " + rowOf(target) + " in " + origin.getSimpleName());
                 }
             }
@@ -81,10 +81,6 @@ final class NetLayers {
                 || rows.containsKey(to)
                         && layers.indexOf(rows.get(to).layer())
                                 > layers.indexOf(rows.get(from).layer());
-    }
-
-    private static boolean isAdminMessage(String from, JavaClass target) {
-        return from.equals("admin") && target.getPackageName().matches(".*\\.(rules|message)");
     }
 
     private static boolean isInNet(JavaClass type) {

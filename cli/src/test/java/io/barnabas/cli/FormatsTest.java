@@ -46,7 +46,7 @@ class FormatsTest {
         }
         Map<String, Set<Integer>> written = new TreeMap<>();
         for (String module :
-                List.of("metadata-quorum", "partition-log", "net/registry", "net/transport", "net/server")) {
+                List.of("metadata-quorum", "partition-log", "net/registry", "net/protocol", "net/transport", "net/broker", "net/features", "net/node")) {
             try (Stream<Path> files = Files.walk(ROOT.resolve(module).resolve("src/main"))) {
                 for (Path file : files.filter(Files::isRegularFile).toList()) {
                     add(file, written);

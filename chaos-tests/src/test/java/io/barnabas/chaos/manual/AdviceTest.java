@@ -50,7 +50,11 @@ class AdviceTest {
             "partition-log/src/main",
             "net/registry/src/main",
             "net/transport/src/main",
-            "net/server/src/main",
+            "net/protocol/src/main",
+            "net/broker/src/main",
+            "net/features/src/main",
+            "net/node/src/main",
+            "cli/commands/src/main",
             "cli/src/main",
             "chaos-tests/src/main",
             "conf");

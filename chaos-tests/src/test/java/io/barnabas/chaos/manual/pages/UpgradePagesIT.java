@@ -76,7 +76,7 @@ class UpgradePagesIT {
     private static void installPreviousRelease(Site site) throws IOException {
         Machine builder = site.machine("node1");
         // The level is a constant, which the compiler has copied into each class that reads it.
-        for (String module : List.of("metadata-quorum", "net/server")) {
+        for (String module : List.of("metadata-quorum", "net/protocol", "net/broker", "net/features", "net/node")) {
             try (Stream<Path> files = Files.walk(Path.of("..", module, "src/main/java"))) {
                 for (Path file : files.filter(Files::isRegularFile).toList()) {
                     String source = Files.readString(file);
