@@ -22,12 +22,12 @@ final class ReplicaAppends implements AppendableReplica {
 
     private final LocalReplica replica;
     private final ReplicaEnvironment environment;
-    private final AppendIntake intake;
+    private final ValidationQueue intake;
 
     ReplicaAppends(LocalReplica replica, ReplicaEnvironment environment) {
         this.replica = replica;
         this.environment = environment;
-        this.intake = new AppendIntake(environment.intake(), environment.decompression(), environment.clockMs());
+        this.intake = new ValidationQueue(environment.intake(), environment.decompression(), environment.clockMs());
     }
 
     @Override

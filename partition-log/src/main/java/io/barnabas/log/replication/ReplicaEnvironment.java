@@ -52,7 +52,7 @@ record ReplicaEnvironment(
         LogDirectories directories,
         FlushMode flushMode,
         DecompressionBudget decompression,
-        IntakeThreads intake,
+        ValidationThreads intake,
         DiskWriters disks,
         ReadThreads readers,
         DiskPools blocking,

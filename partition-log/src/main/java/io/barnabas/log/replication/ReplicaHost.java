@@ -111,7 +111,7 @@ public final class ReplicaHost implements PartitionHost {
                 directories,
                 config.flushMode(),
                 decompression,
-                IntakeThreads.start(),
+                ValidationThreads.start(),
                 disks,
                 new ReadThreads(),
                 blocking,

@@ -9,7 +9,7 @@ import java.util.zip.CRC32C;
 
 /**
  * Checks what holds for every batch, whatever its topic's settings are. The records inside are not read; see {@link
- * BatchIntake}.
+ * BatchValidator}.
  */
 public final class BatchRules {
 

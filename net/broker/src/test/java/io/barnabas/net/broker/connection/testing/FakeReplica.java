@@ -13,7 +13,7 @@ import io.barnabas.log.TrimOutcome;
 import io.barnabas.log.TruncationPoint;
 import io.barnabas.log.rules.BatchCheck;
 import io.barnabas.log.rules.BatchHeader;
-import io.barnabas.log.rules.BatchIntake;
+import io.barnabas.log.rules.BatchValidator;
 import io.barnabas.log.rules.LogConfig;
 import io.barnabas.log.rules.ProducerEntry;
 import io.barnabas.log.rules.ProducerLedger;
@@ -313,7 +313,7 @@ public final class FakeReplica implements PartitionReplica, AutoCloseable {
             if (refusal != null) {
                 return CompletableFuture.completedFuture(new AppendOutcome.Refused(refusal, "refused as told"));
             }
-            outcome = switch (BatchIntake.take(batch, config, nowMs)) {
+            outcome = switch (BatchValidator.take(batch, config, nowMs)) {
                 case BatchCheck.Invalid invalid -> refused(invalid);
                 case BatchCheck.Valid valid -> store(valid, acks);
             };

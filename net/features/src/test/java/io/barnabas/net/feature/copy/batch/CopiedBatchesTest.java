@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.management.ThreadMXBean;
 import io.barnabas.log.rules.BatchCheck;
 import io.barnabas.log.rules.BatchHeader;
-import io.barnabas.log.rules.BatchIntake;
+import io.barnabas.log.rules.BatchValidator;
 import io.barnabas.log.rules.LogConfig;
 import io.barnabas.seeds.Seeds;
 import java.lang.management.ManagementFactory;
@@ -215,8 +215,8 @@ class CopiedBatchesTest {
             BatchHeader header = BatchHeader.parse(copied.batches(), at);
             assertThat(header.baseOffset()).isEqualTo(end);
             ByteBuffer batch = copied.batches().slice(at, header.sizeInBytes());
-            assertThat(BatchIntake.take(batch, COPY, 0)).isInstanceOf(BatchCheck.Valid.class);
-            assertThat(BatchIntake.take(batch, LogConfig.DEFAULT, 0)).isInstanceOf(BatchCheck.Invalid.class);
+            assertThat(BatchValidator.take(batch, COPY, 0)).isInstanceOf(BatchCheck.Valid.class);
+            assertThat(BatchValidator.take(batch, LogConfig.DEFAULT, 0)).isInstanceOf(BatchCheck.Invalid.class);
             end = header.nextOffset();
             at += header.sizeInBytes();
         }

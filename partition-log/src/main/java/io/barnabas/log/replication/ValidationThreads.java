@@ -10,12 +10,12 @@ import java.util.concurrent.Executor;
  * @param ordinary takes each batch first, and gives it up when it unpacks to more than an ordinary one
  * @param lengthy takes the batches that {@code ordinary} has given up
  */
-record IntakeThreads(Executor ordinary, Executor lengthy) {
+record ValidationThreads(Executor ordinary, Executor lengthy) {
 
     /** Starts one thread for lengthy batches, and one on each other processor for the rest. */
-    static IntakeThreads start() {
+    static ValidationThreads start() {
         int processors = Runtime.getRuntime().availableProcessors();
-        return new IntakeThreads(
+        return new ValidationThreads(
                 ThreadPools.onDemand("log-intake", Math.max(1, processors - 1)),
                 ThreadPools.onDemand("log-intake-lengthy", 1));
     }

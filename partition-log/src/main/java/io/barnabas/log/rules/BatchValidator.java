@@ -15,9 +15,9 @@ import org.apache.kafka.common.utils.internals.BufferSupplier;
  * held. A batch is stored as it came, unless its topic asks for another codec or the leader's time, or its header has a
  * wrong largest timestamp.
  */
-public final class BatchIntake {
+public final class BatchValidator {
 
-    private BatchIntake() {}
+    private BatchValidator() {}
 
     /**
      * Checks one batch of a client, however long that takes.

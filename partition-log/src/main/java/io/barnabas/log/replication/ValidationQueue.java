@@ -4,8 +4,8 @@ import io.barnabas.log.AppendOutcome;
 import io.barnabas.log.DecompressionBudget;
 import io.barnabas.log.RecordValidator;
 import io.barnabas.log.rules.BatchCheck;
-import io.barnabas.log.rules.BatchIntake;
 import io.barnabas.log.rules.BatchRules;
+import io.barnabas.log.rules.BatchValidator;
 import io.barnabas.log.rules.LogConfig;
 import io.barnabas.log.rules.RecordStream;
 import io.barnabas.log.rules.codec.UnreadableRecordsException;
@@ -24,10 +24,10 @@ import org.apache.kafka.common.utils.internals.BufferSupplier;
 /**
  * Checks the batches that are sent to one partition, in the order in which they came. Most are checked on the calling
  * thread, which is a network thread: uncompressed batches, and small ones that decompress to little. The others go to the {@link
- * IntakeThreads} one after the other, and later ones wait behind them: a producer's batches must reach the log in the order
+ * ValidationThreads} one after the other, and later ones wait behind them: a producer's batches must reach the log in the order
  * of their sequences. They also wait behind a batch whose {@link RecordValidator} has to look something up.
  */
-final class AppendIntake {
+final class ValidationQueue {
 
     /** The size above which a compressed batch is not checked on the calling thread. */
     private static final int SMALL = 64 << 10;
@@ -42,13 +42,13 @@ final class AppendIntake {
 
     private static final int ORDINARY_RATIO = 8;
 
-    private final IntakeThreads threads;
+    private final ValidationThreads threads;
     private final DecompressionBudget decompression;
     private final LongSupplier clockMs;
     private final Deque<Waiting> waiting = new ArrayDeque<>();
     private boolean working;
 
-    AppendIntake(IntakeThreads threads, DecompressionBudget decompression, LongSupplier clockMs) {
+    ValidationQueue(ValidationThreads threads, DecompressionBudget decompression, LongSupplier clockMs) {
         this.threads = threads;
         this.decompression = decompression;
         this.clockMs = clockMs;
@@ -120,7 +120,7 @@ final class AppendIntake {
     }
 
     private Optional<BatchCheck> judgeAtOnce(BatchCheck.Valid framed, LogConfig config, RecordValidator validator) {
-        if (BatchIntake.isToConvert(framed.header(), config)) {
+        if (BatchValidator.isToConvert(framed.header(), config)) {
             return Optional.empty();
         }
         if (!framed.header().isCompressed()) {
@@ -131,7 +131,7 @@ final class AppendIntake {
             return Optional.empty();
         }
         try {
-            Optional<DecompressionBudget.Loan> loan = decompression.tryBorrow(BatchIntake.memory(framed, config));
+            Optional<DecompressionBudget.Loan> loan = decompression.tryBorrow(BatchValidator.memory(framed, config));
             if (loan.isEmpty()) {
                 return Optional.empty();
             }
@@ -149,7 +149,7 @@ final class AppendIntake {
             RecordValidator validator,
             long decompressedBytes,
             BufferSupplier buffers) {
-        return BatchIntake.settle(
+        return BatchValidator.settle(
                 framed,
                 config,
                 validator.appendTimeMs(clockMs.getAsLong()),
@@ -240,7 +240,7 @@ final class AppendIntake {
             decompression.check(
                     RecordStream.memory(late.framed().bytes(), late.framed().header()));
             try (DecompressionBudget.Loan buffers =
-                    decompression.borrow(BatchIntake.memory(late.framed(), late.config()))) {
+                    decompression.borrow(BatchValidator.memory(late.framed(), late.config()))) {
                 return settle(late.framed(), late.config(), late.validator(), decompressedBytes, buffers);
             }
         } catch (UnreadableRecordsException e) {

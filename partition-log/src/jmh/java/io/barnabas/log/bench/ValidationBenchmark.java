@@ -5,7 +5,7 @@ import io.barnabas.log.rules.LogConfig;
 import io.barnabas.log.MemoryShare;
 import io.barnabas.log.DecompressionBudget;
 import io.barnabas.log.rules.BatchCheck;
-import io.barnabas.log.rules.BatchIntake;
+import io.barnabas.log.rules.BatchValidator;
 import io.barnabas.log.rules.BatchRules;
 import io.barnabas.log.rules.Batches;
 import io.barnabas.log.rules.RecordStream;
@@ -36,7 +36,7 @@ import org.openjdk.jmh.annotations.Warmup;
 @Fork(1)
 @Warmup(iterations = 2, time = 2)
 @Measurement(iterations = 3, time = 3)
-public class IntakeBenchmark {
+public class ValidationBenchmark {
 
     private static final int RECORDS = 100;
     private static final long NOW = 1_800_000_000_000L;
@@ -70,7 +70,7 @@ public class IntakeBenchmark {
     @OperationsPerInvocation(RECORDS)
     public Optional<BatchCheck> walk() throws InterruptedIOException {
         try (DecompressionBudget.Loan loan = decompression.borrow(CODEC_MEMORY)) {
-            return BatchIntake.settle(framed, LogConfig.DEFAULT, NOW, new RecordStream.Limits(Long.MAX_VALUE, loan), RecordInspector.NONE);
+            return BatchValidator.settle(framed, LogConfig.DEFAULT, NOW, new RecordStream.Limits(Long.MAX_VALUE, loan), RecordInspector.NONE);
         }
     }
 

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class AppendIntakeTest {
+class ValidationQueueTest {
 
     private static final LogConfig AS_SENT = LogConfig.DEFAULT;
     private static final LogConfig GZIP = AS_SENT.with(new LogConfig.Compression("gzip", -1, 9, 3));
@@ -38,8 +38,8 @@ class AppendIntakeTest {
     private final List<Integer> appended = new ArrayList<>();
     private final Deque<Runnable> lengthy = new ArrayDeque<>();
     private final MemoryShare memory = new MemoryShare("unpacking records", 64 << 20);
-    private final AppendIntake intake = new AppendIntake(
-            new IntakeThreads(worker::add, lengthy::add), new DecompressionBudget(memory), () -> 5_000);
+    private final ValidationQueue intake = new ValidationQueue(
+            new ValidationThreads(worker::add, lengthy::add), new DecompressionBudget(memory), () -> 5_000);
 
     private CompletableFuture<AppendOutcome> take(LogConfig config, ByteBuffer batch) {
         return intake.take(batch, config, RecordValidator.NONE, this::append);
@@ -206,8 +206,8 @@ class AppendIntakeTest {
 
     @Test
     void aBatchThatExceedsItsMemoryLimitIsRefused() {
-        AppendIntake small = new AppendIntake(
-                new IntakeThreads(worker::add, lengthy::add),
+        ValidationQueue small = new ValidationQueue(
+                new ValidationThreads(worker::add, lengthy::add),
                 new DecompressionBudget(new MemoryShare("unpacking records", 1 << 20)),
                 () -> 5_000);
         CompletableFuture<AppendOutcome> refused =
@@ -238,10 +238,10 @@ class AppendIntakeTest {
         MemoryShare small = new MemoryShare("unpacking records", 12 << 20);
         Function<BatchCheck.Valid, CompletableFuture<AppendOutcome>> append =
                 valid -> CompletableFuture.completedFuture(new AppendOutcome.Appended(0, 0));
-        IntakeThreads threads = IntakeThreads.start();
+        ValidationThreads threads = ValidationThreads.start();
         List<CompletableFuture<AppendOutcome>> outcomes = new ArrayList<>();
         for (int partition = 0; partition < 20; partition++) {
-            AppendIntake each = new AppendIntake(threads, new DecompressionBudget(small), () -> 5_000);
+            ValidationQueue each = new ValidationQueue(threads, new DecompressionBudget(small), () -> 5_000);
             for (int i = 0; i < 3; i++) {
                 outcomes.add(each.take(zeros, lz4, RecordValidator.NONE, append));
             }
