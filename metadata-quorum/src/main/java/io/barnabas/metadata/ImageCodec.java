@@ -17,7 +17,7 @@ import io.barnabas.metadata.rules.image.CoordinatorPlacement;
 import io.barnabas.metadata.rules.image.DeletedTopics;
 import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.GroupShards;
-import io.barnabas.metadata.rules.image.History;
+import io.barnabas.metadata.rules.image.HistoryIds;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.Links;
 import io.barnabas.metadata.rules.image.MetadataImage;
@@ -71,7 +71,7 @@ final class ImageCodec {
             @Tag(20) int highestRetiredNodeId,
             @Tag(21) List<Link> links,
             @Tag(22) List<UUID> deletedTopics,
-            @Tag(120) Optional<History> history) {}
+            @Tag(120) Optional<HistoryIds> history) {}
 
     /** The stored form of a {@link BalanceState}. */
     record Balance(
@@ -140,7 +140,7 @@ final class ImageCodec {
                 image.highestRetiredNodeId(),
                 List.copyOf(image.links().all()),
                 image.deletedTopics().ids(),
-                Optional.of(image.history()).filter(history -> !history.equals(History.FIRST))));
+                Optional.of(image.history()).filter(history -> !history.equals(HistoryIds.FIRST))));
     }
 
     static byte[] encode(Snapshot snapshot) {
@@ -172,7 +172,7 @@ final class ImageCodec {
                 .withSecurity(security(snapshot))
                 .withHighestRetiredNodeId(snapshot.highestRetiredNodeId())
                 .withDeletedTopics(new DeletedTopics(snapshot.deletedTopics()))
-                .withHistory(snapshot.history().orElse(History.FIRST))
+                .withHistory(snapshot.history().orElse(HistoryIds.FIRST))
                 .withLinks(Links.of(snapshot.links()))
                 .withBalance(snapshot.balance().map(Balance::state).orElse(BalanceState.NONE));
     }

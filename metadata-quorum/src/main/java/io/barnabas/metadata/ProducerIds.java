@@ -3,7 +3,7 @@ package io.barnabas.metadata;
 import io.barnabas.metadata.rules.CommandReply;
 import io.barnabas.metadata.rules.CommandResult;
 import io.barnabas.metadata.rules.MetadataCommand;
-import io.barnabas.metadata.rules.image.History;
+import io.barnabas.metadata.rules.image.HistoryIds;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -52,7 +52,7 @@ public final class ProducerIds {
     /** Whether an id belongs to the cluster's present history. */
     public boolean isCurrent(long id) {
         MetadataImage image = quorum.image();
-        return image.history().equals(History.FIRST) || History.hasReserved(image, id);
+        return image.history().equals(HistoryIds.FIRST) || HistoryIds.hasReserved(image, id);
     }
 
     private boolean hasId() {

@@ -31,7 +31,7 @@ import io.barnabas.metadata.rules.image.ConfigResource;
 import io.barnabas.metadata.rules.image.Coordinator;
 import io.barnabas.metadata.rules.image.CoordinatorPlacement;
 import io.barnabas.metadata.rules.image.Endpoint;
-import io.barnabas.metadata.rules.image.History;
+import io.barnabas.metadata.rules.image.HistoryIds;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.LinkCheckpoint;
 import io.barnabas.metadata.rules.image.LinkSource;
@@ -469,7 +469,7 @@ class GoldenMetadataTest {
                 "Image.BalanceState", balanced, ImageCodec.encode(balanced), ImageCodec::decode));
         MetadataImage grown = image().withFeatureLevel(7).withHighestRetiredNodeId(4);
         samples.add(new GoldenBytes.Sample("Image.RetiredNodeId", grown, ImageCodec.encode(grown), ImageCodec::decode));
-        MetadataImage continued = image().withFeatureLevel(9).withHistory(new History(5, 6));
+        MetadataImage continued = image().withFeatureLevel(9).withHistory(new HistoryIds(5, 6));
         samples.add(
                 new GoldenBytes.Sample("Image.History", continued, ImageCodec.encode(continued), ImageCodec::decode));
         MetadataImage linked = image().withFeatureLevel(8).withLink(LINK);

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.log.PartitionReplica.Acks;
 import io.barnabas.log.inspect.Finding;
-import io.barnabas.log.inspect.Inspection;
 import io.barnabas.log.inspect.LogDump;
+import io.barnabas.log.inspect.LogInspection;
 import io.barnabas.log.inspect.LogVerifier;
 import io.barnabas.log.journal.JournalConfig;
 import io.barnabas.log.rules.LogConfig;
@@ -50,7 +50,7 @@ class CrashedNodeInspectionTest {
     private Path data;
     private Path root;
 
-    private record Verified(List<Finding> findings, Inspection.Outcome outcome) {
+    private record Verified(List<Finding> findings, LogInspection.Outcome outcome) {
 
         List<String> damage() {
             return findings.stream()
@@ -177,12 +177,12 @@ class CrashedNodeInspectionTest {
 
     private static Verified verify(Path path) throws IOException {
         List<Finding> findings = new ArrayList<>();
-        return new Verified(findings, Inspection.at(path).verify(findings::add));
+        return new Verified(findings, LogInspection.at(path).verify(findings::add));
     }
 
     private static List<String> dump(Path path, String kind, String field) throws IOException {
         List<String> values = new ArrayList<>();
-        Inspection.at(path).dump(new LogDump.Options(true, 0, Long.MAX_VALUE), (item, fields) -> {
+        LogInspection.at(path).dump(new LogDump.Options(true, 0, Long.MAX_VALUE), (item, fields) -> {
             if (item.equals(kind)) {
                 Optional.ofNullable(fields.get(field)).ifPresent(value -> values.add(value.toString()));
             }

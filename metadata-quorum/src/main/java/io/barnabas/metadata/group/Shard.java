@@ -6,8 +6,8 @@ import io.barnabas.metadata.rules.group.GroupMachine;
 import io.barnabas.metadata.rules.group.GroupRecord;
 import io.barnabas.metadata.rules.group.GroupRequest;
 import io.barnabas.metadata.rules.group.GroupResponse;
+import io.barnabas.metadata.rules.group.GroupStep;
 import io.barnabas.metadata.rules.group.GroupSummary;
-import io.barnabas.metadata.rules.group.Step;
 import io.barnabas.metadata.rules.image.GroupShards;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.limit.StateLimit;
@@ -220,7 +220,7 @@ final class Shard {
         groups.setTimeKnown(moment.isTimeKnown());
         transactions.setTimeKnown(moment.isTimeKnown());
         while (isDue(groups.nextTickMs(), nowMs)) {
-            Step step = groups.tick(nowMs, moment.image());
+            GroupStep step = groups.tick(nowMs, moment.image());
             take(step);
             if (step.records().isEmpty() && step.answers().isEmpty()) {
                 break;
@@ -267,7 +267,7 @@ final class Shard {
         return machines == null ? List.of() : machines.transactions().list();
     }
 
-    private void take(Step step) {
+    private void take(GroupStep step) {
         isMeasured = false;
         step.records().forEach(record -> unsent.add(new Unsent.OfGroup(record)));
         endStep(step.records().size());

@@ -2,7 +2,7 @@ package io.barnabas.metadata.rules;
 
 import io.barnabas.metadata.rules.MetadataCommand.BeginHistory;
 import io.barnabas.metadata.rules.image.FeatureLevels;
-import io.barnabas.metadata.rules.image.History;
+import io.barnabas.metadata.rules.image.HistoryIds;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.PartitionInfo;
@@ -67,7 +67,7 @@ public final class HistoryRules {
     /** A fixed skip would give the same ids to two histories with one parent, and a standby does not know its source's count. */
     static MetadataImage moveProducerIds(MetadataImage image, Beginning beginning) {
         return image.withNextProducerId(beginning.id())
-                .withHistory(new History(beginning.id(), image.history().registryId()));
+                .withHistory(new HistoryIds(beginning.id(), image.history().registryId()));
     }
 
     /**
@@ -75,7 +75,7 @@ public final class HistoryRules {
      * an operator can make its topics writable without a failover.
      */
     static MetadataImage markRegistry(MetadataImage image, Beginning beginning) {
-        return image.withHistory(new History(image.history().firstProducerId(), beginning.id()));
+        return image.withHistory(new HistoryIds(image.history().firstProducerId(), beginning.id()));
     }
 
     static MetadataImage skipNodeIds(MetadataImage image, Beginning beginning) {

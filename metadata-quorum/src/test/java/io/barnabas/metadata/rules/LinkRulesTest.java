@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.metadata.rules.image.ConfigResource;
 import io.barnabas.metadata.rules.image.FeatureLevels;
-import io.barnabas.metadata.rules.image.History;
+import io.barnabas.metadata.rules.image.HistoryIds;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.LinkCheckpoint;
 import io.barnabas.metadata.rules.image.LinkSource;
@@ -60,7 +60,7 @@ class LinkRulesTest {
         accept(failOver);
 
         assertThat(link("paris").ownsTopics()).isFalse();
-        assertThat(History.hasReserved(image, 3)).isFalse();
+        assertThat(HistoryIds.hasReserved(image, 3)).isFalse();
         assertThat(image.isLive(1)).isTrue();
         assertThat(orders().partitions()).isEqualTo(partitions);
         assertThat(refusal(failOver)).contains("concurrently");
@@ -79,7 +79,7 @@ class LinkRulesTest {
         accept(HistoryRules.complete(image, new LinkCommand.FailOverLink(ref("paris"), Map.of(), 5), 1));
         accept(new LinkCommand.ForgetForkOffsets(ref("paris")));
 
-        assertThat(image.history()).isEqualTo(History.FIRST);
+        assertThat(image.history()).isEqualTo(HistoryIds.FIRST);
     }
 
     @Test

@@ -80,7 +80,7 @@ public final class LogDump {
         this.items = items;
     }
 
-    /** Passes the items of one replica's files to {@code items}, without the journal; {@link Inspection} adds that. */
+    /** Passes the items of one replica's files to {@code items}, without the journal; {@link LogInspection} adds that. */
     public static void dump(
             ReplicaPaths replica, Options options, BiConsumer<String, Map<String, @Nullable Object>> items)
             throws IOException {

@@ -91,7 +91,7 @@ public final class LogVerifier {
     }
 
     /**
-     * Verifies the files of one replica, without the journal and the recovery point; {@link Inspection} adds those.
+     * Verifies the files of one replica, without the journal and the recovery point; {@link LogInspection} adds those.
      *
      * @param findings is given each finding, in the order of the files
      * @throws IOException when a directory cannot be read at all; a file that cannot be read is a finding

@@ -27,7 +27,7 @@ public interface DiskLog {
      * @param round null when the write need not be durable
      * @return false when the log needs {@link #writeAndSync} instead: it has no small write, it is busy, or it has failed
      */
-    boolean writeSmall(@Nullable Round round, int mostBytes);
+    boolean writeSmall(@Nullable JournalRound round, int mostBytes);
 
     /**
      * Writes the batches of earlier rounds that wait in memory, without a sync. May run beside the other methods.

@@ -71,7 +71,7 @@ public final class DiskWriter {
 
     // These belong to the thread of the rounds.
     private final List<DiskLog> inRound = new ArrayList<>();
-    private @Nullable Round round;
+    private @Nullable JournalRound round;
     private @Nullable Journal journal;
     private CompletableFuture<Void> ending = CompletableFuture.completedFuture(null);
     private boolean closed;
@@ -280,7 +280,7 @@ public final class DiskWriter {
             }
             return;
         }
-        Round next = emptyRound();
+        JournalRound next = emptyRound();
         gather(next);
         if (inRound.isEmpty() || append(open, next)) {
             inRound.forEach(DiskLog::roundEnded);
@@ -289,7 +289,7 @@ public final class DiskWriter {
         }
     }
 
-    private void gather(@Nullable Round into) {
+    private void gather(@Nullable JournalRound into) {
         int small = settings.journal().smallWriteBytes();
         while (into == null || into.hasRoomFor(small)) {
             DiskLog log = waiting.poll();
@@ -305,7 +305,7 @@ public final class DiskWriter {
         }
     }
 
-    private boolean append(Journal open, Round full) {
+    private boolean append(Journal open, JournalRound full) {
         try {
             if (open.append(full, inRound)) {
                 return true;
@@ -317,9 +317,9 @@ public final class DiskWriter {
         return false;
     }
 
-    private Round emptyRound() {
+    private JournalRound emptyRound() {
         if (round == null) {
-            round = new Round(settings.journal().roundBytes());
+            round = new JournalRound(settings.journal().roundBytes());
         }
         round.clear();
         return round;

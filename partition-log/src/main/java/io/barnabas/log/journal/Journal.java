@@ -63,7 +63,7 @@ final class Journal {
             DiskThreads threads,
             CheckpointQueue queue,
             LogMetrics metrics,
-            Round empty)
+            JournalRound empty)
             throws IOException {
         JournalFiles files = JournalFiles.begin(disk.files(), disk.journal(), config);
         try {
@@ -83,7 +83,7 @@ final class Journal {
      * @return false when the journal is full; then nothing was written
      * @throws IOException when the disk failed; then no more rounds may be written
      */
-    boolean append(Round round, List<DiskLog> logs) throws IOException {
+    boolean append(JournalRound round, List<DiskLog> logs) throws IOException {
         boolean fits = files.fits(round) || grow();
         if (fits) {
             write(round);
@@ -109,7 +109,7 @@ final class Journal {
         return true;
     }
 
-    private long write(Round round) throws IOException {
+    private long write(JournalRound round) throws IOException {
         long begunNs = System.nanoTime();
         long sequence = files.append(round);
         metrics.journalSync.recordSince(begunNs);
@@ -118,7 +118,7 @@ final class Journal {
     }
 
     /** Writes a round as the first of the other file, and begins the checkpoint of the file that was active. */
-    private void switchFiles(Round first) throws IOException {
+    private void switchFiles(JournalRound first) throws IOException {
         files.switchFiles();
         Checkpoint next = new Checkpoint(active, write(first));
         active = new HashSet<>();
@@ -131,7 +131,7 @@ final class Journal {
      *
      * @param empty a round without entries
      */
-    void checkpoint(Round empty) throws IOException {
+    void checkpoint(JournalRound empty) throws IOException {
         if (due == null && !active.isEmpty()) {
             switchFiles(empty);
         } else if (due != null && running.isDone()) {

@@ -24,8 +24,8 @@ final class JournalFiles implements Closeable {
     /** A file grows only while the disk has room for this many times its size. */
     private static final int ROOM_FOR_GROWTH = 8;
 
-    private static final ByteBuffer ZEROS = ByteBuffer.allocateDirect((256 << 10) + Round.BLOCK)
-            .alignedSlice(Round.BLOCK)
+    private static final ByteBuffer ZEROS = ByteBuffer.allocateDirect((256 << 10) + JournalRound.BLOCK)
+            .alignedSlice(JournalRound.BLOCK)
             .slice(0, 256 << 10);
 
     private final long id = ThreadLocalRandom.current().nextLong();
@@ -48,10 +48,10 @@ final class JournalFiles implements Closeable {
     /** Begins a journal in new files, or in those of an earlier journal that is not needed any more. */
     static JournalFiles begin(SegmentFiles files, Path directory, JournalConfig config) throws IOException {
         files.createDirectory(directory);
-        FileChannel first = files.openUncached(fileOf(directory, 0), Round.BLOCK);
+        FileChannel first = files.openUncached(fileOf(directory, 0), JournalRound.BLOCK);
         FileChannel second;
         try {
-            second = files.openUncached(fileOf(directory, 1), Round.BLOCK);
+            second = files.openUncached(fileOf(directory, 1), JournalRound.BLOCK);
         } catch (IOException e) {
             first.close();
             throw e;
@@ -70,7 +70,7 @@ final class JournalFiles implements Closeable {
     }
 
     private void prepare(int file) throws IOException {
-        long size = Math.min(channels[file].size() / Round.BLOCK * Round.BLOCK, config.fileBytes());
+        long size = Math.min(channels[file].size() / JournalRound.BLOCK * JournalRound.BLOCK, config.fileBytes());
         channels[file].truncate(size);
         fill(file, size, Math.max(size, config.roundBytes()));
     }
@@ -85,7 +85,7 @@ final class JournalFiles implements Closeable {
     }
 
     /** Whether the active file has room for a round. */
-    boolean fits(Round round) {
+    boolean fits(JournalRound round) {
         return position + round.size() <= sizes.get(active);
     }
 
@@ -101,7 +101,7 @@ final class JournalFiles implements Closeable {
     }
 
     /** Writes a round that {@link #fits}; durable on return. Returns its sequence number. */
-    long append(Round round) throws IOException {
+    long append(JournalRound round) throws IOException {
         ByteBuffer bytes = round.seal(id, nextRound);
         FileChannel channel = channels[active];
         if (position == 0) {

@@ -31,7 +31,7 @@ public final class JournalScan implements Closeable {
 
     private final Path directory;
     private final Map<Integer, FileChannel> channels = new HashMap<>();
-    private final Map<UUID, List<Round.Entry>> entries = new HashMap<>();
+    private final Map<UUID, List<JournalRound.Entry>> entries = new HashMap<>();
     private Optional<String> damage = Optional.empty();
 
     private JournalScan(Path directory) {
@@ -46,7 +46,7 @@ public final class JournalScan implements Closeable {
     public static JournalScan read(SegmentFiles files, Path directory, JournalMark mark) throws IOException {
         JournalScan scan = new JournalScan(directory);
         try {
-            SortedMap<Long, List<Round.Entry>> rounds = new TreeMap<>();
+            SortedMap<Long, List<JournalRound.Entry>> rounds = new TreeMap<>();
             scan.readFile(files, 0, mark, rounds);
             scan.readFile(files, 1, mark, rounds);
             scan.collect(mark, rounds);
@@ -69,11 +69,11 @@ public final class JournalScan implements Closeable {
                 try (FileChannel channel = files.open(path)) {
                     long size = Math.min(channel.size(), JournalConfig.ROUND_BYTES);
                     ByteBuffer first = read(channel, 0, (int) size);
-                    if (size >= Round.HEADER
-                            && Round.sizeOf(first) <= size
-                            && Round.isIntact(first.limit((int) Round.sizeOf(first)))) {
-                        return Optional.of(
-                                read(files, directory, new JournalMark(Round.journalIdOf(first), 0, 0, 0, true)));
+                    if (size >= JournalRound.HEADER
+                            && JournalRound.sizeOf(first) <= size
+                            && JournalRound.isIntact(first.limit((int) JournalRound.sizeOf(first)))) {
+                        return Optional.of(read(
+                                files, directory, new JournalMark(JournalRound.journalIdOf(first), 0, 0, 0, true)));
                     }
                 }
             }
@@ -81,7 +81,7 @@ public final class JournalScan implements Closeable {
         return Optional.empty();
     }
 
-    private void readFile(SegmentFiles files, int file, JournalMark mark, Map<Long, List<Round.Entry>> rounds)
+    private void readFile(SegmentFiles files, int file, JournalMark mark, Map<Long, List<JournalRound.Entry>> rounds)
             throws IOException {
         Path path = JournalFiles.fileOf(directory, file);
         if (!exists(files, directory, path)) {
@@ -94,21 +94,21 @@ public final class JournalScan implements Closeable {
         if (size < mark.bytesOf(file)) {
             damaged(path + " has " + size + " bytes instead of " + mark.bytesOf(file));
         }
-        for (long at = 0; at + Round.HEADER <= size; ) {
-            ByteBuffer header = read(channel, at, Round.HEADER);
-            boolean isNeeded = Round.journalIdOf(header) == mark.id()
-                    && Round.sequenceOf(header) >= mark.firstRound()
-                    && Round.sizeOf(header) <= Math.min(size - at, JournalConfig.ROUND_BYTES);
-            ByteBuffer round = isNeeded ? read(channel, at, (int) Round.sizeOf(header)) : header;
-            if (isNeeded && Round.isIntact(round)) {
-                List<Round.Entry> found = new ArrayList<>();
-                for (round.position(Round.HEADER); round.hasRemaining(); ) {
-                    found.add(Round.readEntry(round, file, at));
+        for (long at = 0; at + JournalRound.HEADER <= size; ) {
+            ByteBuffer header = read(channel, at, JournalRound.HEADER);
+            boolean isNeeded = JournalRound.journalIdOf(header) == mark.id()
+                    && JournalRound.sequenceOf(header) >= mark.firstRound()
+                    && JournalRound.sizeOf(header) <= Math.min(size - at, JournalConfig.ROUND_BYTES);
+            ByteBuffer round = isNeeded ? read(channel, at, (int) JournalRound.sizeOf(header)) : header;
+            if (isNeeded && JournalRound.isIntact(round)) {
+                List<JournalRound.Entry> found = new ArrayList<>();
+                for (round.position(JournalRound.HEADER); round.hasRemaining(); ) {
+                    found.add(JournalRound.readEntry(round, file, at));
                 }
-                rounds.put(Round.sequenceOf(header), found);
-                at += Round.padded(round.limit());
+                rounds.put(JournalRound.sequenceOf(header), found);
+                at += JournalRound.padded(round.limit());
             } else {
-                at += Round.BLOCK;
+                at += JournalRound.BLOCK;
             }
         }
     }
@@ -121,7 +121,7 @@ public final class JournalScan implements Closeable {
         }
     }
 
-    private void collect(JournalMark mark, SortedMap<Long, List<Round.Entry>> rounds) {
+    private void collect(JournalMark mark, SortedMap<Long, List<JournalRound.Entry>> rounds) {
         long missing = mark.firstRound();
         while (rounds.containsKey(missing)) {
             missing++;
@@ -129,8 +129,8 @@ public final class JournalScan implements Closeable {
         if (rounds.isEmpty() || missing < rounds.lastKey()) {
             damaged("round " + missing + " in " + directory + " is damaged or missing");
         }
-        for (List<Round.Entry> round : rounds.values()) {
-            for (Round.Entry entry : round) {
+        for (List<JournalRound.Entry> round : rounds.values()) {
+            for (JournalRound.Entry entry : round) {
                 entries.computeIfAbsent(entry.log().partition(), _ -> new ArrayList<>())
                         .add(entry);
             }
@@ -174,7 +174,7 @@ public final class JournalScan implements Closeable {
      */
     public List<JournaledWrite> newestWritesOf(UUID partition, long incarnation) {
         return entries.getOrDefault(partition, List.of()).reversed().stream()
-                .map(Round.Entry::log)
+                .map(JournalRound.Entry::log)
                 .filter(log -> incarnation < 0 || log.incarnation() == incarnation)
                 .findFirst()
                 .map(this::writesOf)

@@ -4,7 +4,7 @@ import io.barnabas.log.FlushMode;
 import io.barnabas.log.compact.CleanableLog;
 import io.barnabas.log.journal.DiskLog;
 import io.barnabas.log.journal.DiskWriter;
-import io.barnabas.log.journal.Round;
+import io.barnabas.log.journal.JournalRound;
 import io.barnabas.log.segment.DiskFault;
 import io.barnabas.log.segment.SegmentLog;
 import io.barnabas.tasks.Callbacks;
@@ -78,7 +78,7 @@ final class LogWriter implements DiskLog {
     }
 
     @Override
-    public boolean writeSmall(@Nullable Round round, int mostBytes) {
+    public boolean writeSmall(@Nullable JournalRound round, int mostBytes) {
         if (!changing.tryLock()) {
             return false;
         }
@@ -109,7 +109,7 @@ final class LogWriter implements DiskLog {
         }
     }
 
-    private void addTo(Round round, long from, List<LogBatch> batches) {
+    private void addTo(JournalRound round, long from, List<LogBatch> batches) {
         int size = 0;
         for (LogBatch batch : batches) {
             size += batch.header().sizeInBytes();

@@ -29,7 +29,7 @@ class CheckpointPaceTest {
     private static final int PER_STEP = 10;
     private static final int FILE_ROUNDS = 16;
     private static final JournalConfig CONFIG =
-            new JournalConfig(FILE_ROUNDS * Round.BLOCK, Round.BLOCK, 100, 1, PER_STEP);
+            new JournalConfig(FILE_ROUNDS * JournalRound.BLOCK, JournalRound.BLOCK, 100, 1, PER_STEP);
 
     @TempDir
     Path directory;
@@ -160,7 +160,7 @@ class CheckpointPaceTest {
 
         assertThat(synced).isEqualTo(35);
         assertThat(metrics.bypassedFullJournal.sum()).isEqualTo(1);
-        assertThat(Files.size(directory.resolve("1.journal"))).isEqualTo(Round.BLOCK);
+        assertThat(Files.size(directory.resolve("1.journal"))).isEqualTo(JournalRound.BLOCK);
     }
 
     @Test
@@ -201,7 +201,7 @@ class CheckpointPaceTest {
     void aCutIsNoticedInThePartThatAFileHasGained() throws IOException {
         try (RandomAccessFile file =
                 new RandomAccessFile(directory.resolve("0.journal").toFile(), "rw")) {
-            file.setLength(Round.BLOCK);
+            file.setLength(JournalRound.BLOCK);
         }
         try (JournalScan scan = JournalScan.read(SegmentFiles.direct(), directory, mark())) {
             assertThat(scan.damage()).get().asString().contains("instead of");
@@ -216,7 +216,7 @@ class CheckpointPaceTest {
         }
         writeRound(1);
 
-        assertThat(mark().bytes1()).isGreaterThan(Round.BLOCK);
+        assertThat(mark().bytes1()).isGreaterThan(JournalRound.BLOCK);
         assertThat(mark().firstRound()).isEqualTo(2);
     }
 
@@ -231,7 +231,7 @@ class CheckpointPaceTest {
         }
 
         @Override
-        public boolean writeSmall(@Nullable Round round, int mostBytes) {
+        public boolean writeSmall(@Nullable JournalRound round, int mostBytes) {
             Objects.requireNonNull(round).add(new LogIdentity(new UUID(0, 1), 1, 0), 0, 1, 0);
             writer.hasBuffered(this);
             return true;

@@ -76,7 +76,7 @@ class DiskQueuesTest {
         }
 
         @Override
-        public boolean writeSmall(@Nullable Round round, int mostBytes) {
+        public boolean writeSmall(@Nullable JournalRound round, int mostBytes) {
             return true;
         }
 

@@ -25,9 +25,9 @@ class GoldenJournalTest {
 
     @Test
     void aMarkAndARoundAreWrittenAsReleased() {
-        Round round = new Round(Round.BLOCK);
+        JournalRound round = new JournalRound(JournalRound.BLOCK);
         round.add(LOG, 5, 6, 3).put(new byte[] {'a', 'b', 'c'});
-        byte[] written = new byte[Round.BLOCK];
+        byte[] written = new byte[JournalRound.BLOCK];
         round.seal(MARK.id(), 9).get(written);
 
         assertThat(HexFormat.of().formatHex(MARK.encode())).isEqualTo(MARK_BYTES);
@@ -51,6 +51,6 @@ class GoldenJournalTest {
     }
 
     private static byte[] block() {
-        return Arrays.copyOf(HexFormat.of().parseHex(ROUND_BYTES), Round.BLOCK);
+        return Arrays.copyOf(HexFormat.of().parseHex(ROUND_BYTES), JournalRound.BLOCK);
     }
 }

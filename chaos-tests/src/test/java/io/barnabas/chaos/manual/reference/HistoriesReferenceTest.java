@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barnabas.metadata.rules.StateKind;
 import io.barnabas.metadata.rules.access.Security;
 import io.barnabas.metadata.rules.group.GroupRecord;
-import io.barnabas.metadata.rules.image.History;
+import io.barnabas.metadata.rules.image.HistoryIds;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.transaction.TransactionRecord;
 import java.io.IOException;
@@ -41,7 +41,7 @@ class HistoriesReferenceTest {
 
     private static Stream<String> components(Class<?> type) {
         return Stream.of(type.getRecordComponents())
-                .flatMap(part -> part.getType() == Security.class || part.getType() == History.class
+                .flatMap(part -> part.getType() == Security.class || part.getType() == HistoryIds.class
                         ? components(part.getType())
                         : Stream.of(part.getName()));
     }

@@ -83,18 +83,19 @@ public record AccessRules(
     }
 
     /** Returns the decision of the rules: a rule that denies outweighs all that allow. */
-    public Verdict judge(Caller caller, Operation operation, ResourceKind kind, String name) {
+    public AclDecision judge(Caller caller, Operation operation, ResourceKind kind, String name) {
         List<AccessRule> about = about(kind, name);
         Optional<AccessRule> allowing = Optional.empty();
         for (AccessRule rule : about) {
             if (rule.concerns(caller, operation)) {
                 if (!rule.allows()) {
-                    return new Verdict.ByRule(rule);
+                    return new AclDecision.ByRule(rule);
                 }
                 allowing = Optional.of(rule);
             }
         }
-        return allowing.<Verdict>map(Verdict.ByRule::new).orElseGet(() -> new Verdict.NoRule(!about.isEmpty()));
+        return allowing.<AclDecision>map(AclDecision.ByRule::new)
+                .orElseGet(() -> new AclDecision.NoRule(!about.isEmpty()));
     }
 
     /**

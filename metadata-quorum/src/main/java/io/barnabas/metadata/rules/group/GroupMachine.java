@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 
 /**
  * The state machine of one shard of groups, run by the shard's coordinator. Its memory changes at once. The records of
- * a {@link Step} make the change last, and until they are committed no client may see its answers. Not safe for use by
+ * a {@link GroupStep} make the change last, and until they are committed no client may see its answers. Not safe for use by
  * several threads at a time.
  *
  * <p>A coordinator that takes over calls {@link #replay} with every record of the shard in any order, then
@@ -57,7 +57,7 @@ public final class GroupMachine {
     }
 
     /** Ends the loading: every member's session begins anew, for no coordinator can have heard of it meanwhile. */
-    public Step loaded(long nowMs, MetadataImage image) {
+    public GroupStep loaded(long nowMs, MetadataImage image) {
         Turn turn = Turn.at(nowMs, image);
         groups.all().forEach(group -> group.loaded(turn));
         expiry.loaded(nowMs);
@@ -68,9 +68,9 @@ public final class GroupMachine {
     /**
      * Serves a request.
      *
-     * @param ticket identifies the request in {@link Step.Answer}, of this step or of a later one
+     * @param ticket identifies the request in {@link GroupStep.Answer}, of this step or of a later one
      */
-    public Step handle(GroupRequest request, long ticket, long nowMs, MetadataImage image) {
+    public GroupStep handle(GroupRequest request, long ticket, long nowMs, MetadataImage image) {
         Turn turn = Turn.at(nowMs, image);
         switch (request) {
             case GroupRequest.Join join -> classic.join(join, ticket, turn);
@@ -119,7 +119,7 @@ public final class GroupMachine {
     }
 
     /** Handles what is due: sessions and rebalances that time out, offsets that expire. */
-    public Step tick(long nowMs, MetadataImage image) {
+    public GroupStep tick(long nowMs, MetadataImage image) {
         Turn turn = Turn.at(nowMs, image);
         Optional<Deadlines.Deadline> passed = groups.deadlines().nextPassed(nowMs);
         while (passed.isPresent()) {
@@ -142,14 +142,14 @@ public final class GroupMachine {
     }
 
     /** Gives the share groups a position in the partitions that were added to their topics. */
-    public Step partitionsAdded(long nowMs, MetadataImage image) {
+    public GroupStep partitionsAdded(long nowMs, MetadataImage image) {
         Turn turn = Turn.at(nowMs, image);
         share.startAddedPartitions(false, turn);
         return turn.out().build();
     }
 
     /** Removes the committed offsets and the progress in deleted topics. */
-    public Step topicsDeleted(Set<String> topics, long nowMs) {
+    public GroupStep topicsDeleted(Set<String> topics, long nowMs) {
         Turn turn = Turn.at(nowMs, MetadataImage.EMPTY);
         expiry.topicsDeleted(topics, turn);
         share.topicsDeleted(topics, turn);

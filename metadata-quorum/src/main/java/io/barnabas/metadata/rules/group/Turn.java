@@ -3,10 +3,10 @@ package io.barnabas.metadata.rules.group;
 import io.barnabas.metadata.rules.image.MetadataImage;
 
 /** The context of one event: the present time and metadata image, and the step to which the event adds. */
-record Turn(long nowMs, MetadataImage image, Step.Builder out) {
+record Turn(long nowMs, MetadataImage image, GroupStep.Builder out) {
 
     static Turn at(long nowMs, MetadataImage image) {
-        return new Turn(nowMs, image, new Step.Builder());
+        return new Turn(nowMs, image, new GroupStep.Builder());
     }
 
     void write(GroupRecord record) {

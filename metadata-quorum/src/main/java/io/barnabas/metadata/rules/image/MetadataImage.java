@@ -54,7 +54,7 @@ public record MetadataImage(
         int highestRetiredNodeId,
         Links links,
         DeletedTopics deletedTopics,
-        History history) {
+        HistoryIds history) {
 
     /** Creates an image without users, access rules and quotas, and with the metric names that follow from its topics. */
     public MetadataImage(
@@ -83,7 +83,7 @@ public record MetadataImage(
                 0,
                 Links.NONE,
                 DeletedTopics.NONE,
-                History.FIRST);
+                HistoryIds.FIRST);
     }
 
     private static PSortedMap<String, String> inMetrics(Collection<String> topics) {
@@ -277,7 +277,7 @@ public record MetadataImage(
         return with(copy -> copy.highestRetiredNodeId = id);
     }
 
-    public MetadataImage withHistory(History next) {
+    public MetadataImage withHistory(HistoryIds next) {
         return with(copy -> copy.history = next);
     }
 
@@ -312,7 +312,7 @@ public record MetadataImage(
         int highestRetiredNodeId = highestRetiredNodeId();
         Links links = links();
         DeletedTopics deletedTopics = deletedTopics();
-        History history = history();
+        HistoryIds history = history();
 
         MetadataImage toImage() {
             return new MetadataImage(

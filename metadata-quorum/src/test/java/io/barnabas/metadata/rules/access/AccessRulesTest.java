@@ -57,8 +57,8 @@ class AccessRulesTest {
                             host -> host.equals(address) || CidrUtils.isInRange(address, host));
 
                     boolean allowed = switch (rules.judge(caller, operation, kind, name)) {
-                        case Verdict.ByRule(AccessRule rule) -> rule.allows();
-                        case Verdict.NoRule(boolean resourceHasRules) -> isOpen && !resourceHasRules;
+                        case AclDecision.ByRule(AccessRule rule) -> rule.allows();
+                        case AclDecision.NoRule(boolean resourceHasRules) -> isOpen && !resourceHasRules;
                     };
                     assertThat(allowed)
                             .as("%s asks %s of %s %s from %s under %s", user, operation, kind, name, address, given)

@@ -53,7 +53,7 @@ class ConsumerGroupSimulationTest {
         private final List<SimulatedClient> clients = new ArrayList<>();
         private final Map<Long, SimulatedClient> askers = new HashMap<>();
         private final Map<List<Object>, GroupRecord.Membership> store = new LinkedHashMap<>();
-        private final ArrayDeque<Step> uncommitted = new ArrayDeque<>();
+        private final ArrayDeque<GroupStep> uncommitted = new ArrayDeque<>();
         private final List<Object> course = new ArrayList<>();
         private MetadataImage image = MetadataImage.EMPTY;
         private GroupMachine machine;
@@ -233,12 +233,12 @@ class ConsumerGroupSimulationTest {
         }
 
         private void commit() {
-            Step step = uncommitted.poll();
+            GroupStep step = uncommitted.poll();
             if (step == null) {
                 return;
             }
             step.records().forEach(record -> store((GroupRecord.Membership) record));
-            for (Step.Answer answer : step.answers()) {
+            for (GroupStep.Answer answer : step.answers()) {
                 SimulatedClient asker = askers.remove(answer.ticket());
                 if (asker != null && (quiet || random.nextInt(12) > 0)) {
                     note(answer);
@@ -295,7 +295,7 @@ class ConsumerGroupSimulationTest {
         }
 
         private Optional<GroupResponse> ask(GroupRequest request) {
-            Step step = machine.handle(request, -1, nowMs, image);
+            GroupStep step = machine.handle(request, -1, nowMs, image);
             assertThat(step.records()).isEmpty();
             GroupResponse response = step.answers().getFirst().response();
             return response instanceof GroupResponse.Failed ? Optional.empty() : Optional.of(response);

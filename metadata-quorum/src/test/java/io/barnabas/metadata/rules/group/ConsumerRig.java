@@ -150,7 +150,7 @@ final class ConsumerRig {
         take(machine.tick(nowMs, image));
     }
 
-    private void take(Step step) {
+    private void take(GroupStep step) {
         log.addAll(step.records());
         step.answers()
                 .forEach(answer -> assertThat(answers.put(answer.ticket(), answer.response()))

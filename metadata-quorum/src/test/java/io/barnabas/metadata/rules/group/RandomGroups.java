@@ -52,7 +52,7 @@ final class RandomGroups {
             0,
             MetadataImage.EMPTY.coordinators());
 
-    private record Pending(Step step, long atMs) {}
+    private record Pending(GroupStep step, long atMs) {}
 
     private record Owned(String group, int incarnation, int generation, int partition) {}
 
@@ -192,9 +192,9 @@ final class RandomGroups {
 
     private void commit(int steps) {
         for (int i = 0; i < steps; i++) {
-            Step step = pending.remove().step();
+            GroupStep step = pending.remove().step();
             step.records().forEach(this::apply);
-            for (Step.Answer answer : step.answers()) {
+            for (GroupStep.Answer answer : step.answers()) {
                 assertThat(answered.add(answer.ticket()))
                         .as("first answer to a ticket")
                         .isTrue();

@@ -157,10 +157,10 @@ final class TestShard {
         return records;
     }
 
-    private void take(Step step) {
+    private void take(GroupStep step) {
         step.records().forEach(store::apply);
         records.addAll(step.records());
-        for (Step.Answer answer : step.answers()) {
+        for (GroupStep.Answer answer : step.answers()) {
             assertThat(answers.put(answer.ticket(), answer.response()))
                     .as("an earlier answer to ticket %s", answer.ticket())
                     .isNull();

@@ -2,8 +2,8 @@ package io.barnabas.net.node.data;
 
 import io.barnabas.log.directory.StoredReplicas;
 import io.barnabas.log.inspect.Finding;
-import io.barnabas.log.inspect.Inspection;
 import io.barnabas.log.inspect.LogDump;
+import io.barnabas.log.inspect.LogInspection;
 import io.barnabas.log.inspect.LogVerifier;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,9 +19,9 @@ import java.util.function.LongConsumer;
 /** Reads and verifies the log files of partitions without a node, or beside a running one. Changes nothing. */
 public final class OfflineLogs {
 
-    private final Inspection inspection;
+    private final LogInspection inspection;
 
-    private OfflineLogs(Inspection inspection) {
+    private OfflineLogs(LogInspection inspection) {
         this.inspection = inspection;
     }
 
@@ -64,7 +64,7 @@ public final class OfflineLogs {
      * @throws IOException when the path is none of these; the message says what may be given
      */
     public static OfflineLogs at(Path path) throws IOException {
-        return new OfflineLogs(Inspection.at(path));
+        return new OfflineLogs(LogInspection.at(path));
     }
 
     /**
@@ -92,7 +92,7 @@ public final class OfflineLogs {
     /** @param progress is given the bytes of segments that have been read so far, after each batch */
     public Verdict verify(Consumer<Fault> faults, LongConsumer progress) throws IOException {
         int[] damages = {0};
-        Inspection.Outcome outcome = inspection.verify(
+        LogInspection.Outcome outcome = inspection.verify(
                 finding -> {
                     if (finding.severity() == Finding.Severity.DAMAGE) {
                         damages[0]++;

@@ -2,9 +2,9 @@ package io.barnabas.net.common.security;
 
 import io.barnabas.metadata.rules.access.AccessRule;
 import io.barnabas.metadata.rules.access.AccessRules;
+import io.barnabas.metadata.rules.access.AclDecision;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.access.ResourceKind;
-import io.barnabas.metadata.rules.access.Verdict;
 import io.barnabas.net.common.text.HostText;
 import java.net.InetAddress;
 import java.util.Collection;
@@ -38,11 +38,11 @@ public record AccessQuestion(
                 AccessRules.NONE.with(bindings.stream().map(AclBindings::toRule).toList(), List.of());
         AccessRules.Caller caller = host.map(address -> caller(principal, Set.of(), address))
                 .orElseGet(() -> new AccessRules.Caller(principal, Set.of(), _ -> false));
-        Verdict verdict =
+        AclDecision verdict =
                 rules.judge(caller, Operation.valueOf(operation.name()), ResourceKind.valueOf(type.name()), name);
         return switch (verdict) {
-            case Verdict.ByRule(AccessRule rule) -> new Answer(rule.allows(), Optional.of(rule.toString()));
-            case Verdict.NoRule none -> new Answer(false, Optional.empty());
+            case AclDecision.ByRule(AccessRule rule) -> new Answer(rule.allows(), Optional.of(rule.toString()));
+            case AclDecision.NoRule none -> new Answer(false, Optional.empty());
         };
     }
 

@@ -2,11 +2,11 @@ package io.barnabas.net.broker.security.access;
 
 import io.barnabas.metadata.rules.access.AccessRule;
 import io.barnabas.metadata.rules.access.AccessRules;
+import io.barnabas.metadata.rules.access.AclDecision;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.access.PossibleGroups;
 import io.barnabas.metadata.rules.access.ResourceKind;
 import io.barnabas.metadata.rules.access.ResourcePattern;
-import io.barnabas.metadata.rules.access.Verdict;
 import io.barnabas.net.RefusalLog;
 import io.barnabas.net.broker.security.login.Identity;
 import io.barnabas.net.common.security.AccessQuestion;
@@ -109,7 +109,7 @@ public final class AccessControl {
 
         private boolean judge(Operation operation, ResourceKind kind, String asked) {
             String name = kind == ResourceKind.TOPIC ? governing.apply(asked) : asked;
-            Verdict verdict = current.judge(caller, operation, kind, name);
+            AclDecision verdict = current.judge(caller, operation, kind, name);
             boolean allowed = isAllowed(verdict);
             if (!allowed && audited) {
                 tell(operation, new ResourcePattern(kind, false, name), verdict);
@@ -117,18 +117,18 @@ public final class AccessControl {
             return allowed;
         }
 
-        private boolean isAllowed(Verdict verdict) {
+        private boolean isAllowed(AclDecision verdict) {
             return switch (verdict) {
-                case Verdict.ByRule(AccessRule rule) -> rule.allows();
-                case Verdict.NoRule(boolean resourceHasRules) -> settings.openWithoutRules() && !resourceHasRules;
+                case AclDecision.ByRule(AccessRule rule) -> rule.allows();
+                case AclDecision.NoRule(boolean resourceHasRules) -> settings.openWithoutRules() && !resourceHasRules;
             };
         }
 
-        private void tell(Operation operation, ResourcePattern resource, Verdict verdict) {
+        private void tell(Operation operation, ResourcePattern resource, AclDecision verdict) {
             String what = caller.principal() + " may not " + operation + " " + resource;
             String why = switch (verdict) {
-                case Verdict.ByRule(AccessRule rule) -> "the matching ACL is: " + rule;
-                case Verdict.NoRule ignored -> "no ACL allows it";
+                case AclDecision.ByRule(AccessRule rule) -> "the matching ACL is: " + rule;
+                case AclDecision.NoRule ignored -> "no ACL allows it";
             };
             if (caller.groups().contains(PossibleGroups.ALL)) {
                 why += "; the user's groups cannot be read from the token";

@@ -10,8 +10,8 @@ import io.barnabas.metadata.rules.group.GroupRequest;
 import io.barnabas.metadata.rules.group.GroupResponse;
 import io.barnabas.metadata.rules.group.GroupResponse.TopicPartition;
 import io.barnabas.metadata.rules.group.GroupSettings;
+import io.barnabas.metadata.rules.group.GroupStep;
 import io.barnabas.metadata.rules.group.GroupSummary;
-import io.barnabas.metadata.rules.group.Step;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.transaction.TransactionMachine;
 import io.barnabas.metadata.rules.transaction.TransactionRecord;
@@ -128,7 +128,7 @@ public final class FakeGroups implements GroupCoordinator, CommittedOffsets {
         return new Key(offset.group(), offset.topic(), offset.partition());
     }
 
-    private void take(Step step) {
+    private void take(GroupStep step) {
         for (GroupRecord record : step.records()) {
             switch (record) {
                 case CommittedOffset offset -> offsets.put(key(offset), offset);

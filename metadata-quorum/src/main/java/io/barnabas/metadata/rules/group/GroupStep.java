@@ -9,7 +9,7 @@ import java.util.List;
  * @param records to be committed, in order
  * @param answers to be given once those records, and all of earlier steps of the shard, are committed
  */
-public record Step(List<GroupRecord> records, List<Answer> answers) {
+public record GroupStep(List<GroupRecord> records, List<Answer> answers) {
 
     /** The answer to the request that came with {@code ticket}. Each ticket is answered once, perhaps much later. */
     public record Answer(long ticket, GroupResponse response) {}
@@ -38,8 +38,8 @@ public record Step(List<GroupRecord> records, List<Answer> answers) {
         }
 
         /** The step so far. */
-        public Step build() {
-            return new Step(List.copyOf(records), List.copyOf(answers));
+        public GroupStep build() {
+            return new GroupStep(List.copyOf(records), List.copyOf(answers));
         }
     }
 }

@@ -14,7 +14,7 @@ import java.util.zip.CRC32C;
  *   zeros up to the next block
  * </pre>
  */
-public final class Round {
+public final class JournalRound {
 
     static final int BLOCK = 4096;
     static final int HEADER = 24;
@@ -29,7 +29,7 @@ public final class Round {
     private int entries;
 
     /** @param capacity a multiple of the block size */
-    Round(int capacity) {
+    JournalRound(int capacity) {
         bytes = ByteBuffer.allocateDirect(capacity + BLOCK).alignedSlice(BLOCK).slice(0, capacity);
         clear();
     }

@@ -19,13 +19,13 @@ import org.jspecify.annotations.Nullable;
  * Verifies or lists the logs at a path, together with the journal and the recovery points of their log directory. After a
  * crash, the segments alone do not hold all that was acknowledged.
  */
-public final class Inspection {
+public final class LogInspection {
 
     private final List<ReplicaPaths> found;
     /** The log directory, when all of it is inspected. */
     private final Optional<Path> whole;
 
-    private Inspection(List<ReplicaPaths> found, Optional<Path> whole) {
+    private LogInspection(List<ReplicaPaths> found, Optional<Path> whole) {
         this.found = found;
         this.whole = whole;
     }
@@ -39,8 +39,8 @@ public final class Inspection {
     public record Outcome(List<LogVerifier.Summary> replicas, Optional<String> unchecked) {}
 
     /** Finds the logs at a path, as {@link ReplicaPaths#at} does. */
-    public static Inspection at(Path path) throws IOException {
-        return new Inspection(ReplicaPaths.at(path), ReplicaPaths.logDirectoryAt(path));
+    public static LogInspection at(Path path) throws IOException {
+        return new LogInspection(ReplicaPaths.at(path), ReplicaPaths.logDirectoryAt(path));
     }
 
     /** Returns the size of all segments now. Files that cannot be read are left to {@link #verify}. */
