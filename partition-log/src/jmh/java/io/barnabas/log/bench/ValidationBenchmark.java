@@ -70,7 +70,7 @@ public class ValidationBenchmark {
     @OperationsPerInvocation(RECORDS)
     public Optional<BatchCheck> walk() throws InterruptedIOException {
         try (DecompressionBudget.Loan loan = decompression.borrow(CODEC_MEMORY)) {
-            return BatchValidator.settle(framed, LogConfig.DEFAULT, NOW, new RecordStream.Limits(Long.MAX_VALUE, loan), RecordInspector.NONE);
+            return BatchValidator.tryValidate(framed, LogConfig.DEFAULT, NOW, new RecordStream.Limits(Long.MAX_VALUE, loan), RecordInspector.NONE);
         }
     }
 

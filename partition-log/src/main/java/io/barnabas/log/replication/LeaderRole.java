@@ -231,7 +231,7 @@ final class LeaderRole {
     }
 
     /**
-     * Answers a batch that would take an offset of a copied record: a client's batch that passed the intake before the log was
+     * Answers a batch that would take an offset of a copied record: a client's batch that was validated before the log was
      * closed to clients, or a transaction marker that ends nothing.
      */
     private boolean answeredAsClosed(PendingAppend append, LeaderTerm term) {

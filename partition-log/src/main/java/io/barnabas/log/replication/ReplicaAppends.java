@@ -22,18 +22,18 @@ final class ReplicaAppends implements AppendableReplica {
 
     private final LocalReplica replica;
     private final ReplicaEnvironment environment;
-    private final ValidationQueue intake;
+    private final ValidationQueue queue;
 
     ReplicaAppends(LocalReplica replica, ReplicaEnvironment environment) {
         this.replica = replica;
         this.environment = environment;
-        this.intake = new ValidationQueue(environment.intake(), environment.decompression(), environment.clockMs());
+        this.queue = new ValidationQueue(environment.validation(), environment.decompression(), environment.clockMs());
     }
 
     @Override
     public CompletableFuture<AppendOutcome> append(
             ByteBuffer batch, Acks acks, ProducerContext producer, RecordValidator validator, Runnable release) {
-        CompletableFuture<AppendOutcome> appended = intake.take(batch, replica.config(), validator, valid -> {
+        CompletableFuture<AppendOutcome> appended = queue.submit(batch, replica.config(), validator, valid -> {
             PendingAppend pending = new PendingAppend(
                     valid,
                     new PendingAppend.Origin.Client(producer),

@@ -23,7 +23,7 @@ import java.util.function.Supplier;
  * @param directories the log directories
  * @param flushMode {@code log.flush}
  * @param decompression memory for decompressing batches
- * @param intake threads for batches that take long to check
+ * @param validation threads for batches that take long to check
  * @param disks the writers of the log directories
  * @param readers runs the reads of clients that may wait for the disk
  * @param blocking runs other tasks that may wait for the disk
@@ -52,7 +52,7 @@ record ReplicaEnvironment(
         LogDirectories directories,
         FlushMode flushMode,
         DecompressionBudget decompression,
-        ValidationThreads intake,
+        ValidationThreads validation,
         DiskWriters disks,
         ReadThreads readers,
         DiskPools blocking,

@@ -68,19 +68,19 @@ final class ValidationQueue {
      * @param batch stays unchanged until the future completes
      * @param append appends the batch as it is to be stored
      */
-    CompletableFuture<AppendOutcome> take(
+    CompletableFuture<AppendOutcome> submit(
             ByteBuffer batch,
             LogConfig config,
             RecordValidator validator,
             Function<BatchCheck.Valid, CompletableFuture<AppendOutcome>> append) {
         try {
-            return takeNow(batch, config, validator, append);
+            return validateOrEnqueue(batch, config, validator, append);
         } catch (RuntimeException | Error e) {
             return CompletableFuture.failedFuture(e);
         }
     }
 
-    private CompletableFuture<AppendOutcome> takeNow(
+    private CompletableFuture<AppendOutcome> validateOrEnqueue(
             ByteBuffer batch,
             LogConfig config,
             RecordValidator validator,
@@ -90,9 +90,9 @@ final class ValidationQueue {
                 return CompletableFuture.completedFuture(Refusals.of(invalid));
             }
             case BatchCheck.Valid framed -> {
-                Optional<BatchCheck> judged = isWorking() ? Optional.empty() : judgeAtOnce(framed, config, validator);
-                if (judged.isPresent() && isDecided(judged.get(), validator)) {
-                    return pass(judged.get(), append);
+                Optional<BatchCheck> result = isWorking() ? Optional.empty() : validateNow(framed, config, validator);
+                if (result.isPresent() && isDecided(result.get(), validator)) {
+                    return appendOrRefuse(result.get(), append);
                 }
                 Waiting late = new Waiting(framed, config, validator, append, new CompletableFuture<>());
                 enqueue(late);
@@ -101,16 +101,16 @@ final class ValidationQueue {
         }
     }
 
-    private static CompletableFuture<AppendOutcome> pass(
-            BatchCheck judged, Function<BatchCheck.Valid, CompletableFuture<AppendOutcome>> append) {
-        return switch (judged) {
+    private static CompletableFuture<AppendOutcome> appendOrRefuse(
+            BatchCheck result, Function<BatchCheck.Valid, CompletableFuture<AppendOutcome>> append) {
+        return switch (result) {
             case BatchCheck.Valid valid -> append.apply(valid);
             case BatchCheck.Invalid invalid -> CompletableFuture.completedFuture(Refusals.of(invalid));
         };
     }
 
-    private static boolean isDecided(BatchCheck judged, RecordValidator validator) {
-        return judged instanceof BatchCheck.Invalid || validator.isAccepted();
+    private static boolean isDecided(BatchCheck result, RecordValidator validator) {
+        return result instanceof BatchCheck.Invalid || validator.isAccepted();
     }
 
     private boolean isWorking() {
@@ -119,12 +119,12 @@ final class ValidationQueue {
         }
     }
 
-    private Optional<BatchCheck> judgeAtOnce(BatchCheck.Valid framed, LogConfig config, RecordValidator validator) {
-        if (BatchValidator.isToConvert(framed.header(), config)) {
+    private Optional<BatchCheck> validateNow(BatchCheck.Valid framed, LogConfig config, RecordValidator validator) {
+        if (BatchValidator.needsRecompression(framed.header(), config)) {
             return Optional.empty();
         }
         if (!framed.header().isCompressed()) {
-            return settle(framed, config, validator, Long.MAX_VALUE, BufferSupplier.NO_CACHING);
+            return tryValidate(framed, config, validator, Long.MAX_VALUE, BufferSupplier.NO_CACHING);
         }
         int size = framed.header().sizeInBytes();
         if (size > SMALL) {
@@ -136,20 +136,20 @@ final class ValidationQueue {
                 return Optional.empty();
             }
             try (DecompressionBudget.Loan buffers = loan.get()) {
-                return settle(framed, config, validator, (long) CALLER_RATIO * size + CALLER_EXTRA, buffers);
+                return tryValidate(framed, config, validator, (long) CALLER_RATIO * size + CALLER_EXTRA, buffers);
             }
         } catch (UnreadableRecordsException e) {
             return Optional.of(unreadable(e));
         }
     }
 
-    private Optional<BatchCheck> settle(
+    private Optional<BatchCheck> tryValidate(
             BatchCheck.Valid framed,
             LogConfig config,
             RecordValidator validator,
             long decompressedBytes,
             BufferSupplier buffers) {
-        return BatchValidator.settle(
+        return BatchValidator.tryValidate(
                 framed,
                 config,
                 validator.appendTimeMs(clockMs.getAsLong()),
@@ -169,13 +169,13 @@ final class ValidationQueue {
             }
             working = true;
         }
-        run(begin(late));
+        run(firstAttempt(late));
     }
 
     /** An attempt to check the first batch that waits. */
     private record Attempt(Executor on, long decompressedBytes) {}
 
-    private Attempt begin(Waiting first) {
+    private Attempt firstAttempt(Waiting first) {
         int size = first.framed().header().sizeInBytes();
         return new Attempt(threads.ordinary(), Math.max(ORDINARY, (long) ORDINARY_RATIO * size));
     }
@@ -194,16 +194,16 @@ final class ValidationQueue {
         }
         CompletableFuture<CompletableFuture<AppendOutcome>> passed;
         try {
-            Optional<BatchCheck> judged = judge(first, attempt.decompressedBytes());
-            if (judged.isEmpty()) {
+            Optional<BatchCheck> result = validateQueued(first, attempt.decompressedBytes());
+            if (result.isEmpty()) {
                 run(new Attempt(threads.lengthy(), Long.MAX_VALUE));
                 return;
             }
-            passed = (isDecided(judged.get(), first.validator()) ? RecordValidator.NONE : first.validator())
+            passed = (isDecided(result.get(), first.validator()) ? RecordValidator.NONE : first.validator())
                     .verdict()
                     .thenApply(
                             refusal -> refusal.<CompletableFuture<AppendOutcome>>map(CompletableFuture::completedFuture)
-                                    .orElseGet(() -> pass(judged.get(), first.append())));
+                                    .orElseGet(() -> appendOrRefuse(result.get(), first.append())));
         } catch (InterruptedIOException | RuntimeException | Error e) {
             passed = CompletableFuture.failedFuture(e);
         }
@@ -231,17 +231,17 @@ final class ValidationQueue {
             working = next != null;
         }
         if (next != null) {
-            run(begin(next));
+            run(firstAttempt(next));
         }
     }
 
-    private Optional<BatchCheck> judge(Waiting late, long decompressedBytes) throws InterruptedIOException {
+    private Optional<BatchCheck> validateQueued(Waiting late, long decompressedBytes) throws InterruptedIOException {
         try {
             decompression.check(
                     RecordStream.memory(late.framed().bytes(), late.framed().header()));
             try (DecompressionBudget.Loan buffers =
                     decompression.borrow(BatchValidator.memory(late.framed(), late.config()))) {
-                return settle(late.framed(), late.config(), late.validator(), decompressedBytes, buffers);
+                return tryValidate(late.framed(), late.config(), late.validator(), decompressedBytes, buffers);
             }
         } catch (UnreadableRecordsException e) {
             return Optional.of(unreadable(e));

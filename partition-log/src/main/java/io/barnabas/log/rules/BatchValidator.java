@@ -25,10 +25,10 @@ public final class BatchValidator {
      * @param batch big-endian; from position to limit exactly one batch; neither moves, and no byte is changed
      * @param nowMs the cluster's time, in epoch milliseconds
      */
-    public static BatchCheck take(ByteBuffer batch, LogConfig config, long nowMs) {
+    public static BatchCheck validate(ByteBuffer batch, LogConfig config, long nowMs) {
         return switch (BatchRules.check(batch, config.maxMessageBytes())) {
             case Valid framed ->
-                settle(
+                tryValidate(
                                 framed,
                                 config,
                                 nowMs,
@@ -39,8 +39,8 @@ public final class BatchValidator {
         };
     }
 
-    /** Whether {@link #settle} has to compress the batch anew, which takes longer than all else. */
-    public static boolean isToConvert(BatchHeader header, LogConfig config) {
+    /** Whether {@link #tryValidate} has to compress the batch anew, which takes longer than all else. */
+    public static boolean needsRecompression(BatchHeader header, LogConfig config) {
         String type = config.compression().type();
         return !header.isCopied()
                 && !type.equals(LogConfig.Compression.AS_SENT)
@@ -48,13 +48,13 @@ public final class BatchValidator {
     }
 
     /**
-     * The most bytes of memory that {@link #settle} takes beside the batch.
+     * The most bytes of memory that {@link #tryValidate} takes beside the batch.
      *
      * @param framed a batch that {@link BatchRules} have accepted
      */
     public static long memory(Valid framed, LogConfig config) throws UnreadableRecordsException {
         long memory = RecordStream.memory(framed.bytes(), framed.header());
-        if (!isToConvert(framed.header(), config)) {
+        if (!needsRecompression(framed.header(), config)) {
             return memory;
         }
         CompressionType codec = PackedBatch.codec(config.compression().type());
@@ -63,13 +63,13 @@ public final class BatchValidator {
     }
 
     /**
-     * Applies the topic's settings to a batch, as the second half of {@link #take}.
+     * Applies the topic's settings to a batch, as the second half of {@link #validate}.
      *
      * @param framed a batch that {@link BatchRules} have accepted
      * @param limits the limits of this attempt
      * @return empty when the records decompress to more than {@code limits} allow, but not to more than any batch may
      */
-    public static Optional<BatchCheck> settle(
+    public static Optional<BatchCheck> tryValidate(
             Valid framed, LogConfig config, long nowMs, RecordStream.Limits limits, RecordInspector inspector) {
         BatchHeader header = framed.header();
         if (header.isCopied() != config.isCopy()) {
@@ -84,9 +84,9 @@ public final class BatchValidator {
                 new RecordStream.Limits(Math.min(most, limits.decompressedBytes()), limits.buffers());
         try {
             return Optional.of(
-                    isToConvert(header, config)
-                            ? convert(framed, config, nowMs, within, inspector)
-                            : keep(framed, config, nowMs, within, inspector));
+                    needsRecompression(header, config)
+                            ? recompress(framed, config, nowMs, within, inspector)
+                            : validateInPlace(framed, config, nowMs, within, inspector));
         } catch (UnreadableRecordsException e) {
             return e.isOverLimit() && within.decompressedBytes() < most
                     ? Optional.empty()
@@ -94,7 +94,7 @@ public final class BatchValidator {
         }
     }
 
-    private static BatchCheck keep(
+    private static BatchCheck validateInPlace(
             Valid framed, LogConfig config, long nowMs, RecordStream.Limits limits, RecordInspector inspector)
             throws UnreadableRecordsException {
         try (RecordStream records = RecordStream.open(framed.bytes(), framed.header(), limits)) {
@@ -110,7 +110,7 @@ public final class BatchValidator {
         }
     }
 
-    private static BatchCheck convert(
+    private static BatchCheck recompress(
             Valid framed, LogConfig config, long nowMs, RecordStream.Limits limits, RecordInspector inspector)
             throws UnreadableRecordsException {
         ByteBuffer batch = framed.bytes();

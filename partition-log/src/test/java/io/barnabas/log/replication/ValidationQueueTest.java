@@ -38,11 +38,11 @@ class ValidationQueueTest {
     private final List<Integer> appended = new ArrayList<>();
     private final Deque<Runnable> lengthy = new ArrayDeque<>();
     private final MemoryShare memory = new MemoryShare("unpacking records", 64 << 20);
-    private final ValidationQueue intake = new ValidationQueue(
+    private final ValidationQueue queue = new ValidationQueue(
             new ValidationThreads(worker::add, lengthy::add), new DecompressionBudget(memory), () -> 5_000);
 
     private CompletableFuture<AppendOutcome> take(LogConfig config, ByteBuffer batch) {
-        return intake.take(batch, config, RecordValidator.NONE, this::append);
+        return queue.submit(batch, config, RecordValidator.NONE, this::append);
     }
 
     private CompletableFuture<AppendOutcome> append(BatchCheck.Valid valid) {
@@ -110,7 +110,7 @@ class ValidationQueueTest {
                 return verdict;
             }
         };
-        CompletableFuture<AppendOutcome> waiting = intake.take(batch(3), AS_SENT, validator, this::append);
+        CompletableFuture<AppendOutcome> waiting = queue.submit(batch(3), AS_SENT, validator, this::append);
         CompletableFuture<AppendOutcome> next = take(AS_SENT, batch(2));
         work();
         assertThat(inspected).containsExactlyInAnyOrder(0, 1, 2);
@@ -136,7 +136,7 @@ class ValidationQueueTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void anErrorOfTheNodeFailsOnlyItsBatch(boolean isConverted) {
-        CompletableFuture<AppendOutcome> failing = intake.take(
+        CompletableFuture<AppendOutcome> failing = queue.submit(
                 batch(1),
                 isConverted ? GZIP : AS_SENT,
                 new RecordValidator() {
@@ -210,8 +210,8 @@ class ValidationQueueTest {
                 new ValidationThreads(worker::add, lengthy::add),
                 new DecompressionBudget(new MemoryShare("unpacking records", 1 << 20)),
                 () -> 5_000);
-        CompletableFuture<AppendOutcome> refused =
-                small.take(Batches.at(CompressionType.ZSTD, 3_000_000, 1), AS_SENT, RecordValidator.NONE, this::append);
+        CompletableFuture<AppendOutcome> refused = small.submit(
+                Batches.at(CompressionType.ZSTD, 3_000_000, 1), AS_SENT, RecordValidator.NONE, this::append);
         work();
         assertThat(refused)
                 .isCompletedWithValueMatching(outcome -> outcome instanceof AppendOutcome.Refused because
@@ -243,7 +243,7 @@ class ValidationQueueTest {
         for (int partition = 0; partition < 20; partition++) {
             ValidationQueue each = new ValidationQueue(threads, new DecompressionBudget(small), () -> 5_000);
             for (int i = 0; i < 3; i++) {
-                outcomes.add(each.take(zeros, lz4, RecordValidator.NONE, append));
+                outcomes.add(each.submit(zeros, lz4, RecordValidator.NONE, append));
             }
         }
         for (CompletableFuture<AppendOutcome> outcome : outcomes) {

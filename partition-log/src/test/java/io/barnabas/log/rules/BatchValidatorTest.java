@@ -51,7 +51,7 @@ class BatchValidatorTest {
     @EnumSource(CompressionType.class)
     void aBatchIsKeptAsItCameByDefault(CompressionType codec) {
         ByteBuffer batch = Batches.at(codec, 100, NOW, NOW - 5, NOW + 7);
-        Valid valid = valid(BatchValidator.take(batch, AS_SENT, NOW));
+        Valid valid = valid(BatchValidator.validate(batch, AS_SENT, NOW));
         assertThat(valid.bytes()).isSameAs(batch);
         assertThat(valid.header()).isEqualTo(BatchHeader.parse(batch, 0));
         assertThat(valid.logAppendTimeMs()).isEqualTo(-1);
@@ -69,7 +69,7 @@ class BatchValidatorTest {
         };
         ByteBuffer batch = Batches.of(codec, 77, (short) 3, 40, sent);
 
-        Valid valid = valid(BatchValidator.take(batch.asReadOnlyBuffer(), stored(type), NOW));
+        Valid valid = valid(BatchValidator.validate(batch.asReadOnlyBuffer(), stored(type), NOW));
 
         CompressionType wanted = type.equals("producer") ? codec : PackedBatch.codec(type);
         MutableRecordBatch stored = batchOf(valid.bytes());
@@ -93,7 +93,7 @@ class BatchValidatorTest {
                     .with(new LogConfig.Timestamps(own, random.nextBoolean() ? Long.MAX_VALUE : 60, 60));
             byte[] before = bytes(batch);
 
-            Valid valid = valid(BatchValidator.take(batch, config, NOW));
+            Valid valid = valid(BatchValidator.validate(batch, config, NOW));
 
             assertThat(bytes(batch)).isEqualTo(before);
             assertThat(BatchRules.crcOf(valid.bytes(), 0, valid.bytes().remaining()))
@@ -119,7 +119,7 @@ class BatchValidatorTest {
         Seeds.run("broken insides", 500, random -> {
             ByteBuffer broken = Batches.changed(Batches.random(random, 5, 200, NOW), copy -> scramble(copy, random));
             LogConfig config = random.nextBoolean() ? COMPACTED : stored(STORED[random.nextInt(STORED.length)]);
-            BatchCheck check = BatchValidator.take(broken, config, NOW);
+            BatchCheck check = BatchValidator.validate(broken, config, NOW);
             if (check instanceof Valid valid) {
                 batchOf(valid.bytes()).ensureValid();
                 assertThat(records(valid.bytes())).hasSize(valid.header().recordCount());
@@ -140,7 +140,7 @@ class BatchValidatorTest {
     @EnumSource(CompressionType.class)
     void theLeadersTimeReplacesAllOthers(CompressionType codec) {
         ByteBuffer batch = Batches.at(codec, 100, 5, NOW + 99_999_999_999L, -1);
-        Valid valid = valid(BatchValidator.take(batch, OWN_TIME, NOW));
+        Valid valid = valid(BatchValidator.validate(batch, OWN_TIME, NOW));
         MutableRecordBatch stored = batchOf(valid.bytes());
         stored.ensureValid();
         assertThat(valid.logAppendTimeMs()).isEqualTo(NOW);
@@ -153,10 +153,10 @@ class BatchValidatorTest {
     @ParameterizedTest
     @EnumSource(CompressionType.class)
     void timestampsFarFromTheClockAreRefused(CompressionType codec) {
-        valid(BatchValidator.take(Batches.at(codec, 10, NOW - 1_000, NOW + 2_000), STRICT, NOW));
-        valid(BatchValidator.take(Batches.at(codec, 10, -1), STRICT, NOW));
+        valid(BatchValidator.validate(Batches.at(codec, 10, NOW - 1_000, NOW + 2_000), STRICT, NOW));
+        valid(BatchValidator.validate(Batches.at(codec, 10, -1), STRICT, NOW));
         for (long wrong : new long[] {NOW - 1_001, NOW + 2_001, 0, Long.MAX_VALUE}) {
-            Invalid invalid = invalid(BatchValidator.take(Batches.at(codec, 10, wrong), STRICT, NOW));
+            Invalid invalid = invalid(BatchValidator.validate(Batches.at(codec, 10, wrong), STRICT, NOW));
             assertThat(invalid.reason()).isEqualTo(Reason.INVALID_TIMESTAMP);
             assertThat(invalid.message()).contains(Long.toString(wrong), "message.timestamp");
         }
@@ -165,16 +165,16 @@ class BatchValidatorTest {
     @Test
     void theRecordsAtFaultAreNamed() {
         ByteBuffer batch = Batches.at(CompressionType.NONE, 10, NOW, NOW - 5_000, NOW + 1, NOW + 5_000);
-        Invalid late = invalid(BatchValidator.take(batch, STRICT, NOW));
+        Invalid late = invalid(BatchValidator.validate(batch, STRICT, NOW));
         assertThat(late.reason()).isEqualTo(Reason.INVALID_TIMESTAMP);
         assertThat(late.records()).extracting(RecordFault::index).containsExactly(1, 3);
 
         ByteBuffer onlyOld = Batches.at(CompressionType.NONE, 10, NOW, NOW - 5_000, NOW + 1);
-        assertThat(invalid(BatchValidator.take(onlyOld, STRICT, NOW)).records())
+        assertThat(invalid(BatchValidator.validate(onlyOld, STRICT, NOW)).records())
                 .extracting(RecordFault::index)
                 .containsExactly(1);
         ByteBuffer ahead = Batches.at(CompressionType.NONE, 10, NOW, NOW + 4_000_000);
-        assertThat(invalid(BatchValidator.take(ahead, AS_SENT, NOW)).records())
+        assertThat(invalid(BatchValidator.validate(ahead, AS_SENT, NOW)).records())
                 .extracting(RecordFault::index)
                 .containsExactly(1);
     }
@@ -185,29 +185,30 @@ class BatchValidatorTest {
         SimpleRecord keyed = new SimpleRecord(NOW, "k".getBytes(UTF_8), "v".getBytes(UTF_8));
         SimpleRecord keyless = new SimpleRecord(NOW, null, "v".getBytes(UTF_8));
         ByteBuffer good = Batches.of(codec, keyed, keyed);
-        assertThat(valid(BatchValidator.take(good, COMPACTED, NOW)).bytes()).isSameAs(good);
+        assertThat(valid(BatchValidator.validate(good, COMPACTED, NOW)).bytes()).isSameAs(good);
         ByteBuffer bad = Batches.of(codec, keyed, keyless, keyless);
-        Invalid invalid = invalid(BatchValidator.take(bad, COMPACTED, NOW));
+        Invalid invalid = invalid(BatchValidator.validate(bad, COMPACTED, NOW));
         assertThat(invalid.reason()).isEqualTo(Reason.INVALID);
         assertThat(invalid.records()).extracting(RecordFault::index).containsExactly(1, 2);
         assertThat(invalid.message()).contains("Compacted topic cannot accept message without key");
-        valid(BatchValidator.take(bad, AS_SENT, NOW));
+        valid(BatchValidator.validate(bad, AS_SENT, NOW));
     }
 
     @Test
     void aListOfFaultsHasAnEnd() {
         ByteBuffer batch = Batches.at(CompressionType.NONE, 1, new long[1_000]);
-        assertThat(invalid(BatchValidator.take(batch, STRICT, NOW)).records()).hasSize(RecordWalk.MOST_FAULTS);
+        assertThat(invalid(BatchValidator.validate(batch, STRICT, NOW)).records())
+                .hasSize(RecordWalk.MOST_FAULTS);
     }
 
     @Test
     void aBatchThatGrowsPastTheLimitIsRefused() {
         ByteBuffer small = Batches.at(CompressionType.ZSTD, 100_000, NOW);
         LogConfig config = stored("uncompressed").withMaxMessageBytes(50_000);
-        Invalid invalid = invalid(BatchValidator.take(small, config, NOW));
+        Invalid invalid = invalid(BatchValidator.validate(small, config, NOW));
         assertThat(invalid.reason()).isEqualTo(Reason.TOO_LARGE);
         assertThat(invalid.message()).contains("uncompressed", "50000");
-        valid(BatchValidator.take(small, stored("gzip").withMaxMessageBytes(50_000), NOW));
+        valid(BatchValidator.validate(small, stored("gzip").withMaxMessageBytes(50_000), NOW));
     }
 
     @ParameterizedTest
@@ -217,18 +218,18 @@ class BatchValidatorTest {
     void aBatchIsConvertedWithoutBeingHeld(CompressionType codec) throws Exception {
         ByteBuffer zeros = Batches.ofZeros(codec, "key", 50_000_000);
         LogConfig config = stored("lz4").withMaxMessageBytes(3_000_000);
-        assertThat(Batches.allocatedBy(() -> valid(BatchValidator.take(zeros, config, NOW))))
+        assertThat(Batches.allocatedBy(() -> valid(BatchValidator.validate(zeros, config, NOW))))
                 .isLessThan(25_000_000);
-        Invalid tooLarge = invalid(BatchValidator.take(zeros, stored("uncompressed"), NOW));
+        Invalid tooLarge = invalid(BatchValidator.validate(zeros, stored("uncompressed"), NOW));
         assertThat(tooLarge.reason()).isEqualTo(Reason.TOO_LARGE);
-        assertThat(Batches.allocatedBy(() -> BatchValidator.take(zeros, stored("uncompressed"), NOW)))
+        assertThat(Batches.allocatedBy(() -> BatchValidator.validate(zeros, stored("uncompressed"), NOW)))
                 .isLessThan(15_000_000);
     }
 
     @Test
     void aBatchThatDecompressesToFarTooMuchIsRefused() throws Exception {
         ByteBuffer bomb = Batches.ofZeros(CompressionType.ZSTD, "key", 1_100_000_000);
-        Invalid invalid = invalid(BatchValidator.take(bomb, AS_SENT, NOW));
+        Invalid invalid = invalid(BatchValidator.validate(bomb, AS_SENT, NOW));
         assertThat(invalid.reason()).isEqualTo(Reason.INVALID);
         assertThat(invalid.message()).contains(Long.toString(RecordStream.largestDecompressed(bomb.remaining())));
     }
@@ -246,8 +247,8 @@ class BatchValidatorTest {
                 length = Math.max(length, records.length());
             }
         }
-        valid(BatchValidator.take(batch, AS_SENT.withMaxRecordBytes(length), NOW));
-        BatchCheck tighter = BatchValidator.take(batch, AS_SENT.withMaxRecordBytes(length - 1), NOW);
+        valid(BatchValidator.validate(batch, AS_SENT.withMaxRecordBytes(length), NOW));
+        BatchCheck tighter = BatchValidator.validate(batch, AS_SENT.withMaxRecordBytes(length - 1), NOW);
         if (codec == CompressionType.NONE) {
             valid(tighter);
         } else {
@@ -263,7 +264,7 @@ class BatchValidatorTest {
             for (LogConfig config : List.of(AS_SENT, COMPACTED, STRICT)) {
                 ByteBuffer batch =
                         Batches.changed(Batches.at(codec, 10, NOW - 5, NOW, NOW - 3), copy -> copy.putLong(35, lie));
-                Valid valid = valid(BatchValidator.take(batch, config, NOW));
+                Valid valid = valid(BatchValidator.validate(batch, config, NOW));
                 assertThat(valid.header().maxTimestamp()).isEqualTo(NOW);
                 batchOf(valid.bytes()).ensureValid();
                 assertThat(texts(valid.bytes())).isEqualTo(texts(batch));
@@ -283,7 +284,7 @@ class BatchValidatorTest {
                     new PackedBatch(plain, Compression.of(codec).build(), 500, 500)) {
                 packed.take(plain.array(), BatchHeader.SIZE, plain.limit() - BatchHeader.SIZE);
                 ByteBuffer batch = Batches.changed(packed.finish(), copy -> {});
-                Invalid invalid = invalid(BatchValidator.take(batch, AS_SENT, NOW));
+                Invalid invalid = invalid(BatchValidator.validate(batch, AS_SENT, NOW));
                 assertThat(invalid.reason()).isEqualTo(Reason.INVALID);
                 assertThat(invalid.message()).contains("record 0 is malformed");
             }
@@ -303,7 +304,7 @@ class BatchValidatorTest {
         BatchHeader.writeCodec(batch, 0, CompressionType.SNAPPY.id);
         BatchHeader.writeCrc(batch, 0, BatchRules.crcOf(batch, 0, batch.remaining()));
 
-        Valid valid = valid(BatchValidator.take(batch, stored("lz4"), NOW));
+        Valid valid = valid(BatchValidator.validate(batch, stored("lz4"), NOW));
         assertThat(texts(valid.bytes())).isEqualTo(texts(plain));
     }
 
@@ -324,7 +325,7 @@ class BatchValidatorTest {
     }
 
     private static int size(ByteBuffer batch, LogConfig.Compression compression) {
-        return valid(BatchValidator.take(batch, AS_SENT.with(compression), NOW))
+        return valid(BatchValidator.validate(batch, AS_SENT.with(compression), NOW))
                 .bytes()
                 .remaining();
     }
@@ -335,7 +336,7 @@ class BatchValidatorTest {
         // The offset delta of the second record: records of the same shape are equally long.
         int length = (batch.remaining() - BatchHeader.SIZE) / 2;
         ByteBuffer wrong = Batches.changed(batch, copy -> copy.put(BatchHeader.SIZE + length + 3, (byte) 4));
-        Invalid invalid = invalid(BatchValidator.take(wrong, COMPACTED, NOW));
+        Invalid invalid = invalid(BatchValidator.validate(wrong, COMPACTED, NOW));
         assertThat(invalid.reason()).isEqualTo(Reason.INVALID);
         assertThat(invalid.message()).contains("record 1 has offset 2");
     }

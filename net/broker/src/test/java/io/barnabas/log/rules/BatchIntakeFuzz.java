@@ -64,7 +64,7 @@ public final class BatchIntakeFuzz {
         BatchHeader.writeCrc(batch, 0, BatchRules.crcOf(batch, 0, batch.remaining()));
 
         LogConfig config = CONFIGS.get(Math.floorMod(input[0], CONFIGS.size()));
-        if (BatchValidator.take(batch, config, NOW) instanceof BatchCheck.Valid taken) {
+        if (BatchValidator.validate(batch, config, NOW) instanceof BatchCheck.Valid taken) {
             read(taken.bytes());
         }
     }

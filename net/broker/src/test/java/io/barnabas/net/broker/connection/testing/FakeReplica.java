@@ -313,7 +313,7 @@ public final class FakeReplica implements PartitionReplica, AutoCloseable {
             if (refusal != null) {
                 return CompletableFuture.completedFuture(new AppendOutcome.Refused(refusal, "refused as told"));
             }
-            outcome = switch (BatchValidator.take(batch, config, nowMs)) {
+            outcome = switch (BatchValidator.validate(batch, config, nowMs)) {
                 case BatchCheck.Invalid invalid -> refused(invalid);
                 case BatchCheck.Valid valid -> store(valid, acks);
             };

@@ -215,8 +215,8 @@ class CopiedBatchesTest {
             BatchHeader header = BatchHeader.parse(copied.batches(), at);
             assertThat(header.baseOffset()).isEqualTo(end);
             ByteBuffer batch = copied.batches().slice(at, header.sizeInBytes());
-            assertThat(BatchValidator.take(batch, COPY, 0)).isInstanceOf(BatchCheck.Valid.class);
-            assertThat(BatchValidator.take(batch, LogConfig.DEFAULT, 0)).isInstanceOf(BatchCheck.Invalid.class);
+            assertThat(BatchValidator.validate(batch, COPY, 0)).isInstanceOf(BatchCheck.Valid.class);
+            assertThat(BatchValidator.validate(batch, LogConfig.DEFAULT, 0)).isInstanceOf(BatchCheck.Invalid.class);
             end = header.nextOffset();
             at += header.sizeInBytes();
         }
