@@ -78,7 +78,7 @@ final class ElectionTimer {
             if (stands) {
                 candidacy.stood(clock.at(nowNs));
             }
-            driver.happen(stands ? new Event.StartElection() : new Event.LeaderSought());
+            driver.happen(stands ? new Event.StartElection() : new Event.DiscoverLeader());
         }
     }
 

@@ -133,7 +133,7 @@ final class LeaderRole {
         stalledEpoch = commits.isStalled(epoch, state.highWatermark(), log.endOffset(), nowNs) ? epoch : -1;
         if (term.hasUnsentWatermark() && state.role() instanceof Leading) {
             term.watermarkSent();
-            driver.happen(new Event.Remind());
+            driver.happen(new Event.SendWatermark());
         }
     }
 

@@ -148,7 +148,7 @@ final class LogFiles {
                 case LogOperation.Write write -> run.add(write.batch());
                 case LogOperation.Abort abort -> aborted.add(abort.transaction(), abort.laterBeginFrom());
                 case LogOperation.Trim trim -> trim(trim.startOffset(), trim.beginning());
-                case LogOperation.Truncate cut -> truncate(cut.endOffset());
+                case LogOperation.Truncate truncation -> truncate(truncation.endOffset());
                 case LogOperation.Reset anew -> resetTo(anew.beginning());
                 case LogOperation.Keep keep -> {
                     synced(sync());
@@ -262,7 +262,7 @@ final class LogFiles {
         beginTruncation(endOffset);
         ProducerSnapshot.deleteAbove(setting.files(), setting.directory(), endOffset);
         segments.truncateTo(endOffset);
-        aborted.cut(segments.logEndOffset());
+        aborted.truncateTo(segments.logEndOffset());
         progress.truncated(endOffset, new LogReplay(setting, evicted).producers(segments, aborted));
         truncations++;
     }
@@ -281,7 +281,7 @@ final class LogFiles {
             segments.restartAt(offset);
             startOffset.moveTo(offset);
         }
-        aborted.cut(0);
+        aborted.truncateTo(0);
         beginning.write(setting.files(), setting.directory(), evicted, setting.features());
         recoveryPoint.resetTo(offset);
         progress.reset(offset, beginning.producers().copy());
@@ -292,7 +292,7 @@ final class LogFiles {
     private void beginTruncation(long endOffset) throws IOException {
         syncJournaled();
         dueSnapshot = null;
-        recoveryPoint.cut(endOffset);
+        recoveryPoint.truncateTo(endOffset);
     }
 
     /** Syncs the segments, and returns the offset up to which they are durable. May run beside the other methods. */

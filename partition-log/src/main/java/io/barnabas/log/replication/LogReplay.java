@@ -62,7 +62,7 @@ final class LogReplay {
 
     /** Restores the aborted transactions of the whole log, whose file is lost. */
     void restoreAborted(SegmentLog segments, AbortedTransactions aborted) throws IOException {
-        aborted.cut(0);
+        aborted.truncateTo(0);
         evicted.keepBelow(segments.logEndOffset(), snapshot.evictions());
         scan(new ProducerLedger(), segments, 0, segments.logEndOffset(), aborted);
     }
@@ -72,7 +72,7 @@ final class LogReplay {
      * before the log has readers.
      */
     ProducerLedger finish(SegmentLog segments, AbortedTransactions aborted) throws IOException {
-        aborted.cut(snapshot.offset());
+        aborted.truncateTo(snapshot.offset());
         recallUncommittedAborts(aborted);
         return readToEnd(segments, aborted);
     }

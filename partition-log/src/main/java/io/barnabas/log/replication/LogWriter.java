@@ -207,7 +207,7 @@ final class LogWriter implements DiskLog {
         }
         for (LogOperation operation : operations) {
             switch (operation) {
-                case LogOperation.Truncate cut -> cut.done().complete(null);
+                case LogOperation.Truncate truncation -> truncation.done().complete(null);
                 case LogOperation.Reset anew -> anew.done().complete(null);
                 default -> {}
             }
@@ -234,7 +234,7 @@ final class LogWriter implements DiskLog {
         for (LogOperation operation : operations) {
             switch (operation) {
                 case LogOperation.Write write -> write.batch().release().run();
-                case LogOperation.Truncate cut -> cut.done().completeExceptionally(reason);
+                case LogOperation.Truncate truncation -> truncation.done().completeExceptionally(reason);
                 case LogOperation.Reset anew -> anew.done().completeExceptionally(reason);
                 case LogOperation.Trim _, LogOperation.Abort _, LogOperation.Keep _ -> {}
             }

@@ -151,7 +151,7 @@ final class RecoveryPoint {
     }
 
     /** Lowers the recovery point and counts a truncation, durably, before the log is truncated or begins anew. */
-    void cut(long endOffset) throws IOException {
+    void truncateTo(long endOffset) throws IOException {
         reached = reached.toBuilder()
                 .setStartOffset(Math.min(endOffset, reached.getStartOffset()))
                 .setEndOffset(Math.min(endOffset, reached.getEndOffset()))

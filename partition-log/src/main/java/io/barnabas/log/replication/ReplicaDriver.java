@@ -129,7 +129,7 @@ final class ReplicaDriver {
     /** Carries out the effects that are due, and asks the other replicas for the leader. */
     void begin() {
         goOn();
-        happen(new Event.LeaderSought());
+        happen(new Event.DiscoverLeader());
     }
 
     private void goOn() {
@@ -146,7 +146,7 @@ final class ReplicaDriver {
     private void take(Effect effect, Payload payload) {
         switch (effect) {
             case Effect.Store(StoredState stored) -> store(stored);
-            case Effect.Cut(long endOffset) -> shorten(endOffset, false, () -> log.cut(endOffset));
+            case Effect.Truncate(long endOffset) -> shorten(endOffset, false, () -> log.truncateTo(endOffset));
             case Effect.Reset(long startOffset) ->
                 shorten(startOffset, true, () -> log.resetTo(startOffset, payload.producers()));
             case Effect.Append(long from, long to) -> {

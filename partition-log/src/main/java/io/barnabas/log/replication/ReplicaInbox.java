@@ -65,10 +65,10 @@ final class ReplicaInbox {
             release.run();
         } else if (message instanceof Message.Records sent && driver.space().skips(driver.state(), sent, rest)) {
             release.run();
-            driver.happen(new Event.Heard(from, withoutBatches(sent)));
+            driver.happen(new Event.Received(from, withoutBatches(sent)));
         } else if (!rest.hasRemaining()) {
             release.run();
-            driver.happen(new Event.Heard(from, message));
+            driver.happen(new Event.Received(from, message));
         } else {
             receivePayload(from, message, rest, release);
         }
@@ -117,7 +117,7 @@ final class ReplicaInbox {
             driver.happen(new Event.Disconnected(from));
             return;
         }
-        driver.happen(new Event.Heard(from, message), payload);
+        driver.happen(new Event.Received(from, message), payload);
         if (driver.state().log().endOffset() == before) {
             // No batch was taken.
             release.run();

@@ -36,7 +36,7 @@ import java.util.function.LongSupplier;
  * A replica's log. In memory it grows at once. The batches that have gathered are handed to its {@link LogWriter}, which makes
  * all of them durable together while more gather.
  *
- * <p>{@link #append}, {@link #cut}, {@link #resetTo} and {@link #trim} are called by one thread at a time, the others by
+ * <p>{@link #append}, {@link #truncateTo}, {@link #resetTo} and {@link #trim} are called by one thread at a time, the others by
  * any.
  */
 final class ReplicaLog implements Closeable {
@@ -387,7 +387,7 @@ final class ReplicaLog implements Closeable {
      * Truncates the log: removes the records from an offset on. Completes when they are gone for good; nothing may be
      * appended before.
      */
-    CompletableFuture<Void> cut(long offset) {
+    CompletableFuture<Void> truncateTo(long offset) {
         CompletableFuture<Void> done = new CompletableFuture<>();
         gather(new LogOperation.Truncate(offset, done));
         return done;
@@ -408,7 +408,7 @@ final class ReplicaLog implements Closeable {
     /** Truncates or resets a log that no replica runs on yet, on the caller's thread; durable on return. */
     void shorten(Effect effect) throws IOException {
         LogOperation operation = switch (effect) {
-            case Effect.Cut(long offset) -> new LogOperation.Truncate(offset, new CompletableFuture<>());
+            case Effect.Truncate(long offset) -> new LogOperation.Truncate(offset, new CompletableFuture<>());
             case Effect.Reset(long offset) ->
                 new LogOperation.Reset(
                         new ProducerSnapshot(offset, offset, new ProducerLedger()), new CompletableFuture<>());

@@ -41,7 +41,7 @@ final class ReplicaStall {
             driver.refuseWaiting(refusal(AppendRefusal.NOT_LEADER));
             replica.noteChange();
         } else if (wasSuspended && !isSuspended) {
-            driver.happen(new Event.LeaderSought());
+            driver.happen(new Event.DiscoverLeader());
         }
         if (driver.space().isBlocked()) {
             // The replicas on other disks need this memory. No further batches are accepted until these are written.

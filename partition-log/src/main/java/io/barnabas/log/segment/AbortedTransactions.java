@@ -114,7 +114,7 @@ public final class AbortedTransactions implements Closeable {
      * Removes the transactions whose markers are at an offset or above. A power cut may have left zeros in place of any of them
      * that were not synced, so they are read one by one; no marker is at offset 0.
      */
-    public void cut(long endOffset) throws IOException {
+    public void truncateTo(long endOffset) throws IOException {
         int kept = count;
         while (kept > 0 && !isBetween(markerOf(kept - 1), 0, endOffset)) {
             kept--;

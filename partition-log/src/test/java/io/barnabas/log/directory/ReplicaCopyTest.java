@@ -61,11 +61,11 @@ class ReplicaCopyTest {
                 switch (random.nextInt(12)) {
                     case 0 -> {
                         log.truncateTo(end / 2);
-                        aborted.cut(end / 2);
+                        aborted.truncateTo(end / 2);
                     }
                     case 1 -> {
                         log.restartAt(0);
-                        aborted.cut(0);
+                        aborted.truncateTo(0);
                     }
                     case 2 -> aborted.keepOnly(_ -> random.nextBoolean());
                     case 3, 4, 5 -> copy.copyClosed(List.of(log.newestPrefix(), aborted.prefix()), IoThrottle.NONE);

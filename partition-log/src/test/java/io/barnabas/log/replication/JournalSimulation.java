@@ -466,7 +466,7 @@ final class JournalSimulation {
         }
 
         private void truncateTo(long end) {
-            truncate(log.cut(end), end, () -> batches.tailMap(end).clear());
+            truncate(log.truncateTo(end), end, () -> batches.tailMap(end).clear());
         }
 
         private long boundary() {

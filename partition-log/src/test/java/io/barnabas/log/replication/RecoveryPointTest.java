@@ -78,11 +78,11 @@ class RecoveryPointTest {
     void aCutIsWrittenBeforeItIsMade() throws IOException {
         isDiskFast = true;
         point.reached(0, 0, 9);
-        point.cut(9);
+        point.truncateTo(9);
         assertThat(point.truncations())
                 .as("the journal may have records beyond the recovery point")
                 .isEqualTo(1);
-        point.cut(4);
+        point.truncateTo(4);
         assertThat(writes).extracting(Write::endOffset).containsExactly(9L, 9L, 4L);
         assertThat(point.endOffset()).isEqualTo(4);
     }
@@ -98,7 +98,7 @@ class RecoveryPointTest {
         assertThat(readFrom(disk).recoverHighWatermark(8)).isEqualTo(8);
         assertThat(readFrom(disk).recoverHighWatermark(12)).isEqualTo(8);
 
-        readFrom(disk).cut(5);
+        readFrom(disk).truncateTo(5);
         assertThat(readFrom(disk).recoverHighWatermark(12)).isEqualTo(5);
     }
 

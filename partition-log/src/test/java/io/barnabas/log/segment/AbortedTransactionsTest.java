@@ -49,7 +49,7 @@ class AbortedTransactionsTest {
         }
         Files.write(directory.resolve("aborted-transactions"), new byte[32], StandardOpenOption.APPEND);
         try (AbortedTransactions aborted = AbortedTransactions.open(SegmentFiles.direct(), directory)) {
-            aborted.cut(25);
+            aborted.truncateTo(25);
             aborted.add(restored, 41);
             assertThat(aborted.within(10, 50)).containsExactly(synced, restored);
         }
@@ -80,7 +80,7 @@ class AbortedTransactionsTest {
                 }
                 case 4 -> {
                     long end = next - random.nextInt(30);
-                    aborted.cut(end);
+                    aborted.truncateTo(end);
                     all.removeIf(known -> known.lastOffset() >= end);
                     open.removeIf(start -> start >= end);
                     next = end;

@@ -1,7 +1,7 @@
 package io.barnabas.log.replication.rules;
 
 /**
- * An action that {@link ReplicaRules} ask for. Effects are carried out in the order given. {@link Store}, {@link Cut} and
+ * An action that {@link ReplicaRules} ask for. Effects are carried out in the order given. {@link Store}, {@link Truncate} and
  * {@link Reset} must be durable before any later effect of the same replica begins, also those of later events: the messages
  * sent then vouch for them.
  */
@@ -11,7 +11,7 @@ public sealed interface Effect {
     record Store(StoredState state) implements Effect {}
 
     /** Truncates the log: removes all records from an offset on. */
-    record Cut(long endOffset) implements Effect {}
+    record Truncate(long endOffset) implements Effect {}
 
     /**
      * Removes all records and begins the log anew at an offset, with the producers that came with {@link

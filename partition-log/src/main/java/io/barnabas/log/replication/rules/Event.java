@@ -2,14 +2,14 @@ package io.barnabas.log.replication.rules;
 
 import java.util.List;
 
-/** Something that happens to a replica, and that {@link ReplicaRules} decide about. */
+/** An input to {@link ReplicaRules}: a message, a timeout, or a change of the log or the metadata. */
 public sealed interface Event {
 
     /** A message from another replica has arrived. */
-    record Heard(ReplicaId from, Message message) implements Event {}
+    record Received(ReplicaId from, Message message) implements Event {}
 
     /** This replica knows no leader and asks for one: the leader's announcement may have been lost. */
-    record LeaderSought() implements Event {}
+    record DiscoverLeader() implements Event {}
 
     /** A connection to another replica's node is new: messages sent before may be lost. */
     record Connected(ReplicaId to) implements Event {}
@@ -23,7 +23,7 @@ public sealed interface Event {
     /** This replica is to become a candidate. */
     record StartElection() implements Event {}
 
-    /** This replica stops, or cannot go on as leader. */
+    /** This replica stops, or cannot continue as leader. */
     record StepDown() implements Event {}
 
     /** This leader is to transfer its leadership to another replica, which happens only if that one has the whole log. */
@@ -45,10 +45,8 @@ public sealed interface Event {
     /** This leader is to trim the log on all replicas: records below an offset are deleted. */
     record Trim(long startOffset) implements Event {}
 
-    /**
-     * The leader is to tell followers the high watermark and the log start offset, the newest of which they may not know.
-     */
-    record Remind() implements Event {}
+    /** The leader is to send followers its current high watermark and log start offset. */
+    record SendWatermark() implements Event {}
 
     /** The metadata or the manifest of a recovered partition names an epoch: the next leader's epoch must be above it. */
     record EpochKnown(int epoch) implements Event {}

@@ -121,7 +121,7 @@ public record LeaderHistory(List<Start> starts) {
      * @param endOffset the end of the follower's log, whose history this is
      * @return never more than {@code endOffset}; less than the leader's first offset when the logs have nothing in common
      */
-    public long agreedEnd(LeaderHistory leader, long endOffset) {
+    public long divergingOffset(LeaderHistory leader, long endOffset) {
         for (int i = starts.size() - 1; i >= 0; i--) {
             int epoch = starts.get(i).epoch();
             int there = leader.indexOf(epoch);

@@ -71,12 +71,12 @@ public record Members(long generation, Set<ReplicaId> current, Set<ReplicaId> ne
      * @param heldBy gives the offset up to which a member holds the log durably, -1 when that is not known
      * @return -1 when there are fewer members than needed
      */
-    public long heldByEnough(int minInsyncReplicas, ToLongFunction<ReplicaId> heldBy) {
-        long held = heldByEnough(current, minInsyncReplicas, heldBy);
-        return next.isEmpty() ? held : Math.min(held, heldByEnough(next, minInsyncReplicas, heldBy));
+    public long quorumOffset(int minInsyncReplicas, ToLongFunction<ReplicaId> heldBy) {
+        long held = quorumOffset(current, minInsyncReplicas, heldBy);
+        return next.isEmpty() ? held : Math.min(held, quorumOffset(next, minInsyncReplicas, heldBy));
     }
 
-    private static long heldByEnough(Set<ReplicaId> of, int minInsyncReplicas, ToLongFunction<ReplicaId> heldBy) {
+    private static long quorumOffset(Set<ReplicaId> of, int minInsyncReplicas, ToLongFunction<ReplicaId> heldBy) {
         int needed = Math.max(of.size() / 2 + 1, minInsyncReplicas);
         if (needed > of.size()) {
             return -1;

@@ -55,13 +55,13 @@ public final class ReplicaRules {
     public static Step create(ReplicaId self, Members members, Optional<ReplicaId> firstLeader, int minInsyncReplicas) {
         StoredState stored = new StoredState(0, LeaderHistory.NEW, members);
         Following follower = new Following(firstLeader, Optional.empty(), firstLeader.isEmpty());
-        ReplicaRules turn = new ReplicaRules(
+        ReplicaRules rules = new ReplicaRules(
                 new ReplicaState(self, stored, new Log(0, 0, 0, 0, 0), 0, minInsyncReplicas, 0, follower));
-        turn.store(stored);
+        rules.store(stored);
         if (firstLeader.equals(Optional.of(self))) {
-            turn.lead();
+            rules.becomeLeader();
         }
-        return turn.end();
+        return rules.result();
     }
 
     /**
@@ -93,29 +93,29 @@ public final class ReplicaRules {
 
     /** Returns the next state and the effects of an event. */
     public static Step step(ReplicaState state, Event event) {
-        ReplicaRules turn = new ReplicaRules(state);
-        turn.take(event);
-        return turn.end();
+        ReplicaRules rules = new ReplicaRules(state);
+        rules.handle(event);
+        return rules.result();
     }
 
-    private Step end() {
+    private Step result() {
         return new Step(
                 new ReplicaState(self, stored, log, highWatermark, minInsyncReplicas, highestSeenEpoch, role),
                 List.copyOf(effects));
     }
 
-    private void take(Event event) {
+    private void handle(Event event) {
         switch (event) {
-            case Event.Heard(ReplicaId from, Message message) -> take(from, message);
-            case Event.LeaderSought sought -> {
+            case Event.Received(ReplicaId from, Message message) -> handleMessage(from, message);
+            case Event.DiscoverLeader discover -> {
                 if (role instanceof Following) {
                     sendToOthers(findLeader(false));
                 }
             }
             case Event.Connected(ReplicaId to) -> {
                 if (role instanceof Leading && members().all().contains(to)) {
-                    forget(to);
-                    send(to, leadMessage(false));
+                    resetFollowerProgress(to);
+                    send(to, beginEpoch(false));
                 } else if (role instanceof Following follower
                         && follower.leader().equals(Optional.of(to))) {
                     // The follower's last report to the leader may be lost, and the leader would wait for it for ever.
@@ -150,10 +150,10 @@ public final class ReplicaRules {
                 if (role instanceof Leading leader && startOffset > leader.wantedStart()) {
                     role = new Leading(
                             leader.ready(), leader.synced(), leader.starts(), startOffset, leader.changeCanEnd());
-                    count();
+                    updateLeaderProgress();
                 }
             }
-            case Event.Remind remind -> {
+            case Event.SendWatermark ignored -> {
                 if (role instanceof Leading leader) {
                     sendToOthers(new Message.Records(
                             stored.currentEpoch(),
@@ -173,37 +173,37 @@ public final class ReplicaRules {
             }
             case Event.MinInsyncReplicasChanged(int changed) -> {
                 minInsyncReplicas = changed;
-                count();
+                updateLeaderProgress();
             }
         }
     }
 
-    private void take(ReplicaId from, Message message) {
+    private void handleMessage(ReplicaId from, Message message) {
         highestSeenEpoch = Math.max(highestSeenEpoch, message.epoch());
         if (message.generation() != generation()) {
             // The replica with the older members learns of the new ones from the metadata, and then asks again.
             return;
         }
         switch (message) {
-            case Message.VoteRequest ask -> vote(from, ask);
-            case Message.VoteResponse vote -> count(from, vote);
-            case Message.BeginEpoch lead -> follow(from, lead);
+            case Message.VoteRequest request -> handleVoteRequest(from, request);
+            case Message.VoteResponse vote -> handleVoteResponse(from, vote);
+            case Message.BeginEpoch begin -> handleBeginEpoch(from, begin);
             case Message.Follow follow -> {
                 if (leads(follow.epoch())) {
                     effects.add(new Effect.Stream(from, follow.endOffset()));
-                    synced(from, follow.startOffset(), follow.syncedOffset());
+                    updateFollowerProgress(from, follow.startOffset(), follow.syncedOffset());
                 }
             }
             case Message.Synced synced -> {
                 if (leads(synced.epoch())) {
-                    synced(from, synced.startOffset(), synced.syncedOffset());
+                    updateFollowerProgress(from, synced.startOffset(), synced.syncedOffset());
                 }
             }
-            case Message.Records records -> append(from, records);
-            case Message.FindLeader ask -> {
+            case Message.Records records -> handleRecords(from, records);
+            case Message.FindLeader request -> {
                 if (role instanceof Leading) {
-                    send(from, leadMessage(ask.forNewLog()));
-                } else if (follows(from) && ask.epoch() >= stored.currentEpoch()) {
+                    send(from, beginEpoch(request.forNewLog()));
+                } else if (follows(from) && request.epoch() >= stored.currentEpoch()) {
                     // A leader seeks no leader: the sender has stepped down, and may be unable to request votes.
                     leaderLost();
                 }
@@ -212,7 +212,7 @@ public final class ReplicaRules {
                 if (follows(from)) {
                     leaderLost();
                 }
-                forget(from);
+                resetFollowerProgress(from);
             }
             case Message.StaleEpoch(int epoch, long generation) -> {
                 if (role instanceof Leading && epoch > stored.currentEpoch()) {
@@ -243,7 +243,7 @@ public final class ReplicaRules {
             store(stored.withEpoch(epoch));
         }
         if (members().isMajority(self::equals)) {
-            elected(epoch, preVote);
+            wonElection(epoch, preVote);
             return;
         }
         LogPosition position = new LogPosition(stored.history().lastEpoch(), log.endOffset());
@@ -255,10 +255,10 @@ public final class ReplicaRules {
     }
 
     /**
-     * Votes only for a log that is at least as recent as this one (thesis 3.6.1). Refuses a pre-vote while it hears a leader
+     * Votes only for a log that is at least as recent as this one (thesis 3.6.1). Refuses a pre-vote while it has a leader
      * (thesis 4.2.3).
      */
-    private void vote(ReplicaId from, Message.VoteRequest ask) {
+    private void handleVoteRequest(ReplicaId from, Message.VoteRequest request) {
         if (follows(from)) {
             // A leader requests no votes: the sender leads no more.
             leaderLost();
@@ -266,18 +266,21 @@ public final class ReplicaRules {
         LogPosition own = new LogPosition(stored.history().lastEpoch(), log.endOffset());
         // Unlike in thesis 3.4, not even the same candidate gets a second vote in an epoch: it may have forgotten what
         // it did in it. So the stored epoch is the whole record of the vote.
-        boolean granted = ask.epoch() > stored.currentEpoch()
-                && ask.position().isAtLeast(own)
+        boolean granted = request.epoch() > stored.currentEpoch()
+                && request.position().isAtLeast(own)
                 && members().isVoter(from)
                 && members().isVoter(self)
-                && !(ask.preVote() && hasLeader());
-        if (granted && !ask.preVote()) {
+                && !(request.preVote() && hasLeader());
+        if (granted && !request.preVote()) {
             stepDown();
-            store(stored.withEpoch(ask.epoch()));
+            store(stored.withEpoch(request.epoch()));
         }
-        send(from, new Message.VoteResponse(ask.epoch(), generation(), ask.preVote(), granted, stored.currentEpoch()));
-        if (ask.preVote() && role instanceof Leading) {
-            send(from, leadMessage(false));
+        send(
+                from,
+                new Message.VoteResponse(
+                        request.epoch(), generation(), request.preVote(), granted, stored.currentEpoch()));
+        if (request.preVote() && role instanceof Leading) {
+            send(from, beginEpoch(false));
         }
     }
 
@@ -289,7 +292,7 @@ public final class ReplicaRules {
         return role instanceof Leading || role instanceof Following follower && !follower.lost();
     }
 
-    private void count(ReplicaId from, Message.VoteResponse vote) {
+    private void handleVoteResponse(ReplicaId from, Message.VoteResponse vote) {
         highestSeenEpoch = Math.max(highestSeenEpoch, vote.currentEpoch());
         if (!(role instanceof Candidate candidate)
                 || vote.epoch() != candidate.epoch()
@@ -301,16 +304,16 @@ public final class ReplicaRules {
         votes.add(from);
         role = new Candidate(candidate.epoch(), candidate.preVote(), Set.copyOf(votes));
         if (members().isMajority(votes::contains)) {
-            elected(candidate.epoch(), candidate.preVote());
+            wonElection(candidate.epoch(), candidate.preVote());
         }
     }
 
-    private void elected(int epoch, boolean preVote) {
+    private void wonElection(int epoch, boolean preVote) {
         if (preVote) {
             startElection(epoch, false);
         } else {
             store(stored.withHistory(stored.history().begin(epoch, log.endOffset())));
-            lead();
+            becomeLeader();
         }
     }
 
@@ -330,18 +333,18 @@ public final class ReplicaRules {
     // Leaders.
 
     /** Announces the epoch as in KIP-595. Unlike in thesis 6.4, no empty entry is appended: the stored history marks its start. */
-    private void lead() {
+    private void becomeLeader() {
         role = Leading.begun(log.trimOffset());
         effects.add(new Effect.Elected(stored.currentEpoch()));
-        sendToOthers(leadMessage(false));
-        count();
+        sendToOthers(beginEpoch(false));
+        updateLeaderProgress();
     }
 
     private boolean leads(int epoch) {
         return role instanceof Leading && epoch == stored.currentEpoch();
     }
 
-    private Message.BeginEpoch leadMessage(boolean forNewLog) {
+    private Message.BeginEpoch beginEpoch(boolean forNewLog) {
         return new Message.BeginEpoch(
                 stored.currentEpoch(), generation(), stored.history(), log.startOffset(), forNewLog);
     }
@@ -354,23 +357,23 @@ public final class ReplicaRules {
         }
     }
 
-    private void synced(ReplicaId from, long startOffset, long syncedOffset) {
+    private void updateFollowerProgress(ReplicaId from, long startOffset, long syncedOffset) {
         Leading leader = (Leading) role;
         role = new Leading(
                 leader.ready(),
                 raised(leader.synced(), from, syncedOffset),
                 raised(leader.starts(), from, startOffset),
-                // An earlier leader may have trimmed more of the log than this one had heard of.
+                // An earlier leader may have trimmed more of the log than this one knew of.
                 Math.max(leader.wantedStart(), startOffset),
                 leader.changeCanEnd());
-        count();
+        updateLeaderProgress();
     }
 
     /**
      * Forgets how far a follower's copy is durable: the follower may have stopped since, and counts again once it reports
      * anew.
      */
-    private void forget(ReplicaId follower) {
+    private void resetFollowerProgress(ReplicaId follower) {
         if (role instanceof Leading leader && leader.synced().containsKey(follower)) {
             Map<ReplicaId, Long> synced = new HashMap<>(leader.synced());
             synced.remove(follower);
@@ -399,36 +402,36 @@ public final class ReplicaRules {
      * Advances the high watermark to where enough members hold the log durably, this leader included. Also finds out how far
      * the log can be trimmed, whether the leader is ready, and whether a change of members can end.
      */
-    private void count() {
+    private void updateLeaderProgress() {
         if (!(role instanceof Leading leader)) {
             return;
         }
-        ToLongFunction<ReplicaId> held = member ->
+        ToLongFunction<ReplicaId> durableOffset = member ->
                 member.equals(self) ? log.syncedOffset() : leader.synced().getOrDefault(member, -1L);
         // Copies of earlier epochs' records commit nothing before a majority has this epoch's history (thesis 3.6.2).
-        long begun = stored.history().lastStart();
-        long givenUp = members()
-                .heldByEnough(
+        long epochStartOffset = stored.history().lastStart();
+        long quorumStartOffset = members()
+                .quorumOffset(
                         1,
                         member -> member.equals(self)
                                 ? leader.wantedStart()
                                 : leader.starts().getOrDefault(member, -1L));
-        trim(givenUp);
+        trim(quorumStartOffset);
         // Clients must not see records again that an earlier leader had trimmed, neither from this leader nor from the
         // next.
         boolean ready = leader.ready()
-                || Math.min(givenUp, log.startOffset()) >= leader.wantedStart()
-                        && members().isMajority(member -> held.applyAsLong(member) >= begun);
+                || Math.min(quorumStartOffset, log.startOffset()) >= leader.wantedStart()
+                        && members().isMajority(member -> durableOffset.applyAsLong(member) >= epochStartOffset);
         if (ready) {
-            commit(members().heldByEnough(minInsyncReplicas, held));
+            commit(members().quorumOffset(minInsyncReplicas, durableOffset));
         }
         if (ready && !leader.ready()) {
             effects.add(new Effect.Ready(stored.currentEpoch()));
         }
-        long needed = Math.max(highWatermark, begun);
+        long needed = Math.max(highWatermark, epochStartOffset);
         boolean changeCanEnd = !members().next().isEmpty()
-                && givenUp >= log.startOffset()
-                && members().isMajority(member -> held.applyAsLong(member) >= needed);
+                && quorumStartOffset >= log.startOffset()
+                && members().isMajority(member -> durableOffset.applyAsLong(member) >= needed);
         if (changeCanEnd && !leader.changeCanEnd()) {
             effects.add(new Effect.ChangeCanEnd(generation()));
         }
@@ -445,32 +448,33 @@ public final class ReplicaRules {
 
     // Followers.
 
-    private void follow(ReplicaId from, Message.BeginEpoch lead) {
-        if (lead.epoch() < stored.currentEpoch() || leads(lead.epoch())) {
+    private void handleBeginEpoch(ReplicaId from, Message.BeginEpoch begin) {
+        if (begin.epoch() < stored.currentEpoch() || leads(begin.epoch())) {
             send(from, new Message.StaleEpoch(stored.currentEpoch(), generation()));
             return;
         }
         stepDown();
-        if (lead.epoch() > stored.currentEpoch()) {
-            store(stored.withEpoch(lead.epoch()));
+        if (begin.epoch() > stored.currentEpoch()) {
+            store(stored.withEpoch(begin.epoch()));
         }
-        long agreed = stored.history().agreedEnd(lead.history(), log.endOffset());
-        if (agreed < Math.max(lead.startOffset(), log.startOffset())) {
-            if (!lead.forNewLog()) {
+        long divergingOffset = stored.history().divergingOffset(begin.history(), log.endOffset());
+        if (divergingOffset < Math.max(begin.startOffset(), log.startOffset())) {
+            if (!begin.forNewLog()) {
                 role = new Following(Optional.of(from), Optional.empty(), false);
                 send(from, findLeader(true));
                 return;
             }
-            resetTo(lead.startOffset());
-        } else if (agreed < log.endOffset()) {
-            cut(agreed);
+            resetTo(begin.startOffset());
+        } else if (divergingOffset < log.endOffset()) {
+            truncateTo(divergingOffset);
         }
         // After the truncation, and only up to the log's end: a history vouches for records.
-        storeHistory(lead.history());
-        role = new Following(Optional.of(from), Optional.of(lead.history()), false);
+        storeHistory(begin.history());
+        role = new Following(Optional.of(from), Optional.of(begin.history()), false);
         send(
                 from,
-                new Message.Follow(lead.epoch(), generation(), log.startOffset(), log.endOffset(), log.syncedOffset()));
+                new Message.Follow(
+                        begin.epoch(), generation(), log.startOffset(), log.endOffset(), log.syncedOffset()));
     }
 
     private Message.FindLeader findLeader(boolean forNewLog) {
@@ -484,8 +488,8 @@ public final class ReplicaRules {
         }
     }
 
-    private void cut(long endOffset) {
-        effects.add(new Effect.Cut(endOffset));
+    private void truncateTo(long endOffset) {
+        effects.add(new Effect.Truncate(endOffset));
         log = new Log(
                 log.startOffset(),
                 log.trimOffset(),
@@ -496,7 +500,7 @@ public final class ReplicaRules {
     }
 
     /**
-     * Empties the log and begins it anew at the leader's log start offset, as the two logs have no common part to go on
+     * Empties the log and begins it anew at the leader's log start offset, as the two logs have no common part to continue
      * from. The history is replaced first, so that it does not vouch for the old records while they are being removed.
      */
     private void resetTo(long startOffset) {
@@ -507,7 +511,7 @@ public final class ReplicaRules {
         highWatermark = startOffset;
     }
 
-    private void append(ReplicaId from, Message.Records records) {
+    private void handleRecords(ReplicaId from, Message.Records records) {
         if (records.epoch() < stored.currentEpoch()) {
             send(from, new Message.StaleEpoch(stored.currentEpoch(), generation()));
             return;
@@ -529,19 +533,19 @@ public final class ReplicaRules {
         LeaderHistory leader = follower.history().get();
         for (Start start : leader.between(log.endOffset(), records.to())) {
             if (start.offset() > log.endOffset()) {
-                write(start.offset());
+                appendUpTo(start.offset());
                 storeHistory(leader);
             }
         }
         if (records.to() > log.endOffset()) {
-            write(records.to());
+            appendUpTo(records.to());
         }
         // Trimmed records were committed.
         commit(Math.min(Math.max(records.highWatermark(), records.startOffset()), log.endOffset()));
         trim(Math.min(records.startOffset(), highWatermark));
     }
 
-    private void write(long to) {
+    private void appendUpTo(long to) {
         effects.add(new Effect.Append(log.endOffset(), to));
         log = log.grownTo(to);
     }
@@ -568,7 +572,7 @@ public final class ReplicaRules {
                 && follower.leader().isPresent()) {
             send(follower.leader().get(), new Message.Synced(stored.currentEpoch(), generation(), start, synced));
         }
-        count();
+        updateLeaderProgress();
     }
 
     private void membersChanged(Members changed) {
@@ -581,8 +585,8 @@ public final class ReplicaRules {
                 if (changed.isVoter(self)) {
                     // What followers have reported counts within one generation of members only.
                     role = Leading.begun(leader.wantedStart());
-                    sendToOthers(leadMessage(false));
-                    count();
+                    sendToOthers(beginEpoch(false));
+                    updateLeaderProgress();
                 } else {
                     stepDown();
                 }

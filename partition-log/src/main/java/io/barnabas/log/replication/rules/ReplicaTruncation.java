@@ -67,7 +67,7 @@ public final class ReplicaTruncation {
         if (offset < startOffset || (offset == 0 && endOffset > 0)) {
             effects.add(new Effect.Reset(offset));
         } else if (offset < endOffset) {
-            effects.add(new Effect.Cut(offset));
+            effects.add(new Effect.Truncate(offset));
         }
         effects.add(new Effect.Store(new StoredState(stored.currentEpoch(), stored.history(), stored.members())));
         return List.copyOf(effects);

@@ -13,7 +13,7 @@ public record SpaceRule(Members members, int minInsyncReplicas, IntPredicate has
 
     /** Whether the voters with room are enough to commit. */
     public boolean canCommit() {
-        return members.heldByEnough(minInsyncReplicas, member -> hasRoom.test(member.node()) ? 0 : -1) == 0;
+        return members.quorumOffset(minInsyncReplicas, member -> hasRoom.test(member.node()) ? 0 : -1) == 0;
     }
 
     /** Whether one of two voters has room and may go on alone, once the other has left the ISR. */

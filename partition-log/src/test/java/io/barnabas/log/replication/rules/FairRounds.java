@@ -83,7 +83,7 @@ final class FairRounds {
             Link link = links.between(one.from(), one.to());
             boolean hasBatches = one.message() instanceof Message.Records records && records.to() > records.from();
             if (link == Link.UP || (link == Link.DROPS_BATCHES && !hasBatches)) {
-                happen(one.to(), new Event.Heard(World.id(one.from()), one.message()));
+                happen(one.to(), new Event.Received(World.id(one.from()), one.message()));
             }
         }
         int first = random.nextInt(replicas.length);

@@ -75,7 +75,7 @@ final class Links {
     boolean connectEnough(Members members, int minInsyncReplicas) {
         return IntStream.range(1, 1 << links.length)
                 .filter(this::areConnected)
-                .anyMatch(bits -> members.heldByEnough(minInsyncReplicas, member -> bits >> member.node() & 1) == 1);
+                .anyMatch(bits -> members.quorumOffset(minInsyncReplicas, member -> bits >> member.node() & 1) == 1);
     }
 
     private boolean areConnected(int bits) {

@@ -30,7 +30,7 @@ class ReplicaInvariantsTest {
                 leader(epoch, lastEpoch, new ReplicaState.Log(start, start, end, synced, truncations), committed);
 
         assertThatIllegalStateException()
-                .isThrownBy(() -> ReplicaInvariants.check(before, new Event.Remind(), after))
+                .isThrownBy(() -> ReplicaInvariants.check(before, new Event.SendWatermark(), after))
                 .withMessageContaining(text);
     }
 

@@ -166,7 +166,7 @@ class ReplicaRulesTest {
     }
 
     private static ReplicaState hear(ReplicaState state, ReplicaId from, Message message) {
-        return ReplicaRules.step(state, new Event.Heard(from, message)).state();
+        return ReplicaRules.step(state, new Event.Received(from, message)).state();
     }
 
     @Test
@@ -180,19 +180,20 @@ class ReplicaRulesTest {
                 ReplicaRules.create(self, members, Optional.of(leader), 1).state();
 
         ReplicaRules.Step step =
-                ReplicaRules.step(state, new Event.Heard(leader, new Message.BeginEpoch(6, 3, history, 100, false)));
+                ReplicaRules.step(state, new Event.Received(leader, new Message.BeginEpoch(6, 3, history, 100, false)));
         assertThat(step.effects()).endsWith(new Effect.Send(leader, new Message.FindLeader(6, 3, true)));
         assertThat(step.state().log()).isEqualTo(state.log());
 
         step = ReplicaRules.step(
-                step.state(), new Event.Heard(leader, new Message.BeginEpoch(6, 3, history, 100, true)));
+                step.state(), new Event.Received(leader, new Message.BeginEpoch(6, 3, history, 100, true)));
         assertThat(step.effects())
                 .contains(new Effect.Reset(100))
                 .endsWith(new Effect.Send(leader, new Message.Follow(6, 3, 100, 100, 100)));
         assertThat(step.state().position()).isEqualTo(new LogPosition(4, 100));
 
         // An epoch is claimed once its first record can follow.
-        step = ReplicaRules.step(step.state(), new Event.Heard(leader, new Message.Records(6, 3, 100, 170, 100, 160)));
+        step = ReplicaRules.step(
+                step.state(), new Event.Received(leader, new Message.Records(6, 3, 100, 170, 100, 160)));
         assertThat(step.effects())
                 .filteredOn(effect -> effect instanceof Effect.Append)
                 .containsExactly(new Effect.Append(100, 150), new Effect.Append(150, 170));
@@ -209,10 +210,12 @@ class ReplicaRulesTest {
                 ReplicaRules.create(self, members, Optional.of(leader), 1).state();
         Message preVote = new Message.VoteRequest(1, 1, true, new LogPosition(0, 0));
 
-        assertThat(ReplicaRules.step(state, new Event.Heard(returned, preVote)).effects())
+        assertThat(ReplicaRules.step(state, new Event.Received(returned, preVote))
+                        .effects())
                 .containsExactly(new Effect.Send(returned, new Message.VoteResponse(1, 1, true, false, 0)));
         ReplicaState alone = ReplicaRules.step(state, new Event.LeaderLost()).state();
-        assertThat(ReplicaRules.step(alone, new Event.Heard(returned, preVote)).effects())
+        assertThat(ReplicaRules.step(alone, new Event.Received(returned, preVote))
+                        .effects())
                 .containsExactly(new Effect.Send(returned, new Message.VoteResponse(1, 1, true, true, 0)));
     }
 
@@ -262,7 +265,7 @@ class ReplicaRulesTest {
         ReplicaState state = ReplicaRules.restore(self, stored, 0, 10, 10, 1);
         state = hear(state, earlier, new Message.BeginEpoch(0, 1, LeaderHistory.NEW, 0, false));
         ReplicaRules.Step told =
-                ReplicaRules.step(state, new Event.Heard(earlier, new Message.Records(0, 1, 10, 10, 7, 10)));
+                ReplicaRules.step(state, new Event.Received(earlier, new Message.Records(0, 1, 10, 10, 7, 10)));
         assertThat(told.effects()).contains(new Effect.Trim(7));
         state = ReplicaRules.step(told.state(), new Event.LeaderLost()).state();
         state = ReplicaRules.step(state, new Event.StartElection()).state();
@@ -271,9 +274,9 @@ class ReplicaRulesTest {
         state = ReplicaRules.step(state, new Event.Flushed(7, 10, 0)).state();
 
         ReplicaRules.Step follows =
-                ReplicaRules.step(state, new Event.Heard(other, new Message.Follow(1, 1, 0, 10, 10)));
+                ReplicaRules.step(state, new Event.Received(other, new Message.Follow(1, 1, 0, 10, 10)));
         assertThat(follows.effects()).doesNotContain(new Effect.Ready(1));
-        assertThat(ReplicaRules.step(follows.state(), new Event.Heard(other, new Message.Synced(1, 1, 7, 10)))
+        assertThat(ReplicaRules.step(follows.state(), new Event.Received(other, new Message.Synced(1, 1, 7, 10)))
                         .effects())
                 .contains(new Effect.Ready(1));
     }
@@ -291,9 +294,9 @@ class ReplicaRulesTest {
 
         ReplicaRules.Step wanted = ReplicaRules.step(state, new Event.Trim(7));
         assertThat(wanted.effects()).isEmpty();
-        assertThat(ReplicaRules.step(wanted.state(), new Event.Remind()).effects())
+        assertThat(ReplicaRules.step(wanted.state(), new Event.SendWatermark()).effects())
                 .contains(new Effect.Send(second, new Message.Records(0, 1, 10, 10, 7, 10)));
-        assertThat(ReplicaRules.step(wanted.state(), new Event.Heard(second, new Message.Synced(0, 1, 7, 10)))
+        assertThat(ReplicaRules.step(wanted.state(), new Event.Received(second, new Message.Synced(0, 1, 7, 10)))
                         .effects())
                 .containsExactly(new Effect.Trim(7));
     }
@@ -309,7 +312,8 @@ class ReplicaRulesTest {
         state = hear(state, other, new Message.VoteResponse(2, 1, true, true, 1));
         state = hear(state, other, new Message.VoteResponse(2, 1, false, true, 2));
 
-        ReplicaRules.Step told = ReplicaRules.step(state, new Event.Heard(other, new Message.Follow(2, 1, 7, 10, 10)));
+        ReplicaRules.Step told =
+                ReplicaRules.step(state, new Event.Received(other, new Message.Follow(2, 1, 7, 10, 10)));
         assertThat(told.effects()).containsExactly(new Effect.Stream(other, 10), new Effect.Trim(7));
         assertThat(ReplicaRules.step(told.state(), new Event.Flushed(7, 10, 0)).effects())
                 .contains(new Effect.Ready(2), new Effect.Commit(10));
@@ -348,8 +352,8 @@ class ReplicaRulesTest {
                 .state();
         state = hear(state, second, new Message.Follow(0, 2, 0, 2, 2));
 
-        Event empty = new Event.Heard(third, new Message.Follow(0, 2, 0, 0, 0));
-        Event full = new Event.Heard(third, new Message.Synced(0, 2, 0, 2));
+        Event empty = new Event.Received(third, new Message.Follow(0, 2, 0, 0, 0));
+        Event full = new Event.Received(third, new Message.Synced(0, 2, 0, 2));
         ReplicaRules.Step early = ReplicaRules.step(state, empty);
         assertThat(early.effects()).doesNotContain(new Effect.ChangeCanEnd(2));
         assertThat(ReplicaRules.step(early.state(), full).effects()).contains(new Effect.ChangeCanEnd(2));

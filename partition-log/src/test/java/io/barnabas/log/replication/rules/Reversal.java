@@ -220,7 +220,7 @@ final class Reversal {
         for (Effect effect : effects.subList(0, Math.min(most, effects.size()))) {
             switch (effect) {
                 case Effect.Store(StoredState state) -> disk = state;
-                case Effect.Cut(long end) -> world.logs[i] = Arrays.copyOf(world.logs[i], (int) end);
+                case Effect.Truncate(long end) -> world.logs[i] = Arrays.copyOf(world.logs[i], (int) end);
                 case Effect.Reset(long start) -> {
                     if (fault != Fault.KEEPS_A_TRIMMED_LOG) {
                         world.logs[i] = new int[(int) start];

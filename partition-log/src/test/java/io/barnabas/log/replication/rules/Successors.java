@@ -55,7 +55,7 @@ final class Successors {
                 happen(
                         one.to(),
                         world.replicas[one.to()],
-                        new Event.Heard(World.id(one.from()), one.message()),
+                        new Event.Received(World.id(one.from()), one.message()),
                         WORK,
                         () -> one.to() + " hears from " + one.from() + ": " + one.message());
             }
@@ -77,7 +77,7 @@ final class Successors {
         }
         if (!(replica.role() instanceof Leading) && replica.stored().currentEpoch() + 1 < world.bounds.epochs()) {
             ReplicaState ready = Sabotage.with(replica, Following.NOBODY);
-            Event stand = new Event.Heard(
+            Event stand = new Event.Received(
                     World.id(i), new Message.TimeoutNow(replica.stored().currentEpoch(), World.generation(replica)));
             happen(i, ready, stand, ELECTION, () -> i + " stands for the next epoch");
         }
@@ -204,7 +204,7 @@ final class Successors {
             happen(
                     i,
                     world.replicas[i],
-                    new Event.Heard(World.id(leader), new Message.Records(epoch, generation, end, end + 1, 0, 0)),
+                    new Event.Received(World.id(leader), new Message.Records(epoch, generation, end, end + 1, 0, 0)),
                     WORK,
                     () -> i + " takes record " + stream.log()[end] + " of epoch " + epoch);
         }
@@ -227,7 +227,7 @@ final class Successors {
     private void remind(int i, Stream stream, int end) {
         int epoch = world.replicas[i].stored().currentEpoch();
         int from = world.sabotage == Sabotage.REMINDS_OF_UNSENT_RECORDS ? Math.min(end, world.logs[i].length) : end;
-        Event reminded = new Event.Heard(
+        Event reminded = new Event.Received(
                 World.id(world.promises.leader(epoch)),
                 new Message.Records(
                         epoch,
@@ -265,7 +265,7 @@ final class Successors {
     }
 
     private static boolean isDurable(Effect effect) {
-        return effect instanceof Effect.Store || effect instanceof Effect.Cut || effect instanceof Effect.Reset;
+        return effect instanceof Effect.Store || effect instanceof Effect.Truncate || effect instanceof Effect.Reset;
     }
 
     private static int bits(Set<ReplicaId> ids) {

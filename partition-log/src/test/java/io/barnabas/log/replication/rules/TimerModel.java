@@ -66,7 +66,7 @@ final class TimerModel {
         elections += stands ? 1 : 0;
         int pause = stands ? pause() : PAUSE;
         due = now + pause + random.nextInt(pause);
-        return Optional.of(stands ? new Event.StartElection() : new Event.LeaderSought());
+        return Optional.of(stands ? new Event.StartElection() : new Event.DiscoverLeader());
     }
 
     private boolean givesUp(ReplicaState state, Leading leader, int now) {
@@ -118,7 +118,7 @@ final class TimerModel {
             elections = 0;
             awaitedLeader = 0;
             due = UNSET;
-        } else if (event instanceof Event.Heard(ReplicaId from, Message.VoteRequest ask)) {
+        } else if (event instanceof Event.Received(ReplicaId from, Message.VoteRequest ask)) {
             if (!ask.position().isAtLeast(after.position())) {
                 int turn = now + turn(after, isAlive.and(member -> !member.equals(from)));
                 due = due == UNSET ? turn : Math.min(due, turn);

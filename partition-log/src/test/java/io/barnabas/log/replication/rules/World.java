@@ -156,7 +156,7 @@ final class World {
             }
             switch (effect) {
                 case Effect.Store(StoredState state) -> disk = state;
-                case Effect.Cut(long end) -> logs[i] = Arrays.copyOf(logs[i], (int) end);
+                case Effect.Truncate(long end) -> logs[i] = Arrays.copyOf(logs[i], (int) end);
                 case Effect.Reset(long start) -> {
                     begunAnew++;
                     logs[i] = new int[(int) start];
@@ -276,7 +276,7 @@ final class World {
                 && leader.role() instanceof Leading leading
                 && (leading.synced().getOrDefault(id(from), -1L) < synced
                         || leading.starts().getOrDefault(id(from), -1L) < start)) {
-            perform(to, ReplicaRules.step(leader, new Event.Heard(id(from), message)), Integer.MAX_VALUE);
+            perform(to, ReplicaRules.step(leader, new Event.Received(id(from), message)), Integer.MAX_VALUE);
         }
     }
 

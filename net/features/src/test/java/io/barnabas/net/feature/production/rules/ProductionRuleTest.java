@@ -164,7 +164,7 @@ class ProductionRuleTest {
                 replicas.stream().collect(Collectors.toMap(node -> new ReplicaId(node.id(), 1), place));
         Members members = Members.of(1, places.keySet().toArray(ReplicaId[]::new));
         return places.values().stream()
-                .anyMatch(lost -> members.heldByEnough(
+                .anyMatch(lost -> members.quorumOffset(
                                 Math.min(minInsync, replicas.size()),
                                 replica -> places.get(replica).equals(lost) ? -1 : 0)
                         < 0);
