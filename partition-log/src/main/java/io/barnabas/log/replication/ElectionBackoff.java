@@ -25,7 +25,7 @@ final class ElectionBackoff {
     private static final int NO_NODE = -1;
 
     private final int node;
-    /** The elections in which this replica has stood or voted since it last knew a leader. */
+    /** The elections in which this replica was a candidate or voted since it last knew a leader. */
     private int elections;
 
     private long silentSinceNs;
@@ -58,7 +58,7 @@ final class ElectionBackoff {
     }
 
     /** Notes that the replica has become a candidate, after {@link #isDue}. */
-    void stood(long nowNs) {
+    void electionStarted(long nowNs) {
         elections++;
         dueNs = nowNs + randomPause(pauseNs());
     }
@@ -85,9 +85,9 @@ final class ElectionBackoff {
      *
      * @param electionTimeoutNs how long to wait for a candidate that this replica has voted for
      * @param preference the partition's nodes, the preferred leader first
-     * @param mayStand whether a node may be elected, as far as is known
+     * @param isElectable whether a node may be elected, as far as is known
      */
-    boolean isDue(long nowNs, long electionTimeoutNs, List<Integer> preference, IntPredicate mayStand) {
+    boolean isDue(long nowNs, long electionTimeoutNs, List<Integer> preference, IntPredicate isElectable) {
         if (hasVoted) {
             hasVoted = false;
             dueNs = nowNs + Math.max(electionTimeoutNs, 2 * pauseNs());
@@ -95,7 +95,7 @@ final class ElectionBackoff {
         if (dueNs == 0 || candidateBehind != NO_NODE) {
             long before = preference.stream()
                     .takeWhile(other -> other != node)
-                    .filter(other -> other != candidateBehind && mayStand.test(other))
+                    .filter(other -> other != candidateBehind && isElectable.test(other))
                     .count();
             long turnNs = nowNs + before * TURN_NS;
             dueNs = dueNs == 0 ? turnNs : Math.min(dueNs, turnNs);
@@ -109,7 +109,7 @@ final class ElectionBackoff {
     }
 
     /** Resets all delays, as there is a leader. */
-    void rest() {
+    void reset() {
         elections = 0;
         silentSinceNs = 0;
         dueNs = 0;

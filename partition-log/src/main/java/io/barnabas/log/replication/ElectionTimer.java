@@ -15,7 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts an election when the partition has no leader, and makes a leader step down that hears no majority, whose disk
+ * Starts an election when the partition has no leader, and makes a leader step down that reaches no majority, whose disk
  * stands still, or that commits nothing. Called on the replica's {@link Lane}.
  */
 final class ElectionTimer {
@@ -30,7 +30,7 @@ final class ElectionTimer {
     private final ReplicaDriver driver;
     private final LocalReplica replica;
     private final ReplicaEnvironment environment;
-    private final ElectionBackoff candidacy;
+    private final ElectionBackoff backoff;
     private final ElectionClock clock;
     private final DiskWatch disk = new DiskWatch();
 
@@ -45,7 +45,7 @@ final class ElectionTimer {
         this.driver = driver;
         this.replica = replica;
         this.environment = environment;
-        this.candidacy = new ElectionBackoff(environment.nodeId());
+        this.backoff = new ElectionBackoff(environment.nodeId());
     }
 
     /** @param electionTimeoutNs how long a follower waits for its leader to announce itself again */
@@ -54,9 +54,9 @@ final class ElectionTimer {
             return;
         }
         if (driver.state().role() instanceof Leading) {
-            keepMajority();
-            keepWriting(nowNs);
-            keepCommitting(nowNs, electionTimeoutNs);
+            checkQuorum();
+            checkDisk(nowNs);
+            checkCommitProgress(nowNs, electionTimeoutNs);
             return;
         }
         if (driver.state().role() instanceof Following follower && !follower.lost()) {
@@ -67,18 +67,18 @@ final class ElectionTimer {
                     .ifPresent(leader -> driver.inbox()
                             .loseLeader(new FailoverLog.Loss(
                                     leader.node(), FailoverCause.CONNECTION_LOST, nowNs - electionTimeoutNs)));
-            driver.happen(new Event.LeaderLost());
+            driver.handle(new Event.LeaderLost());
         }
         // Before the metadata has told of the partition, the replica does not know how many copies a record needs.
-        boolean mayWin = nowNs - yieldsUntilNs >= 0 && !disk.standsStill() && replica.mayStand() && hearsMajority();
+        boolean mayWin = nowNs - yieldsUntilNs >= 0 && !disk.standsStill() && replica.isElectable() && hasQuorum();
 
-        if (candidacy.isDue(clock.at(nowNs), electionTimeoutNs, replica.preference(), this::mayStand)) {
+        if (backoff.isDue(clock.at(nowNs), electionTimeoutNs, replica.preference(), this::isElectable)) {
             clock.step();
-            boolean stands = mayWin && driver.members().isVoter(driver.state().self());
-            if (stands) {
-                candidacy.stood(clock.at(nowNs));
+            boolean starts = mayWin && driver.members().isVoter(driver.state().self());
+            if (starts) {
+                backoff.electionStarted(clock.at(nowNs));
             }
-            driver.happen(stands ? new Event.StartElection() : new Event.DiscoverLeader());
+            driver.handle(starts ? new Event.StartElection() : new Event.DiscoverLeader());
         }
     }
 
@@ -87,21 +87,21 @@ final class ElectionTimer {
         boolean isRemoved = follower.leader()
                 .filter(leader -> !driver.members().isVoter(leader))
                 .isPresent();
-        return !isRemoved && !candidacy.hasTimedOut(clock.at(nowNs), electionTimeoutNs);
+        return !isRemoved && !backoff.hasTimedOut(clock.at(nowNs), electionTimeoutNs);
     }
 
     /**
-     * Steps down when no majority is heard. This leader misses the others as soon as they miss it, so that it does not
-     * answer clients beside the next leader.
+     * Steps down when no majority is alive (Raft's CheckQuorum). This leader misses the others as soon as they
+     * miss it, so that it does not answer clients beside the next leader.
      */
-    private void keepMajority() {
-        if (driver.leader().leads() && !hearsMajority()) {
-            driver.happen(new Event.StepDown());
+    private void checkQuorum() {
+        if (driver.leader().leads() && !hasQuorum()) {
+            driver.handle(new Event.StepDown());
         }
     }
 
     /** Steps down when the disk stands still: the leader would take clients' records until it has no more memory. */
-    private void keepWriting(long nowNs) {
+    private void checkDisk(long nowNs) {
         ReplicaState state = driver.state();
         if (disk.standsStill(
                 state.log().syncedOffset(), state.highWatermark(), driver.log().queueTurns(), nowNs)) {
@@ -111,7 +111,7 @@ final class ElectionTimer {
     }
 
     /** Steps down when records wait and none is committed, whatever the cause. */
-    private void keepCommitting(long nowNs, long electionTimeoutNs) {
+    private void checkCommitProgress(long nowNs, long electionTimeoutNs) {
         long timeoutNs = Math.max(electionTimeoutNs, SECOND_NS);
         NetworkCondition network = environment.network().get();
         int lately = nowNs - yieldsUntilNs < STALL_MEMORY_NS ? stalls : 0;
@@ -143,11 +143,11 @@ final class ElectionTimer {
                 : StallRule.Peer.CANNOT_STORE;
     }
 
-    private boolean hearsMajority() {
+    private boolean hasQuorum() {
         return driver.members().isMajority(member -> environment.isAlive().test(member.node()));
     }
 
-    private boolean mayStand(int node) {
+    private boolean isElectable(int node) {
         return environment.isAlive().test(node)
                 && driver.members().current().stream().anyMatch(member -> member.node() == node);
     }
@@ -163,30 +163,30 @@ final class ElectionTimer {
     }
 
     /** Notes a message, after this replica has decided about it. */
-    void heard(ReplicaId from, Message message) {
+    void messageReceived(ReplicaId from, Message message) {
         switch (message) {
-            case Message.VoteRequest ask -> {
+            case Message.VoteRequest request -> {
                 clock.step();
-                asked(from, ask);
+                voteRequested(from, request);
             }
             case Message.VoteResponse _, Message.BeginEpoch _, Message.Follow _ -> clock.step();
             default -> {}
         }
     }
 
-    private void asked(ReplicaId from, Message.VoteRequest ask) {
+    private void voteRequested(ReplicaId from, Message.VoteRequest request) {
         ReplicaState after = driver.state();
-        if (!ask.position().isAtLeast(after.position())) {
-            candidacy.hurry(from.node());
-        } else if (!ask.preVote()
+        if (!request.position().isAtLeast(after.position())) {
+            backoff.hurry(from.node());
+        } else if (!request.preVote()
                 && after.role() instanceof Following
-                && after.stored().currentEpoch() == ask.epoch()) {
-            candidacy.voted();
+                && after.stored().currentEpoch() == request.epoch()) {
+            backoff.voted();
         }
     }
 
     /** Resets the timer, as there is a leader. */
-    void rest() {
-        candidacy.rest();
+    void reset() {
+        backoff.reset();
     }
 }

@@ -36,7 +36,7 @@ final class FollowerStream {
     private boolean ended;
 
     /**
-     * Creates a stream that begins with {@link #goOn}.
+     * Creates a stream that begins with {@link #replicate}.
      *
      * @param epoch the epoch in which the replica leads
      * @param from the end of the follower's log
@@ -55,7 +55,7 @@ final class FollowerStream {
         this.to = to;
         this.isVoter = leader.state().stored().members().isVoter(to);
         this.outbox = replica.lane().outbox();
-        this.whenReady = () -> replica.guard(this::goOn);
+        this.whenReady = () -> replica.guard(this::replicate);
         this.next = from;
     }
 
@@ -70,7 +70,7 @@ final class FollowerStream {
     }
 
     /** Sends the records that the network accepts now. */
-    void goOn() {
+    void replicate() {
         while (!ended
                 && !reading
                 && next < leader.log().endOffset()
@@ -126,18 +126,18 @@ final class FollowerStream {
                 environment.copying().used(batches.limit());
             }
             Span span = Span.of(batches, from);
-            replica.inLine(running -> {
+            replica.onLane(running -> {
                 reading = false;
                 if (!ended && span.end() > next) {
                     sendRead(span, batches);
                 }
-                goOn();
+                replicate();
             });
         } catch (IllegalArgumentException e) {
             // The log was trimmed meanwhile: the follower begins anew at the new log start offset.
-            replica.inLine(running -> running.happen(new Event.Connected(to)));
+            replica.onLane(running -> running.handle(new Event.Connected(to)));
         } catch (IOException e) {
-            replica.inLine(running -> {
+            replica.onLane(running -> {
                 if (!ended) {
                     replica.fail("cannot read for a follower: " + e.getMessage(), e);
                 }
@@ -147,9 +147,9 @@ final class FollowerStream {
 
     private void readAgainAfter(long delayMs) {
         CompletableFuture.delayedExecutor(delayMs, TimeUnit.MILLISECONDS, replica.copier())
-                .execute(() -> replica.inLine(running -> {
+                .execute(() -> replica.onLane(running -> {
                     reading = false;
-                    goOn();
+                    replicate();
                 }));
     }
 

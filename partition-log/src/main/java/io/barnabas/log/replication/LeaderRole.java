@@ -37,7 +37,7 @@ final class LeaderRole {
 
     private static final Logger LOG = LoggerFactory.getLogger(LeaderRole.class);
 
-    private static final long HAND_OVER_TIMEOUT_MS = 3_000;
+    private static final long TRANSFER_TIMEOUT_MS = 3_000;
 
     private final ReplicaDriver driver;
     private final LocalReplica replica;
@@ -48,7 +48,7 @@ final class LeaderRole {
     private final TransactionGate gate;
     private final ProducerGate evictions;
     /** The current leadership; null while there is none. */
-    private volatile @Nullable LeaderTerm lead;
+    private volatile @Nullable LeaderTerm currentTerm;
     /** The epoch in which this replica leads and commits nothing although records wait; -1 while it commits. */
     private volatile int stalledEpoch = -1;
 
@@ -57,13 +57,13 @@ final class LeaderRole {
         this.replica = replica;
         this.environment = environment;
         this.log = log;
-        this.gate = new TransactionGate(this::append, driver::inTurn);
+        this.gate = new TransactionGate(this::append, driver::runInOrder);
         this.evictions = new ProducerGate(driver, log, gate::arrive);
     }
 
     /** Passes the current leadership to an action; does nothing while there is none. */
     void ifElected(Consumer<LeaderTerm> action) {
-        LeaderTerm term = lead;
+        LeaderTerm term = currentTerm;
         if (term != null) {
             action.accept(term);
         }
@@ -72,12 +72,12 @@ final class LeaderRole {
     void elected(int epoch) {
         LOG.debug("{}: became leader in epoch {} at offset {}", replica, epoch, log.endOffset());
         driver.removals().elected();
-        lead = new LeaderTerm(epoch, log.endOffset(), environment.metrics().replication);
+        currentTerm = new LeaderTerm(epoch, log.endOffset(), environment.metrics().replication);
     }
 
     /** Begins to serve clients; returns false when there is no leadership, or it serves already. */
     boolean serve() {
-        LeaderTerm term = lead;
+        LeaderTerm term = currentTerm;
         if (term == null || term.isServing()) {
             return false;
         }
@@ -92,22 +92,22 @@ final class LeaderRole {
             FollowerStream stream = new FollowerStream(replica, driver, environment, term.epoch(), to, from);
             term.stream(stream);
             term.watermarkChanged();
-            stream.goOn();
+            stream.replicate();
         });
     }
 
     /** Sends the followers what the log has gained. */
-    void grown() {
+    void replicate() {
         LeaderTerm term = servingTerm();
         if (term != null) {
-            term.grown();
+            term.replicate();
         }
     }
 
     /** Ends the leadership, and refuses all that waits for it. */
     void end(AppendRefusal reason, String message) {
         ifElected(term -> term.end(reason, message));
-        lead = null;
+        currentTerm = null;
     }
 
     /** Refuses all that waits, for good. */
@@ -117,14 +117,14 @@ final class LeaderRole {
         evictions.close(answer);
     }
 
-    /** Appends a client's batch or a transaction marker, whose turn has come. */
-    void arrive(PendingAppend append) {
+    /** Appends a client's batch or a transaction marker from the driver's queue. */
+    void handleAppend(PendingAppend append) {
         gate.arrive(append, Optional.empty());
     }
 
     /** Tells the followers a high watermark that they do not know yet, and notices when commits stall. */
     void tick(long nowNs) {
-        LeaderTerm term = lead;
+        LeaderTerm term = currentTerm;
         if (term == null) {
             return;
         }
@@ -133,7 +133,7 @@ final class LeaderRole {
         stalledEpoch = commits.isStalled(epoch, state.highWatermark(), log.endOffset(), nowNs) ? epoch : -1;
         if (term.hasUnsentWatermark() && state.role() instanceof Leading) {
             term.watermarkSent();
-            driver.happen(new Event.SendWatermark());
+            driver.handle(new Event.SendWatermark());
         }
     }
 
@@ -142,7 +142,7 @@ final class LeaderRole {
      * failed, that wait begins again whenever a follower catches up a little.
      */
     long waitedNs(long nowNs) {
-        LeaderTerm term = lead;
+        LeaderTerm term = currentTerm;
         if (term == null) {
             return 0;
         }
@@ -170,7 +170,7 @@ final class LeaderRole {
 
     /** Whether something is outstanding for which the leader needs {@link #tick}s. */
     boolean isBusy() {
-        LeaderTerm term = lead;
+        LeaderTerm term = currentTerm;
         ReplicaState state = driver.state();
         long end = state.log().endOffset();
         return term != null
@@ -184,7 +184,7 @@ final class LeaderRole {
     void lostNode() {
         ifElected(term -> {
             if (term.isWaitedFor() && reachable() < driver.state().minInsyncReplicas()) {
-                term.refuseWaiting(AppendRefusal.NOT_ENOUGH_REPLICAS_AFTER_APPEND, tooFew());
+                term.refuseWaiting(AppendRefusal.NOT_ENOUGH_REPLICAS_AFTER_APPEND, notEnoughReplicasMessage());
             }
         });
     }
@@ -192,12 +192,12 @@ final class LeaderRole {
     private void append(PendingAppend append, Optional<TransactionPermit> permit) {
         LeaderTerm term = servingTerm();
         if (term == null || term.successor().isPresent()) {
-            append.turnAway(new AppendOutcome.Refused(AppendRefusal.NOT_LEADER, replica + " is not the leader"));
+            append.reject(new AppendOutcome.Refused(AppendRefusal.NOT_LEADER, replica + " is not the leader"));
             return;
         }
         if (append.acks() == PartitionReplica.Acks.MAJORITY
                 && reachable() < driver.state().minInsyncReplicas()) {
-            append.turnAway(new AppendOutcome.Refused(AppendRefusal.NOT_ENOUGH_REPLICAS, tooFew()));
+            append.reject(new AppendOutcome.Refused(AppendRefusal.NOT_ENOUGH_REPLICAS, notEnoughReplicasMessage()));
             return;
         }
         if (replica.isCopy() && answeredAsClosed(append, term)) {
@@ -215,18 +215,18 @@ final class LeaderRole {
         }
         switch (check) {
             case SequenceCheck.Next next -> store(append, term);
-            case SequenceCheck.Duplicate twin -> {
+            case SequenceCheck.Duplicate duplicate -> {
                 append.release().run();
                 // The first batch may still be lost while it has too few copies, so the duplicate waits for them too.
                 term.answer(
                         append,
-                        twin.lastOffset() + 1,
-                        new AppendOutcome.Duplicate(twin.baseOffset(), logStartOffset()),
+                        duplicate.lastOffset() + 1,
+                        new AppendOutcome.Duplicate(duplicate.baseOffset(), logStartOffset()),
                         driver.state());
             }
             case SequenceCheck.NotInTransaction unknown ->
                 gate.hold(append, new TransactionPermit(term.epoch(), log.endOffset()));
-            case SequenceCheck.Wrong wrong -> append.turnAway(Refusals.of(wrong));
+            case SequenceCheck.Wrong wrong -> append.reject(Refusals.of(wrong));
         }
     }
 
@@ -253,10 +253,10 @@ final class LeaderRole {
     private boolean refusedForSpace(PendingAppend append) {
         Optional<AppendOutcome.Refused> refusal = driver.space().refusal(driver.state());
         if (refusal.isPresent()) {
-            append.turnAway(refusal.get());
+            append.reject(refusal.get());
             driver.space().successor(driver.state()).ifPresent(node -> {
                 LOG.info("{}: transferring leadership to node {}, whose disk has free space", replica, node);
-                handOver(node, new CompletableFuture<Void>().orTimeout(HAND_OVER_TIMEOUT_MS, TimeUnit.MILLISECONDS));
+                transferTo(node, new CompletableFuture<Void>().orTimeout(TRANSFER_TIMEOUT_MS, TimeUnit.MILLISECONDS));
             });
         }
         return refusal.isPresent();
@@ -277,7 +277,7 @@ final class LeaderRole {
         return replica.remote().startOffset(driver.state().log().startOffset());
     }
 
-    private String tooFew() {
+    private String notEnoughReplicasMessage() {
         return replica + " has " + reachable() + " reachable in-sync replicas, but min.insync.replicas requires "
                 + driver.state().minInsyncReplicas();
     }
@@ -289,7 +289,7 @@ final class LeaderRole {
 
     /** The term in which this replica leads and serves clients; null when it does not. */
     private @Nullable LeaderTerm servingTerm() {
-        LeaderTerm term = lead;
+        LeaderTerm term = currentTerm;
         ReplicaState state = driver.state();
         boolean serves = term != null
                 && term.isServing()
@@ -320,12 +320,12 @@ final class LeaderRole {
             return;
         }
         term.trimAt(Math.max(start, driver.state().log().startOffset()), outcome);
-        driver.happen(new Event.Trim(start));
-        followed();
+        driver.handle(new Event.Trim(start));
+        completePending();
     }
 
     /** Transfers leadership to the replica on another node; completes when this replica does not lead any more. */
-    void handOver(int node, CompletableFuture<Void> done) {
+    void transferTo(int node, CompletableFuture<Void> done) {
         Optional<ReplicaId> to = driver.members().current().stream()
                 .filter(member -> member.node() == node)
                 .findFirst();
@@ -337,31 +337,28 @@ final class LeaderRole {
                             : ": it is not the leader")));
             return;
         }
-        term.handOver(to.get(), done);
-        Callbacks.whenComplete(done, (given, error) -> replica.execute(term::keep));
-        tryHandOver(term);
+        term.beginTransfer(to.get(), done);
+        Callbacks.whenComplete(done, (given, error) -> replica.execute(term::abortTransfer));
+        tryTransfer(term);
     }
 
-    private void tryHandOver(LeaderTerm term) {
-        term.successor().ifPresent(to -> driver.happen(new Event.TransferLeadership(to)));
+    private void tryTransfer(LeaderTerm term) {
+        term.successor().ifPresent(to -> driver.handle(new Event.TransferLeadership(to)));
     }
 
-    /**
-     * Transfers leadership to the live member that has most of the log; completes when that is done, or at once when there
-     * is none.
-     */
+    /** Transfers leadership to the live member with the longest log; completes when done, or at once without one. */
     void resign(CompletableFuture<Void> done) {
         Optional<ReplicaId> next = driver.state().mostComplete(environment.isAlive());
         if (next.isEmpty() || !leads()) {
             done.complete(null);
         } else {
-            handOver(next.get().node(), done);
+            transferTo(next.get().node(), done);
         }
     }
 
     /** The partition as this leader sees it; empty when this replica does not lead. May be called by any thread. */
     Optional<LedPartition> led(long nowNs) {
-        LeaderTerm term = lead;
+        LeaderTerm term = currentTerm;
         ReplicaState now = driver.state();
         return term != null
                         && term.isServing()
@@ -401,15 +398,15 @@ final class LeaderRole {
     }
 
     /** Completes trims and a transfer of leadership that have waited for replicas to progress. */
-    void followed() {
-        LeaderTerm term = lead;
+    void completePending() {
+        LeaderTerm term = currentTerm;
         if (term == null) {
             return;
         }
         if (term.awaitsTrims()) {
             term.trimmed(driver.state().log().startOffset());
         }
-        tryHandOver(term);
+        tryTransfer(term);
     }
 
     /**
@@ -420,7 +417,7 @@ final class LeaderRole {
         ReplicaState now = driver.state();
         boolean aboveMajority =
                 now.minInsyncReplicas() > now.stored().members().current().size() / 2 + 1;
-        LeaderTerm term = lead;
+        LeaderTerm term = currentTerm;
         return term != null && term.isWaitedFor() && aboveMajority
                 ? Optional.of("the batch has not reached the " + now.minInsyncReplicas()
                         + " replicas that min.insync.replicas requires")

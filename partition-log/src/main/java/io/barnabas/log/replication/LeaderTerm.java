@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LeaderTerm {
 
-    private static final long A_WHILE_NS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final long MAX_LAG_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
     private final int epoch;
     private final long electedNs = System.nanoTime();
@@ -51,7 +51,7 @@ final class LeaderTerm {
 
     private boolean watermarkUnsent;
 
-    private @Nullable TransferLeadership handOver;
+    private @Nullable TransferLeadership transfer;
 
     /** A requested transfer of leadership. Until it is done or the time is up, no batches are accepted. */
     private record TransferLeadership(ReplicaId to, CompletableFuture<Void> done) {}
@@ -192,23 +192,23 @@ final class LeaderTerm {
     }
 
     /** Sends followers the records that the log has gained. */
-    void grown() {
-        streams.values().forEach(FollowerStream::goOn);
+    void replicate() {
+        streams.values().forEach(FollowerStream::replicate);
     }
 
     /** Begins a transfer of leadership; {@code done} is completed when this replica does not lead any more. */
-    void handOver(ReplicaId to, CompletableFuture<Void> done) {
-        handOver = new TransferLeadership(to, done);
+    void beginTransfer(ReplicaId to, CompletableFuture<Void> done) {
+        transfer = new TransferLeadership(to, done);
     }
 
     /** The replica that is to lead next; empty when no transfer of leadership is under way. */
     Optional<ReplicaId> successor() {
-        return Optional.ofNullable(handOver).map(TransferLeadership::to);
+        return Optional.ofNullable(transfer).map(TransferLeadership::to);
     }
 
-    /** Ends a transfer of leadership that has not succeeded: this replica goes on as leader. */
-    void keep() {
-        handOver = null;
+    /** Aborts a transfer of leadership that has not succeeded: this replica remains the leader. */
+    void abortTransfer() {
+        transfer = null;
     }
 
     void changeCanEnd(long generation) {
@@ -221,7 +221,7 @@ final class LeaderTerm {
      */
     synchronized LedPartition view(
             ReplicaState state, Map<ReplicaId, Long> synced, IntPredicate isAlive, ReplicaSpace space, long nowNs) {
-        if (nowNs - watermarkThenNs > A_WHILE_NS) {
+        if (nowNs - watermarkThenNs > MAX_LAG_NS) {
             watermarkBefore = watermarkThen;
             watermarkThen = state.highWatermark();
             watermarkThenNs = nowNs;
@@ -256,8 +256,8 @@ final class LeaderTerm {
         refuseAll(reason, message);
         trims.forEach(wanted -> wanted.outcome().complete(new TrimOutcome.Refused(reason, message)));
         trims.clear();
-        if (handOver != null) {
-            handOver.done().complete(null);
+        if (transfer != null) {
+            transfer.done().complete(null);
         }
     }
 }

@@ -164,7 +164,7 @@ record LocalPart(LocalReplica replica, ReplicaEnvironment environment) implement
                 PartitionReplica.Acks.MAJORITY,
                 () -> {},
                 new CompletableFuture<>());
-        replica.inLine(running -> running.lead(append));
+        replica.onLane(running -> running.enqueueAppend(append));
         if (append.outcome().join() instanceof AppendOutcome.Refused refused) {
             throw new IOException(refused.message());
         }
@@ -172,9 +172,9 @@ record LocalPart(LocalReplica replica, ReplicaEnvironment environment) implement
 
     @Override
     public void resignForEpochAbove(int leaderEpoch) {
-        replica.inLine(running -> {
-            running.happen(new Event.EpochKnown(leaderEpoch));
-            running.happen(new Event.StepDown());
+        replica.onLane(running -> {
+            running.handle(new Event.EpochKnown(leaderEpoch));
+            running.handle(new Event.StepDown());
         });
     }
 

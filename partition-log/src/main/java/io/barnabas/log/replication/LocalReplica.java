@@ -66,7 +66,7 @@ final class LocalReplica implements DelegatingReplica, KeptReplica {
     private final AtomicBoolean isSyncQueued = new AtomicBoolean();
     private volatile LogConfig config;
     private volatile List<Integer> preference = List.of();
-    private volatile boolean mayStand;
+    private volatile boolean isElectable;
     private volatile @Nullable ReplicaDriver driver;
     private volatile Leadership leadership = NO_LEADER;
     private volatile long highWatermark;
@@ -106,11 +106,11 @@ final class LocalReplica implements DelegatingReplica, KeptReplica {
     }
 
     /** As {@link #execute}, for the driver; does nothing when the replica does not run. */
-    void inLine(Consumer<ReplicaDriver> task) {
+    void onLane(Consumer<ReplicaDriver> task) {
         lane.execute(() -> drive(task));
     }
 
-    /** As {@link #inLine}, but the task may wait until the caller {@linkplain Lane#wake wakes} the lane. */
+    /** As {@link #onLane}, but the task may wait until the caller {@linkplain Lane#wake wakes} the lane. */
     void post(Consumer<ReplicaDriver> task) {
         lane.post(() -> drive(task));
     }
@@ -139,7 +139,7 @@ final class LocalReplica implements DelegatingReplica, KeptReplica {
     }
 
     /** Asks the driver on the lane; empty when the replica does not run. */
-    <T> CompletableFuture<Optional<T>> ask(Function<ReplicaDriver, T> question) {
+    <T> CompletableFuture<Optional<T>> callOnLane(Function<ReplicaDriver, T> question) {
         CompletableFuture<Optional<T>> answer = new CompletableFuture<>();
         execute(() -> {
             try {
@@ -153,7 +153,7 @@ final class LocalReplica implements DelegatingReplica, KeptReplica {
     }
 
     /** Runs the replica from now on. */
-    void begin(ReplicaDriver running) {
+    void start(ReplicaDriver running) {
         highWatermark = running.state().highWatermark();
         stableOffset = running.log().producers().stableOffset(highWatermark);
         driver = running;
@@ -211,7 +211,7 @@ final class LocalReplica implements DelegatingReplica, KeptReplica {
 
     // Called by the driver.
 
-    void show(Leadership now, boolean hasCaughtUp) {
+    void publishState(Leadership now, boolean hasCaughtUp) {
         caughtUp = hasCaughtUp;
         boolean isNew = !now.equals(leadership);
         if (isNew) {
@@ -229,7 +229,7 @@ final class LocalReplica implements DelegatingReplica, KeptReplica {
     }
 
     /** @param stable the last stable offset */
-    void committed(long offset, long stable) {
+    void publishHighWatermark(long offset, long stable) {
         // In this order, a reader that finds the high watermark current finds the last stable offset current too.
         stableOffset = stable;
         highWatermark = offset;
@@ -254,18 +254,18 @@ final class LocalReplica implements DelegatingReplica, KeptReplica {
             reads.changed();
         }
         preference = spec.peers().stream().map(PartitionSpec.Peer::nodeId).toList();
-        inLine(running -> {
+        onLane(running -> {
             running.log().configure(SegmentLogConfig.of(spec.config(), environment.decompression()));
-            running.happen(new Event.EpochKnown(spec.epoch()));
-            running.happen(new Event.MembersChanged(spec.members(), spec.truncations()));
-            running.happen(new Event.MinInsyncReplicasChanged(spec.config().minInsyncReplicas()));
+            running.handle(new Event.EpochKnown(spec.epoch()));
+            running.handle(new Event.MembersChanged(spec.members(), spec.truncations()));
+            running.handle(new Event.MinInsyncReplicasChanged(spec.config().minInsyncReplicas()));
             if (neededRepair && leads()) {
                 // It was elected before, but begins to serve only now.
                 environment.elected().accept(this);
             }
         });
         if (isFirst) {
-            Callbacks.watch(checkLog(spec).thenRun(() -> lane.execute(() -> mayStand = true)));
+            Callbacks.watch(checkLog(spec).thenRun(() -> lane.execute(() -> isElectable = true)));
         }
     }
 
@@ -285,8 +285,8 @@ final class LocalReplica implements DelegatingReplica, KeptReplica {
      * Whether the lane has taken the metadata's epoch and members, and the {@link OutdatedLogCheck} has ended. An earlier election
      * could use an epoch or offsets again.
      */
-    boolean mayStand() {
-        return mayStand;
+    boolean isElectable() {
+        return isElectable;
     }
 
     /** The partition's nodes, the preferred leader first; empty before the metadata has told of the partition. */
@@ -307,7 +307,7 @@ final class LocalReplica implements DelegatingReplica, KeptReplica {
 
     /** Stops the replica; completes when its files are closed. */
     CompletableFuture<Void> stop() {
-        return ask(running -> {
+        return callOnLane(running -> {
                     running.stop(AppendRefusal.CLOSED, this + " is closed");
                     return running;
                 })
@@ -345,7 +345,7 @@ final class LocalReplica implements DelegatingReplica, KeptReplica {
     void stopAfter(ReplicaFailure failure) {
         leadership = NO_LEADER;
         changed.set();
-        inLine(running -> running.stop(AppendRefusal.STORAGE_FAILED, this + " " + failure.text()));
+        onLane(running -> running.stop(AppendRefusal.STORAGE_FAILED, this + " " + failure.text()));
         reads.changed();
     }
 
@@ -486,7 +486,7 @@ final class LocalReplica implements DelegatingReplica, KeptReplica {
     @Override
     public void sendRemovalLimit() {
         if (config.compaction().enabled() && leads()) {
-            inLine(ReplicaDriver::sendRemovalLimit);
+            onLane(ReplicaDriver::sendRemovalLimit);
         }
     }
 

@@ -122,7 +122,7 @@ final class LogFiles {
             switch (operation) {
                 case LogOperation.Write write -> batches.add(write.batch());
                 case LogOperation.Abort abort -> aborted.add(abort.transaction(), abort.laterBeginFrom());
-                case LogOperation.Keep keep -> dueSnapshot = keep.snapshot();
+                case LogOperation.WriteSnapshot keep -> dueSnapshot = keep.snapshot();
                 default -> throw new IllegalArgumentException(operation + " is not part of a small write");
             }
         }
@@ -150,9 +150,9 @@ final class LogFiles {
                 case LogOperation.Trim trim -> trim(trim.startOffset(), trim.beginning());
                 case LogOperation.Truncate truncation -> truncate(truncation.endOffset());
                 case LogOperation.Reset anew -> resetTo(anew.beginning());
-                case LogOperation.Keep keep -> {
+                case LogOperation.WriteSnapshot keep -> {
                     synced(sync());
-                    keep(keep.snapshot());
+                    writeSnapshot(keep.snapshot());
                 }
             }
         }
@@ -200,7 +200,7 @@ final class LogFiles {
         }
         startOffset.raiseTo(offset);
         if (beginning.isPresent()) {
-            keep(beginning.get());
+            writeSnapshot(beginning.get());
         }
         trimmingTo = offset;
         continueTrim();
@@ -238,7 +238,7 @@ final class LogFiles {
     /** Finishes a trim whose start offset is stored. On a full disk the segments stay, so that the log can still be read. */
     void finishTrim(ProducerSnapshot beginning) throws IOException {
         try {
-            keep(beginning);
+            writeSnapshot(beginning);
         } catch (IOException e) {
             if (RepairMark.isDue(e) || !SpaceLimits.isLackOfSpace(DiskFault.reasonOf(e))) {
                 throw e;
@@ -317,7 +317,7 @@ final class LogFiles {
         ProducerSnapshot due = dueSnapshot;
         if (due != null && due.offset() <= endOffset) {
             dueSnapshot = null;
-            keep(due);
+            writeSnapshot(due);
         }
         return recoveryPoint.reached(segments.newestBase(), startOffset.offset(), endOffset);
     }
@@ -329,7 +329,7 @@ final class LogFiles {
         }
     }
 
-    private void keep(ProducerSnapshot snapshot) throws IOException {
+    private void writeSnapshot(ProducerSnapshot snapshot) throws IOException {
         aborted.force();
         recoveryPoint.hasAborted(aborted.exists());
         snapshot.write(setting.files(), setting.directory(), evicted, setting.features());
@@ -390,7 +390,7 @@ final class LogFiles {
     void closeCleanly(Optional<ProducerSnapshot> last) throws IOException {
         synced(sync());
         if (last.isPresent()) {
-            keep(last.get());
+            writeSnapshot(last.get());
         }
         segments.closeCleanly();
         recoveryPoint.keepUp();

@@ -28,5 +28,5 @@ sealed interface LogOperation {
     record Abort(AbortedTransaction transaction, long laterBeginFrom) implements LogOperation {}
 
     /** Writes a snapshot of the producers. */
-    record Keep(ProducerSnapshot snapshot) implements LogOperation {}
+    record WriteSnapshot(ProducerSnapshot snapshot) implements LogOperation {}
 }

@@ -19,8 +19,8 @@ record LogOwner(LocalReplica replica, ChangedReplicas.Flag written) implements R
     }
 
     @Override
-    public void inTurn(Runnable task) {
-        replica.inLine(running -> running.inTurnUnlessStopped(task));
+    public void runInOrder(Runnable task) {
+        replica.onLane(running -> running.runInOrderUnlessStopped(task));
     }
 
     @Override

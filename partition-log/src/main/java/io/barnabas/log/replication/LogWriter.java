@@ -236,7 +236,7 @@ final class LogWriter implements DiskLog {
                 case LogOperation.Write write -> write.batch().release().run();
                 case LogOperation.Truncate truncation -> truncation.done().completeExceptionally(reason);
                 case LogOperation.Reset anew -> anew.done().completeExceptionally(reason);
-                case LogOperation.Trim _, LogOperation.Abort _, LogOperation.Keep _ -> {}
+                case LogOperation.Trim _, LogOperation.Abort _, LogOperation.WriteSnapshot _ -> {}
             }
         }
     }

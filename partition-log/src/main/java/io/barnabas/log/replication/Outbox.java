@@ -40,7 +40,7 @@ final class Outbox {
     }
 
     /** Sends a message that is not held up by records. */
-    void tell(int node, ByteBuffer message) {
+    void send(int node, ByteBuffer message) {
         peer(node).messages().add(message, List.of());
     }
 
@@ -53,18 +53,18 @@ final class Outbox {
         peer(node).records().add(message, rest);
     }
 
-    /** Whether records can be sent to a node now. If not, {@code goOn} runs once when they can. */
-    boolean isReady(int node, Runnable goOn) {
+    /** Whether records can be sent to a node now. If not, {@code whenReady} runs once when they can. */
+    boolean isReady(int node, Runnable whenReady) {
         boolean isReady = loop.isReady(node);
         if (!isReady) {
-            peer(node).blocked().add(goOn);
+            peer(node).blocked().add(whenReady);
         }
         return isReady;
     }
 
     /** Forgets a task that was given to {@link #isReady}. */
-    void cancel(int node, Runnable goOn) {
-        peer(node).blocked().remove(goOn);
+    void cancel(int node, Runnable whenReady) {
+        peer(node).blocked().remove(whenReady);
     }
 
     /** Runs the tasks that wait for a node, oldest first, as long as it takes records. */

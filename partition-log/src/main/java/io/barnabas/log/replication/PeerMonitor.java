@@ -115,7 +115,7 @@ final class PeerMonitor implements ReplicaNetwork.Receiver, AutoCloseable {
                 next.isFenced() != before.isFenced() || !next.severed().equals(before.severed());
         if (isChanged && !next.severed().isEmpty()) {
             // Idle leaders may have to step down.
-            tellAll(ReplicaDriver::wantTick);
+            postToAll(ReplicaDriver::requestTick);
         }
     }
 
@@ -139,7 +139,7 @@ final class PeerMonitor implements ReplicaNetwork.Receiver, AutoCloseable {
 
     private void tick() {
         if (!isAwake()) {
-            tellAll(ReplicaDriver::wokeFromPause);
+            postToAll(ReplicaDriver::wokeFromPause);
         }
         lookedNs = System.nanoTime();
         ticks++;
@@ -160,7 +160,7 @@ final class PeerMonitor implements ReplicaNetwork.Receiver, AutoCloseable {
         });
         failovers.writeDue(System.nanoTime());
         if (fullPeers.expire(System.nanoTime())) {
-            tellAll(ReplicaDriver::fullPeersChanged);
+            postToAll(ReplicaDriver::fullPeersChanged);
         }
         lanes.tick();
     }
@@ -181,7 +181,7 @@ final class PeerMonitor implements ReplicaNetwork.Receiver, AutoCloseable {
         connected.forEach(node -> network.beat(node, encoded.duplicate()));
     }
 
-    private void tellAll(Consumer<ReplicaDriver> event) {
+    private void postToAll(Consumer<ReplicaDriver> event) {
         replicas.values().forEach(replica -> replica.post(event));
         lanes.wake();
     }
@@ -189,14 +189,14 @@ final class PeerMonitor implements ReplicaNetwork.Receiver, AutoCloseable {
     private void lost(int node, FailoverCause cause, long agoMs) {
         FailoverLog.Loss loss =
                 new FailoverLog.Loss(node, cause, System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(agoMs));
-        tellAll(running -> running.lost(loss, System.nanoTime()));
+        postToAll(running -> running.nodeLost(loss, System.nanoTime()));
     }
 
     @Override
     public void connected(int node) {
         connected.add(node);
         beat(node);
-        tellAll(running -> running.inbox().connected(node));
+        postToAll(running -> running.inbox().connected(node));
         for (int lane = 0; lane < lanes.size(); lane++) {
             ready(node, lane);
         }
@@ -204,7 +204,7 @@ final class PeerMonitor implements ReplicaNetwork.Receiver, AutoCloseable {
 
     @Override
     public void disconnected(int node) {
-        tellAll(running -> running.inbox().disconnected(node));
+        postToAll(running -> running.inbox().disconnected(node));
     }
 
     @Override
@@ -253,7 +253,7 @@ final class PeerMonitor implements ReplicaNetwork.Receiver, AutoCloseable {
     private void deliver(int from, ByteBuffer message, FrameHolders holders) {
         if (FullDiskNotice.isIn(message)) {
             if (fullPeers.received(from, FullDiskNotice.decode(message), System.nanoTime())) {
-                tellAll(ReplicaDriver::fullPeersChanged);
+                postToAll(ReplicaDriver::fullPeersChanged);
             }
             return;
         }
@@ -268,7 +268,7 @@ final class PeerMonitor implements ReplicaNetwork.Receiver, AutoCloseable {
         LocalReplica replica = replicas.get(letter.partition());
         if (replica != null && replica.self().filter(letter.to()::equals).isPresent()) {
             Runnable release = letter.rest().hasRemaining() ? holders.hold() : () -> {};
-            replica.inLine(running -> running.inbox().receive(letter.from(), letter.message(), letter.rest(), release));
+            replica.onLane(running -> running.inbox().receive(letter.from(), letter.message(), letter.rest(), release));
         }
     }
 

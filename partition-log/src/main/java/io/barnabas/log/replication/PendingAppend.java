@@ -51,7 +51,8 @@ record PendingAppend(
             when client.producer().expectedOffset().orElse(endOffset) != endOffset ->
                 new SequenceCheck.OutOfOrder(
                         "the log ends at offset " + endOffset + ", but the batch was sent for a different offset");
-            case Origin.Client client -> inTurn(producers, permit.filter(given -> given.leaderEpoch() == leaderEpoch));
+            case Origin.Client client ->
+                checkOrder(producers, permit.filter(given -> given.leaderEpoch() == leaderEpoch));
             case Origin.Marker(TransactionEnd end) -> producers.checkEnd(end);
         };
     }
@@ -61,7 +62,7 @@ record PendingAppend(
      * the first. Where the ledger cannot tell which is the first, the producer has to show it. An early batch is not reported
      * as out of order, which is fatal for librdkafka.
      */
-    private SequenceCheck inTurn(ProducerLedger producers, Optional<TransactionPermit> permit) {
+    private SequenceCheck checkOrder(ProducerLedger producers, Optional<TransactionPermit> permit) {
         SequenceCheck check = producers.check(batch.header(), permit);
         boolean isEarly = switch (check) {
             case SequenceCheck.Next(boolean isSure) ->
@@ -95,12 +96,12 @@ record PendingAppend(
     }
 
     /** Answers a batch that is not appended. */
-    void turnAway(AppendOutcome answer) {
+    void reject(AppendOutcome answer) {
         release.run();
         outcome.complete(answer);
     }
 
     void refuse(AppendRefusal reason, String message) {
-        turnAway(new AppendOutcome.Refused(reason, message));
+        reject(new AppendOutcome.Refused(reason, message));
     }
 }

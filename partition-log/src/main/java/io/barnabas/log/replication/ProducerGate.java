@@ -54,7 +54,8 @@ final class ProducerGate {
             Before before = now(id);
             Callbacks.whenComplete(
                     log.evicted().find(id),
-                    (found, error) -> driver.inTurn(error == null ? () -> open(id, before, found) : () -> refuse(id)));
+                    (found, error) ->
+                            driver.runInOrder(error == null ? () -> open(id, before, found) : () -> refuse(id)));
         }
         waiting.add(new Held(append, permit));
         return true;
@@ -86,12 +87,12 @@ final class ProducerGate {
         AppendOutcome answer = new AppendOutcome.Refused(
                 AppendRefusal.NOT_LEADER, "the state of producer " + id + " cannot be read now");
         Optional.ofNullable(held.remove(id))
-                .ifPresent(waiting -> waiting.forEach(next -> next.append().turnAway(answer)));
+                .ifPresent(waiting -> waiting.forEach(next -> next.append().reject(answer)));
     }
 
     /** Refuses all batches that are held. */
     void close(AppendOutcome answer) {
-        held.values().forEach(waiting -> waiting.forEach(next -> next.append().turnAway(answer)));
+        held.values().forEach(waiting -> waiting.forEach(next -> next.append().reject(answer)));
         held.clear();
     }
 }

@@ -78,7 +78,7 @@ final class ReplicaAppends implements AppendableReplica {
             // Markers pass: uploads may be waiting for the end of a transaction.
             append.refuse(AppendRefusal.STORAGE_FAILED, backlog.get());
         } else {
-            running.lead(append);
+            running.enqueueAppend(append);
         }
     }
 
@@ -130,7 +130,7 @@ final class ReplicaAppends implements AppendableReplica {
     @Override
     public CompletableFuture<TruncationPoint> truncationPoint(long forkOffset) {
         TruncationPoint stopped = new TruncationPoint.NotReady(replica + " is not running");
-        return replica.ask(running -> TruncationLookup.find(replica, running, forkOffset, replica.copier()))
+        return replica.callOnLane(running -> TruncationLookup.find(replica, running, forkOffset, replica.copier()))
                 .thenCompose(found -> found.orElse(CompletableFuture.completedFuture(stopped)))
                 .exceptionally(
                         error -> new TruncationPoint.NotReady(replica + " cannot be read: " + error.getMessage()));

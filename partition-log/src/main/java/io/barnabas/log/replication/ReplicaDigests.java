@@ -55,7 +55,7 @@ record ReplicaDigests(LocalReplica replica, ReplicaEnvironment environment, Scru
 
     /** Only on the lane do the high watermark and the last stable offset belong to the same moment. */
     private DigestPage.State state() throws IOException {
-        return await(replica.ask(running -> {
+        return await(replica.callOnLane(running -> {
                     SegmentLog segments = running.log().segments();
                     // The disk's thread writes a marker before the lane learns of it. The last stable offset
                     // must cover all that counts as written, or the replica would seem stuck.

@@ -34,18 +34,15 @@ final class ReplicaDriver {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaDriver.class);
 
-    /**
-     * The most producers that a follower is told of when its log begins anew, those seen last: two megabytes at most, which
-     * a frame can hold.
-     */
-    private static final int MOST_TOLD = 10_000;
+    /** The most producers (those seen last) sent to a follower whose log is reset: up to 2 MB, which fit a frame. */
+    private static final int MAX_PRODUCERS = 10_000;
 
     private final LocalReplica replica;
     private final ReplicaEnvironment environment;
     private final Lane lane;
     private final Ticker ticker;
     private final ReplicaLog log;
-    private final ElectionTimer watch;
+    private final ElectionTimer electionTimer;
     private final ReplicaInbox inbox;
     private final LeaderRole leader;
     private final ReplicaSpace space;
@@ -55,7 +52,7 @@ final class ReplicaDriver {
     /** Written on the lane only, read by other threads too. */
     private volatile ReplicaState state;
 
-    private boolean storing;
+    private boolean isAwaitingDisk;
     /** While committed markers are truncated, it is unknown which transactions are open again, so no offset is stable. */
     private boolean isTruncatingCommitted;
     /** Whether the replica is among those that the {@link #ticker} ticks next. */
@@ -82,20 +79,20 @@ final class ReplicaDriver {
                 environment.directories().of(replica.partitionId()).orElseThrow());
         this.removals = new ReplicaRemovals(this, replica, environment.isAlive());
         this.stall = new ReplicaStall(this, replica, environment);
-        this.watch = new ElectionTimer(this, replica, environment, ticker.electionClock());
-        this.inbox = new ReplicaInbox(this, replica, watch);
+        this.electionTimer = new ElectionTimer(this, replica, environment, ticker.electionClock());
+        this.inbox = new ReplicaInbox(this, replica, electionTimer);
         this.leader = new LeaderRole(this, replica, environment, log);
-        due.forEach(effect -> steps.add(new QueuedStep.Take(effect, Payload.NOTHING)));
+        due.forEach(effect -> steps.add(new QueuedStep.Apply(effect, Payload.NOTHING)));
     }
 
     // Everything below is called on the replica's lane, unless it says otherwise.
 
-    /** Decides about an event, and carries out its effects as soon as their turn comes. */
-    void happen(Event event) {
-        happen(event, Payload.NOTHING);
+    /** Applies the rules to an event, and executes its effects after the steps that are already queued. */
+    void handle(Event event) {
+        handle(event, Payload.NOTHING);
     }
 
-    void happen(Event event, Payload payload) {
+    void handle(Event event, Payload payload) {
         assert lane.isCurrent() : replica + " is used outside of its lane";
         if (stopped != null) {
             payload.release();
@@ -108,14 +105,14 @@ final class ReplicaDriver {
         }
         for (Effect effect : effects) {
             if (effect instanceof Effect.Store
-                    && steps.peekLast() instanceof QueuedStep.Take last
+                    && steps.peekLast() instanceof QueuedStep.Apply last
                     && last.effect() instanceof Effect.Store) {
                 // Nothing happens between the two, so the later state is enough.
                 steps.removeLast();
             }
-            steps.add(new QueuedStep.Take(effect, payload));
+            steps.add(new QueuedStep.Apply(effect, payload));
         }
-        goOn();
+        runQueuedSteps();
     }
 
     /** Moves to the next state, and returns the effects. A broken invariant stops the replica before any of them is carried out. */
@@ -126,29 +123,29 @@ final class ReplicaDriver {
         return decided.effects();
     }
 
-    /** Carries out the effects that are due, and asks the other replicas for the leader. */
-    void begin() {
-        goOn();
-        happen(new Event.DiscoverLeader());
+    /** Executes the queued effects, and asks the other replicas for the leader. */
+    void start() {
+        runQueuedSteps();
+        handle(new Event.DiscoverLeader());
     }
 
-    private void goOn() {
-        while (!storing && !steps.isEmpty()) {
+    private void runQueuedSteps() {
+        while (!isAwaitingDisk && !steps.isEmpty()) {
             switch (steps.remove()) {
-                case QueuedStep.Take(Effect effect, Payload payload) -> take(effect, payload);
-                case QueuedStep.Append(PendingAppend append) -> leader.arrive(append);
+                case QueuedStep.Apply(Effect effect, Payload payload) -> apply(effect, payload);
+                case QueuedStep.Append(PendingAppend append) -> leader.handleAppend(append);
                 case QueuedStep.Run(Runnable task) -> task.run();
             }
         }
-        show();
+        publishState();
     }
 
-    private void take(Effect effect, Payload payload) {
+    private void apply(Effect effect, Payload payload) {
         switch (effect) {
             case Effect.Store(StoredState stored) -> store(stored);
-            case Effect.Truncate(long endOffset) -> shorten(endOffset, false, () -> log.truncateTo(endOffset));
+            case Effect.Truncate(long endOffset) -> truncateOrReset(endOffset, false, () -> log.truncateTo(endOffset));
             case Effect.Reset(long startOffset) ->
-                shorten(startOffset, true, () -> log.resetTo(startOffset, payload.producers()));
+                truncateOrReset(startOffset, true, () -> log.resetTo(startOffset, payload.producers()));
             case Effect.Append(long from, long to) -> {
                 for (LogBatch batch : payload.records()) {
                     // The first batch of a log may begin before the log does.
@@ -162,7 +159,7 @@ final class ReplicaDriver {
             case Effect.Send(ReplicaId to, Message message) -> send(to, message);
             case Effect.Stream(ReplicaId to, long from) -> leader.stream(to, from);
             case Effect.Commit(long highWatermark) -> {
-                showCommitted(highWatermark);
+                publishHighWatermark(highWatermark);
                 leader.ifElected(term -> term.committed(highWatermark));
                 if (state.role() instanceof Leading && members().current().size() > 1) {
                     ticker.committed();
@@ -171,7 +168,7 @@ final class ReplicaDriver {
             case Effect.Elected(int epoch) -> leader.elected(epoch);
             case Effect.Ready ready -> {
                 if (leader.serve()) {
-                    show();
+                    publishState();
                     environment.elected().accept(replica);
                     inbox.logTakeOver(environment.failovers());
                 }
@@ -191,10 +188,10 @@ final class ReplicaDriver {
     }
 
     /** A leader lacks committed records only if disks have lost writes, as an outdated copy has. This may be their last copy. */
-    private void shorten(long offset, boolean isReset, Supplier<CompletableFuture<Void>> removal) {
+    private void truncateOrReset(long offset, boolean isReset, Supplier<CompletableFuture<Void>> removal) {
         steps.addFirst(new QueuedStep.Run(() -> {
             isTruncatingCommitted = replica.highWatermark() > offset;
-            showCommitted(Math.min(replica.highWatermark(), offset));
+            publishHighWatermark(Math.min(replica.highWatermark(), offset));
             awaitDisk(removal.get());
         }));
         if (replica.highWatermark() > Math.max(offset, log.startOffset())) {
@@ -207,36 +204,36 @@ final class ReplicaDriver {
     private void send(ReplicaId to, Message message) {
         ByteBuffer encoded = MessageCodec.encode(replica.partitionId(), state.self(), to, message);
         if (message instanceof Message.Records) {
-            // The message speaks of records that were sent before, and must not overtake them.
+            // The message refers to records that were sent before, and must not overtake them.
             submit();
             lane.outbox().stream(to.node(), encoded, List.of());
-        } else if (message instanceof Message.BeginEpoch lead && lead.forNewLog()) {
-            removals.reset(to, lead.startOffset());
+        } else if (message instanceof Message.BeginEpoch begin && begin.forNewLog()) {
+            removals.reset(to, begin.startOffset());
             // The message may be long, and others must not wait behind it.
             lane.outbox().stream(
                     to.node(),
                     encoded,
-                    List.of(log.beginningAt(lead.startOffset(), MOST_TOLD).encode()));
+                    List.of(log.snapshotAt(begin.startOffset(), MAX_PRODUCERS).encode()));
         } else {
-            lane.outbox().tell(to.node(), encoded);
+            lane.outbox().send(to.node(), encoded);
         }
     }
 
-    /** Holds up all later steps until the disk has written. */
+    /** Suspends the queued steps until a write is durable. */
     void awaitDisk(CompletableFuture<Void> durable) {
-        storing = true;
+        isAwaitingDisk = true;
         Callbacks.whenComplete(
                 durable,
                 (done, error) -> replica.execute(() -> {
                     if (error != null) {
                         replica.failures().failToWrite("cannot write: " + error.getMessage(), error);
                     } else {
-                        storing = false;
+                        isAwaitingDisk = false;
                         if (isTruncatingCommitted) {
                             isTruncatingCommitted = false;
-                            showCommitted(replica.highWatermark());
+                            publishHighWatermark(replica.highWatermark());
                         }
-                        goOn();
+                        runQueuedSteps();
                     }
                 }));
     }
@@ -245,15 +242,15 @@ final class ReplicaDriver {
      * Publishes the high watermark and the last stable offset. Other replicas may have a transaction marker on their disks
      * before this one has; only then does this one know what was aborted.
      */
-    private void showCommitted(long highWatermark) {
+    private void publishHighWatermark(long highWatermark) {
         long written = Math.min(highWatermark, log.segments().logEndOffset());
-        replica.committed(
+        replica.publishHighWatermark(
                 highWatermark, isTruncatingCommitted ? 0 : log.producers().stableOffset(written));
     }
 
     /** Publishes the last stable offset for the markers that are in the segments now. */
     void updateStableOffset() {
-        showCommitted(replica.highWatermark());
+        publishHighWatermark(replica.highWatermark());
     }
 
     // Messages.
@@ -273,36 +270,36 @@ final class ReplicaDriver {
 
     /** Notes that the log is durable between two offsets, after a number of truncations. */
     void flushed(long startOffset, long endOffset, int truncations) {
-        watch.diskMoves();
+        electionTimer.diskMoves();
         updateStableOffset();
         long start = state.log().startOffset();
-        happen(new Event.Flushed(startOffset, endOffset, truncations));
+        handle(new Event.Flushed(startOffset, endOffset, truncations));
         leader.ifElected(term -> {
             term.synced(state.log().syncedOffset());
             if (state.log().startOffset() > start) {
                 term.watermarkChanged();
             }
         });
-        leader.followed();
+        leader.completePending();
     }
 
     // Clients.
 
-    /** Appends a client's batch or a transaction marker to the leader's log, when its turn comes. */
-    void lead(PendingAppend append) {
+    /** Appends a client's batch or a transaction marker to the leader's log, after the queued steps. */
+    void enqueueAppend(PendingAppend append) {
         if (stopped != null) {
-            append.turnAway(stopped);
+            append.reject(stopped);
         } else {
-            add(new QueuedStep.Append(append));
+            enqueue(new QueuedStep.Append(append));
         }
     }
 
-    private void add(QueuedStep next) {
+    private void enqueue(QueuedStep next) {
         steps.add(next);
-        goOn();
+        runQueuedSteps();
     }
 
-    /** Refuses the appends that wait for their turn or their answer, without waiting for the disk. */
+    /** Refuses the appends that are queued or wait for their answer, without waiting for the disk. */
     void refuseWaiting(AppendOutcome.Refused answer) {
         List<QueuedStep> appends =
                 steps.stream().filter(QueuedStep.Append.class::isInstance).toList();
@@ -311,15 +308,15 @@ final class ReplicaDriver {
         leader.ifElected(term -> term.refuseAll(answer.reason(), answer.message()));
     }
 
-    /** Runs a task after all steps that are due. May be called by any thread. */
-    void inTurn(Runnable task) {
-        replica.execute(() -> add(new QueuedStep.Run(task)));
+    /** Runs a task after all queued steps. May be called by any thread. */
+    void runInOrder(Runnable task) {
+        replica.execute(() -> enqueue(new QueuedStep.Run(task)));
     }
 
-    /** Runs a task after all steps that are due, unless the replica stops before. */
-    void inTurnUnlessStopped(Runnable task) {
+    /** Runs a task after all queued steps, unless the replica stops before. */
+    void runInOrderUnlessStopped(Runnable task) {
         if (stopped == null) {
-            add(new QueuedStep.Run(task));
+            enqueue(new QueuedStep.Run(task));
         }
     }
 
@@ -339,7 +336,7 @@ final class ReplicaDriver {
 
     private void submit() {
         // Followers come first: once a batch is written it has to be read from the file.
-        leader.grown();
+        leader.replicate();
         lane.wakeAtEndOfRound(log.submit());
     }
 
@@ -372,8 +369,8 @@ final class ReplicaDriver {
     /** Handles the news that disks of other nodes are full, or have room again. */
     void fullPeersChanged() {
         space.peersChanged();
-        leader.ifElected(LeaderTerm::grown);
-        show();
+        leader.ifElected(LeaderTerm::replicate);
+        publishState();
     }
 
     Members members() {
@@ -398,22 +395,22 @@ final class ReplicaDriver {
     /** Does what is due because time passes: elections, stepping down, and telling followers the high watermark. */
     private void tick(long nowNs) {
         if (stopped == null) {
-            watch.tick(nowNs, ticker.electionTimeoutNs());
+            electionTimer.tick(nowNs, ticker.electionTimeoutNs());
             leader.tick(nowNs);
             if (space.resumes(state)) {
                 // As after a broken connection, the follower asks for the records from the end of its log.
-                state.leader().ifPresent(followed -> happen(new Event.Connected(followed)));
+                state.leader().ifPresent(followed -> handle(new Event.Connected(followed)));
             }
         }
     }
 
     /** Asks for a tick. The time since the last one does not count against the leader: nothing was outstanding. */
-    void wantTick() {
+    void requestTick() {
         if (!isTickDue) {
             isTickDue = true;
             ticker.add(this);
             long nowNs = System.nanoTime();
-            watch.wasIdle(nowNs);
+            electionTimer.wasIdle(nowNs);
             leader.wasIdle(nowNs);
         }
     }
@@ -421,7 +418,7 @@ final class ReplicaDriver {
     /** Steps down after a pause of the process that was so long that the others may have elected another leader. */
     void wokeFromPause() {
         if (state.role() instanceof Leading && !isOnlyReplica()) {
-            happen(new Event.StepDown());
+            handle(new Event.StepDown());
         }
     }
 
@@ -441,15 +438,15 @@ final class ReplicaDriver {
     void resignAtOnce() {
         sendToOthers(
                 new Message.SteppedDown(state.stored().currentEpoch(), members().generation()));
-        happen(new Event.StepDown());
+        handle(new Event.StepDown());
     }
 
     /** Handles the loss of another node, which has fallen silent or whose process has ended. */
-    void lost(FailoverLog.Loss of, long nowNs) {
+    void nodeLost(FailoverLog.Loss of, long nowNs) {
         inbox.loseLeader(of);
         leader.lostNode();
         if (state.role() instanceof Leading) {
-            wantTick();
+            requestTick();
         }
         tick(nowNs);
     }
@@ -472,29 +469,29 @@ final class ReplicaDriver {
         ReplicaRules.Step down = ReplicaRules.step(state, new Event.StepDown());
         state = down.state();
         // The other replicas are told even when the disk holds up all else.
-        down.effects().stream().filter(Effect.Send.class::isInstance).forEach(effect -> take(effect, Payload.NOTHING));
+        down.effects().stream().filter(Effect.Send.class::isInstance).forEach(effect -> apply(effect, Payload.NOTHING));
         leader.end(reason, message);
         steps.forEach(step -> step.drop(answer));
         steps.clear();
         leader.stop(answer);
-        show();
+        publishState();
     }
 
     /** Publishes the replica's leadership and progress to other threads. */
-    void show() {
+    void publishState() {
         int epoch = state.stored().currentEpoch();
         boolean settled = state.isSettled();
         if (settled) {
-            watch.rest();
+            electionTimer.reset();
             if (!(state.role() instanceof Leading)) {
                 inbox.forgetLastLeader();
             }
         }
         if (stopped == null && (!settled || state.role() instanceof Leading || space.isWaiting())) {
-            wantTick();
+            requestTick();
         }
         boolean leads = leader.leads();
-        replica.show(
+        replica.publishState(
                 state.role() instanceof Leading
                         ? new Leadership(environment.nodeId(), epoch, leads)
                         : new Leadership(state.leader().map(ReplicaId::node).orElse(-1), epoch, false),

@@ -436,7 +436,7 @@ public final class ReplicaHost implements PartitionHost {
         if (replica == null) {
             done.completeExceptionally(new IOException("this node has no replica of partition " + id));
         } else {
-            replica.inLine(running -> running.leader().handOver(node, done));
+            replica.onLane(running -> running.leader().transferTo(node, done));
         }
         return done.orTimeout(RESIGN_TIMEOUT_MS, TimeUnit.MILLISECONDS);
     }
@@ -459,7 +459,7 @@ public final class ReplicaHost implements PartitionHost {
         if (replica == null || !replica.leads()) {
             done.complete(null);
         } else {
-            replica.inLine(running -> running.leader().resign(done));
+            replica.onLane(running -> running.leader().resign(done));
         }
         return done.orTimeout(RESIGN_TIMEOUT_MS, TimeUnit.MILLISECONDS).exceptionally(error -> {
             LOG.info("{}: the leadership was not transferred: {}", replica, error.toString());

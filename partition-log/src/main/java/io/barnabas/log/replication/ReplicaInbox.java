@@ -60,15 +60,15 @@ final class ReplicaInbox {
         if (message instanceof Message.TimeoutNow) {
             handingOver = from;
         }
-        if (message instanceof Message.TimeoutNow && !replica.mayStand()) {
+        if (message instanceof Message.TimeoutNow && !replica.isElectable()) {
             // Without its topic's settings a leader would take the local log for the whole one.
             release.run();
         } else if (message instanceof Message.Records sent && driver.space().skips(driver.state(), sent, rest)) {
             release.run();
-            driver.happen(new Event.Received(from, withoutBatches(sent)));
+            driver.handle(new Event.Received(from, withoutBatches(sent)));
         } else if (!rest.hasRemaining()) {
             release.run();
-            driver.happen(new Event.Received(from, message));
+            driver.handle(new Event.Received(from, message));
         } else {
             receivePayload(from, message, rest, release);
         }
@@ -77,16 +77,16 @@ final class ReplicaInbox {
         }
         if (message instanceof Message.Records told && driver.state().role() instanceof Following follower) {
             leaderWatermark = follower.history().isPresent() ? told.highWatermark() : UNKNOWN;
-            driver.show();
+            driver.publishState();
         }
-        electionTimer.heard(from, message);
+        electionTimer.messageReceived(from, message);
         if (message instanceof Message.Synced synced) {
-            driver.leader().followed();
+            driver.leader().completePending();
             driver.removals().received(from, synced);
         }
         if (message instanceof Message.Removed removed
                 && removed.generation() >= driver.members().generation()) {
-            driver.inTurnUnlessStopped(() -> storeRemoved(removed.toOffset()));
+            driver.runInOrderUnlessStopped(() -> storeRemoved(removed.toOffset()));
         }
     }
 
@@ -114,10 +114,10 @@ final class ReplicaInbox {
             release.run();
             LOG.warn("{}: node {} sent data that cannot be used: {}", replica, from.node(), e.getMessage());
             // Unless the leader announces itself again, another one is elected.
-            driver.happen(new Event.Disconnected(from));
+            driver.handle(new Event.Disconnected(from));
             return;
         }
-        driver.happen(new Event.Received(from, message), payload);
+        driver.handle(new Event.Received(from, message), payload);
         if (driver.state().log().endOffset() == before) {
             // No batch was taken.
             release.run();
@@ -135,7 +135,7 @@ final class ReplicaInbox {
     /** Gives up the leader, if it is on the node that was lost. */
     void loseLeader(FailoverLog.Loss of) {
         if (noteLoss(of)) {
-            driver.happen(new Event.LeaderLost());
+            driver.handle(new Event.LeaderLost());
         }
     }
 
@@ -153,7 +153,7 @@ final class ReplicaInbox {
     void connected(int node) {
         driver.members().all().stream()
                 .filter(member -> member.node() == node)
-                .forEach(member -> driver.happen(new Event.Connected(member)));
+                .forEach(member -> driver.handle(new Event.Connected(member)));
     }
 
     /**
@@ -166,8 +166,8 @@ final class ReplicaInbox {
                 .filter(known -> known.node() == node && driver.state().isSettled());
         driver.members().all().stream()
                 .filter(member -> member.node() == node)
-                .forEach(member -> driver.happen(new Event.Disconnected(member)));
-        followed.ifPresent(known -> driver.happen(new Event.Connected(known)));
+                .forEach(member -> driver.handle(new Event.Disconnected(member)));
+        followed.ifPresent(known -> driver.handle(new Event.Connected(known)));
     }
 
     /** Logs why this replica has become the leader. */

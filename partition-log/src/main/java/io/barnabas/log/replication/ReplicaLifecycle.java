@@ -50,7 +50,7 @@ final class ReplicaLifecycle {
 
     /** Creates a replica, or gives it a new specification. */
     CompletableFuture<PartitionReplica> add(PartitionSpec spec, ReplicaId self) {
-        return inTurn(spec.partitionId(), () -> tell(spec, self));
+        return runInOrder(spec.partitionId(), () -> createOrConfigure(spec, self));
     }
 
     /** The partitions with a step that runs or waits. */
@@ -62,7 +62,7 @@ final class ReplicaLifecycle {
      * Runs a step when all earlier ones for the same replica are done. A caller to whom a step takes too long asks again: if
      * two steps created the same replica, the second would forget the votes and acknowledgements of the first.
      */
-    private <T> CompletableFuture<T> inTurn(UUID id, Supplier<CompletableFuture<T>> step) {
+    private <T> CompletableFuture<T> runInOrder(UUID id, Supplier<CompletableFuture<T>> step) {
         CompletableFuture<Void> turn = new CompletableFuture<>();
         CompletableFuture<Void> before = turns.put(id, turn);
         return (before == null ? CompletableFuture.<Void>completedFuture(null) : before)
@@ -75,7 +75,7 @@ final class ReplicaLifecycle {
                 .copy();
     }
 
-    private CompletableFuture<PartitionReplica> tell(PartitionSpec spec, ReplicaId self) {
+    private CompletableFuture<PartitionReplica> createOrConfigure(PartitionSpec spec, ReplicaId self) {
         UUID id = spec.partitionId();
         LocalReplica present = replicas.get(id);
         try {
@@ -138,7 +138,7 @@ final class ReplicaLifecycle {
     /** Opens a replica again that has stopped for lack of space, unless it was removed or replaced since. */
     CompletableFuture<Void> reopen(LocalReplica failed) {
         UUID id = failed.partitionId();
-        return inTurn(
+        return runInOrder(
                 id,
                 () -> moves.cancel(id)
                         .thenCompose(settled -> failed.equals(replicas.get(id))
@@ -151,7 +151,7 @@ final class ReplicaLifecycle {
 
     CompletableFuture<Void> remove(UUID id, boolean erases) {
         specs.remove(id);
-        return inTurn(id, () -> moves.cancel(id).thenCompose(settled -> discard(id, erases)));
+        return runInOrder(id, () -> moves.cancel(id).thenCompose(settled -> discard(id, erases)));
     }
 
     /** Stops a replica for good, and erases its files or sets them aside. */

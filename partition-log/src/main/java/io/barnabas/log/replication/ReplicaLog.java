@@ -124,7 +124,7 @@ final class ReplicaLog implements Closeable {
         void failed(String reason, Throwable cause);
 
         /** Runs a task on the thread that appends, when it may append; does nothing once the replica has stopped. */
-        void inTurn(Runnable task);
+        void runInOrder(Runnable task);
 
         /** The replica's high watermark. */
         long highWatermark();
@@ -155,7 +155,7 @@ final class ReplicaLog implements Closeable {
         this.owner = owner;
         this.endOffset = segments.logEndOffset();
         this.wantedStart = startOffset.offset();
-        this.heap = setting.producers().memory().open(kept -> owner.inTurn(() -> evict(kept)));
+        this.heap = setting.producers().memory().open(kept -> owner.runInOrder(() -> evict(kept)));
     }
 
     /**
@@ -294,7 +294,7 @@ final class ReplicaLog implements Closeable {
     void expireProducers() {
         evicted().expire();
         if (!heap.isEmpty()) {
-            owner.inTurn(() -> {
+            owner.runInOrder(() -> {
                 // The producer of an uncommitted batch may be retrying it, however long the partition was down.
                 if (owner.highWatermark() >= endOffset) {
                     producers.expire(
@@ -371,7 +371,7 @@ final class ReplicaLog implements Closeable {
         queue.stage(new LogOperation.Write(batch));
         if (bytesSinceSnapshot >= SNAPSHOT_EVERY_BYTES) {
             bytesSinceSnapshot = 0;
-            queue.stage(new LogOperation.Keep(snapshot()));
+            queue.stage(new LogOperation.WriteSnapshot(snapshot()));
         }
         countProducers();
         return isFirst;
@@ -389,7 +389,7 @@ final class ReplicaLog implements Closeable {
      */
     CompletableFuture<Void> truncateTo(long offset) {
         CompletableFuture<Void> done = new CompletableFuture<>();
-        gather(new LogOperation.Truncate(offset, done));
+        submitNow(new LogOperation.Truncate(offset, done));
         return done;
     }
 
@@ -401,12 +401,12 @@ final class ReplicaLog implements Closeable {
      */
     CompletableFuture<Void> resetTo(long offset, ProducerLedger known) {
         CompletableFuture<Void> done = new CompletableFuture<>();
-        gather(new LogOperation.Reset(new ProducerSnapshot(offset, offset, known), done));
+        submitNow(new LogOperation.Reset(new ProducerSnapshot(offset, offset, known), done));
         return done;
     }
 
     /** Truncates or resets a log that no replica runs on yet, on the caller's thread; durable on return. */
-    void shorten(Effect effect) throws IOException {
+    void truncateOrReset(Effect effect) throws IOException {
         LogOperation operation = switch (effect) {
             case Effect.Truncate(long offset) -> new LogOperation.Truncate(offset, new CompletableFuture<>());
             case Effect.Reset(long offset) ->
@@ -424,7 +424,7 @@ final class ReplicaLog implements Closeable {
      *
      * @param most the most producers to return; those seen last are preferred
      */
-    ProducerSnapshot beginningAt(long offset, int most) {
+    ProducerSnapshot snapshotAt(long offset, int most) {
         return new ProducerSnapshot(offset, offset, producers.before(offset, most));
     }
 
@@ -432,9 +432,9 @@ final class ReplicaLog implements Closeable {
     void trim(long offset) {
         if (offset > wantedStart) {
             wantedStart = offset;
-            gather(new LogOperation.Trim(
+            submitNow(new LogOperation.Trim(
                     offset,
-                    deletesSegments(offset) ? Optional.of(beginningAt(offset, Integer.MAX_VALUE)) : Optional.empty()));
+                    deletesSegments(offset) ? Optional.of(snapshotAt(offset, Integer.MAX_VALUE)) : Optional.empty()));
         }
     }
 
@@ -445,11 +445,11 @@ final class ReplicaLog implements Closeable {
     /** Deletes the segments that an interrupted trim has left. No later trim to the same offset would do that. */
     private void finishTrim() throws IOException {
         if (segments.logStartOffset() < wantedStart && deletesSegments(wantedStart)) {
-            files.finishTrim(beginningAt(wantedStart, Integer.MAX_VALUE));
+            files.finishTrim(snapshotAt(wantedStart, Integer.MAX_VALUE));
         }
     }
 
-    private void gather(LogOperation operation) {
+    private void submitNow(LogOperation operation) {
         queue.stage(operation);
         submit().wake();
     }

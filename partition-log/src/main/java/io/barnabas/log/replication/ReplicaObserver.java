@@ -33,7 +33,7 @@ record ReplicaObserver(LocalReplica replica, ReplicaEnvironment environment) imp
 
     @Override
     public CompletableFuture<Collection<ProducerEntry>> producers() {
-        return replica.ask(running -> running.log().producers().copy().entries())
+        return replica.callOnLane(running -> running.log().producers().copy().entries())
                 .thenApply(known -> known.orElse(List.of()));
     }
 

@@ -156,7 +156,7 @@ final class ReplicaOpener {
                 } else {
                     new TruncatedRecords(directories.home(id).root(), log, offset, effect instanceof Effect.Reset)
                             .setAside(directories.setAside(), replica, generation);
-                    log.shorten(effect);
+                    log.truncateOrReset(effect);
                 }
             }
         }
@@ -239,10 +239,10 @@ final class ReplicaOpener {
     }
 
     private void run(LocalReplica replica, ReplicaDriver driver) {
-        replica.begin(driver);
+        replica.start(driver);
         replicas.put(replica.partitionId(), replica);
         forUpkeep.flag(replica.partitionId()).set();
-        replica.inLine(ReplicaDriver::begin);
+        replica.onLane(ReplicaDriver::start);
     }
 
     /**

@@ -35,13 +35,13 @@ final class ReplicaStall {
         isSuspended = (wasSuspended ? !disk.isResponsive() : disk.isStalled())
                 && StallRule.othersTakeOver(driver.state(), disk.isUnwritable(), environment.hasResponsiveDisks());
         if (isSuspended && !wasSuspended) {
-            driver.state().leader().ifPresent(leader -> driver.happen(new Event.Disconnected(leader)));
-            driver.happen(new Event.LeaderLost());
+            driver.state().leader().ifPresent(leader -> driver.handle(new Event.Disconnected(leader)));
+            driver.handle(new Event.LeaderLost());
             driver.resignAtOnce();
             driver.refuseWaiting(refusal(AppendRefusal.NOT_LEADER));
             replica.noteChange();
         } else if (wasSuspended && !isSuspended) {
-            driver.happen(new Event.DiscoverLeader());
+            driver.handle(new Event.DiscoverLeader());
         }
         if (driver.space().isBlocked()) {
             // The replicas on other disks need this memory. No further batches are accepted until these are written.

@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 final class TransactionGate {
 
     private final BiConsumer<PendingAppend, Optional<TransactionPermit>> append;
-    private final Consumer<Runnable> inTurn;
+    private final Consumer<Runnable> runInOrder;
     private final Map<Writer, Deque<PendingAppend>> held = new HashMap<>();
 
     private record Writer(long producerId, short epoch) {
@@ -34,11 +34,11 @@ final class TransactionGate {
      * Creates a gate that holds no batches.
      *
      * @param append appends a batch, or {@link #hold holds} it
-     * @param inTurn runs a task on the replica's lane after all that came before; may be called by any thread
+     * @param runInOrder runs a task on the replica's lane after all that came before; may be called by any thread
      */
-    TransactionGate(BiConsumer<PendingAppend, Optional<TransactionPermit>> append, Consumer<Runnable> inTurn) {
+    TransactionGate(BiConsumer<PendingAppend, Optional<TransactionPermit>> append, Consumer<Runnable> runInOrder) {
         this.append = append;
-        this.inTurn = inTurn;
+        this.runInOrder = runInOrder;
     }
 
     /** Takes a batch as it comes. A transaction marker is never held: the coordinator may ask for it before it answers. */
@@ -63,7 +63,7 @@ final class TransactionGate {
         held.computeIfAbsent(writer, none -> new ArrayDeque<>()).addFirst(first);
         Callbacks.watch(first.producer()
                 .enterTransaction()
-                .thenAccept(refusal -> inTurn.accept(() -> open(writer, permit, refusal))));
+                .thenAccept(refusal -> runInOrder.accept(() -> open(writer, permit, refusal))));
     }
 
     private void open(Writer writer, TransactionPermit permit, Optional<AppendOutcome.Refused> refusal) {
@@ -71,7 +71,7 @@ final class TransactionGate {
         while (due != null && !due.isEmpty()) {
             PendingAppend next = due.remove();
             if (refusal.isPresent()) {
-                next.turnAway(refusal.get());
+                next.reject(refusal.get());
                 continue;
             }
             append.accept(next, Optional.of(permit));
@@ -86,7 +86,7 @@ final class TransactionGate {
 
     /** Refuses all batches that are held. */
     void close(AppendOutcome answer) {
-        held.values().forEach(waiting -> waiting.forEach(next -> next.turnAway(answer)));
+        held.values().forEach(waiting -> waiting.forEach(next -> next.reject(answer)));
         held.clear();
     }
 }

@@ -47,7 +47,7 @@ final class WriteQueue {
         for (LogOperation operation : submitted) {
             if (operation instanceof LogOperation.Write write) {
                 bytes += write.batch().header().sizeInBytes();
-            } else if (!(operation instanceof LogOperation.Abort || operation instanceof LogOperation.Keep)) {
+            } else if (!(operation instanceof LogOperation.Abort || operation instanceof LogOperation.WriteSnapshot)) {
                 return false;
             }
             if (bytes > mostBytes) {

@@ -39,7 +39,7 @@ class ElectionBackoffTest {
         first.hurry(2);
         assertThat(isDue(1)).isTrue();
         first.voted();
-        first.rest();
+        first.reset();
         assertThat(isDue(2)).isTrue();
     }
 
@@ -48,7 +48,7 @@ class ElectionBackoffTest {
         ElectionBackoff second = new ElectionBackoff(2);
         ElectionBackoff third = new ElectionBackoff(3);
         for (ElectionBackoff replica : List.of(second, third)) {
-            replica.stood(1);
+            replica.electionStarted(1);
             replica.hurry(1);
         }
         assertThat(second.isDue(2, TIMEOUT, PREFERENCE, node -> true)).isTrue();
@@ -63,7 +63,7 @@ class ElectionBackoffTest {
         for (long leastMs : new long[] {150, 150, 300, 600, 1_200, 2_400, 4_800, 4_800}) {
             nowNs = standAndPause(nowNs, leastMs);
         }
-        first.rest();
+        first.reset();
         standAndPause(nowNs, 150);
     }
 
@@ -88,7 +88,7 @@ class ElectionBackoffTest {
     private long standAndPause(long nowNs, long leastMs) {
         long leastNs = TimeUnit.MILLISECONDS.toNanos(leastMs);
         assertThat(isDue(nowNs)).isTrue();
-        first.stood(nowNs);
+        first.electionStarted(nowNs);
         assertThat(isDue(nowNs + leastNs - 1)).isFalse();
         return nowNs + 2 * leastNs;
     }

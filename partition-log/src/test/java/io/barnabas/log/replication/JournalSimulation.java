@@ -434,7 +434,7 @@ final class JournalSimulation {
                     log.close();
                     open(replay);
                 } else {
-                    log.shorten(effect);
+                    log.truncateOrReset(effect);
                 }
             }
         }
@@ -535,7 +535,7 @@ final class JournalSimulation {
             public void wake() {}
 
             @Override
-            public void inTurn(Runnable task) {
+            public void runInOrder(Runnable task) {
                 throw new AssertionError("no batch has a producer");
             }
 

@@ -91,7 +91,7 @@ class LaneTest {
             lane.execute(() -> {
                 outbox.stream(2, message, List.of(number(7)));
                 outbox.stream(3, message, List.of(number(7)));
-                outbox.tell(2, message);
+                outbox.send(2, message);
             });
         }
         assertThat(sent).isEmpty();
@@ -107,7 +107,7 @@ class LaneTest {
     @Test
     void belowTheFeatureLevelEachMessageIsAFrame() {
         mayShareFrames = false;
-        lane.execute(() -> List.of(1, 2).forEach(each -> outbox.tell(2, number(each))));
+        lane.execute(() -> List.of(1, 2).forEach(each -> outbox.send(2, number(each))));
         runLoop();
 
         assertThat(sent).extracting(Sent::frame).containsExactly(number(1), number(2));
@@ -165,7 +165,7 @@ class LaneTest {
     @Test
     void aLaneGoesOnAfterAnError() {
         hasMemory = false;
-        lane.execute(() -> outbox.tell(2, number(1)));
+        lane.execute(() -> outbox.send(2, number(1)));
         runLoop();
         lane.execute(() -> {
             throw new StackOverflowError("expected by the test");
