@@ -84,7 +84,7 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
     /** Shards that wait for a new epoch, with their old one, which is not used any more. */
     private final Map<Integer, Long> renewing = new HashMap<>();
 
-    private MetadataImage seen = MetadataImage.EMPTY;
+    private MetadataImage appliedImage = MetadataImage.EMPTY;
     private long clockOffsetMs;
     private boolean isTimeKnown;
     private boolean proposing;
@@ -101,7 +101,7 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
         this.clockOffsetMs = config.clockMs().getAsLong() - elapsedMs();
         this.budget = new ShardBudget(config.budget());
         this.producerIds = new ProducerIds(quorum, config.nodeId());
-        this.subscription = quorum.subscribe(image -> execute(() -> follow(image)));
+        this.subscription = quorum.subscribe(image -> execute(() -> applyImage(image)));
         config.tasks()
                 .start(
                         new Task(
@@ -186,11 +186,11 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
     }
 
     /** Passes a request to a shard, and returns the request's ticket. */
-    private interface Asking<R> {
-        long ask(Shard shard, CompletableFuture<R> answer);
+    private interface ShardCall<R> {
+        long submit(Shard shard, CompletableFuture<R> answer);
     }
 
-    private <R> CompletableFuture<R> submit(String key, Asking<R> asking, BiFunction<GroupError, String, R> refusal) {
+    private <R> CompletableFuture<R> submit(String key, ShardCall<R> call, BiFunction<GroupError, String, R> refusal) {
         CompletableFuture<R> answer = new CompletableFuture<>();
         if (queued.incrementAndGet() > MAX_REQUESTS_QUEUED) {
             queued.decrementAndGet();
@@ -199,17 +199,17 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
             return answer;
         }
         Callbacks.whenComplete(answer, (response, error) -> queued.decrementAndGet());
-        if (!execute(() -> ask(key, asking, refusal, answer))) {
+        if (!execute(() -> dispatch(key, call, refusal, answer))) {
             answer.complete(refusal.apply(GroupError.COORDINATOR_NOT_AVAILABLE, "the node is stopping"));
         }
         return answer;
     }
 
-    private <R> void ask(
-            String key, Asking<R> asking, BiFunction<GroupError, String, R> refusal, CompletableFuture<R> answer) {
-        if (seen.index() < image().index()) {
+    private <R> void dispatch(
+            String key, ShardCall<R> call, BiFunction<GroupError, String, R> refusal, CompletableFuture<R> answer) {
+        if (appliedImage.index() < image().index()) {
             // The image that takes a shard away may be here before this thread has followed it.
-            follow(image());
+            applyImage(image());
         }
         int number = GroupShards.of(key);
         Shard shard = shards.get(number);
@@ -223,7 +223,7 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
                     refusal.apply(GroupError.NOT_COORDINATOR, "the metadata quorum does not respond to this node"));
         } else {
             inShard(shard, () -> {
-                long ticket = asking.ask(shard, answer);
+                long ticket = call.submit(shard, answer);
                 Callbacks.whenComplete(answer, (response, error) -> {
                     if (answer.isCancelled()) {
                         execute(() -> shard.forget(ticket));
@@ -253,7 +253,7 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
     @Override
     public CompletableFuture<List<GroupSummary>> list() {
         CompletableFuture<List<GroupSummary>> answer = new CompletableFuture<>();
-        if (!execute(() -> answer.complete(ofAll(Shard::groups)))) {
+        if (!execute(() -> answer.complete(collectFromShards(Shard::groups)))) {
             answer.complete(List.of());
         }
         return answer;
@@ -263,9 +263,9 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
     public CompletableFuture<Optional<List<TransactionSummary>>> transactions() {
         CompletableFuture<Optional<List<TransactionSummary>>> answer = new CompletableFuture<>();
         if (!execute(() -> {
-            follow(image());
+            applyImage(image());
             boolean reading = !renewing.isEmpty() || shards.values().stream().anyMatch(Shard::isLoading);
-            answer.complete(reading ? Optional.empty() : Optional.of(ofAll(Shard::transactions)));
+            answer.complete(reading ? Optional.empty() : Optional.of(collectFromShards(Shard::transactions)));
         })) {
             answer.complete(Optional.empty());
         }
@@ -277,7 +277,7 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
         return records.offsets(group);
     }
 
-    private <T> List<T> ofAll(Function<Shard, List<T>> listed) {
+    private <T> List<T> collectFromShards(Function<Shard, List<T>> listed) {
         return shards.values().stream()
                 .flatMap(shard -> listed.apply(shard).stream())
                 .toList();
@@ -293,8 +293,8 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
         propose();
     }
 
-    private void follow(MetadataImage image) {
-        if (image.index() < seen.index()) {
+    private void applyImage(MetadataImage image) {
+        if (image.index() < appliedImage.index()) {
             return;
         }
         boolean registered = image.node(config.nodeId())
@@ -317,12 +317,12 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
         }
         forgetTopics(image);
         startAddedPartitions(image);
-        seen = image;
+        appliedImage = image;
     }
 
     private void startAddedPartitions(MetadataImage image) {
-        boolean hasGrown = seen.topics() != image.topics()
-                && seen.topics().values().stream()
+        boolean hasGrown = appliedImage.topics() != image.topics()
+                && appliedImage.topics().values().stream()
                         .anyMatch(before -> image.topics()
                                         .getOrDefault(before.name(), before)
                                         .partitions()
@@ -335,11 +335,11 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
     }
 
     private void forgetTopics(MetadataImage image) {
-        if (seen.topicNames() == image.topicNames()) {
+        if (appliedImage.topicNames() == image.topicNames()) {
             return;
         }
         Set<String> gone = new HashSet<>();
-        seen.topics().forEach((name, topic) -> {
+        appliedImage.topics().forEach((name, topic) -> {
             if (image.topic(topic.id()).isEmpty()) {
                 gone.add(name);
             }
@@ -413,7 +413,7 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
     private void proposed(Map<Shard, Integer> sent, @Nullable CommandResult result, @Nullable Throwable error) {
         proposing = false;
         // The image already has a new epoch or another coordinator for the shards that the quorum refused.
-        follow(image());
+        applyImage(image());
         if (error == null
                 && result instanceof CommandResult.Accepted(CommandReply.GroupRecordsAppended appended, long index)) {
             Set<Shard> refused = new HashSet<>();
@@ -460,7 +460,7 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
                         config.nodeId(), nodeEpoch, List.copyOf(renewing.keySet()))),
                 (result, error) -> execute(() -> {
                     askingForEpochs = false;
-                    follow(image());
+                    applyImage(image());
                     if (result instanceof CommandResult.Accepted) {
                         // For shards that were dropped meanwhile.
                         askForNewEpochs();

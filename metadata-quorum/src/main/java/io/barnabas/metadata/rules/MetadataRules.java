@@ -136,7 +136,7 @@ public final class MetadataRules {
             // The same process registers again because the first answer was lost.
             NodeInfo unfenced = known.get().withFenced(false);
             return new Outcome.Changed(
-                    placed(image.withNode(unfenced), index), new CommandReply.NodeEpoch(unfenced.epoch()));
+                    placeShards(image.withNode(unfenced), index), new CommandReply.NodeEpoch(unfenced.epoch()));
         }
         NodeInfo node = new NodeInfo(
                 register.nodeId(),
@@ -155,15 +155,15 @@ public final class MetadataRules {
         boolean hasNewDisks = known.isPresent() && !known.get().storage().equals(register.storage());
         MetadataImage next = hasNewDisks ? MembershipRules.renewLost(renewed, register, index) : renewed;
         next = DecommissionRules.registered(next.withNode(node), node);
-        return new Outcome.Changed(placed(next, index), new CommandReply.NodeEpoch(index));
+        return new Outcome.Changed(placeShards(next, index), new CommandReply.NodeEpoch(index));
     }
 
-    private static MetadataImage placed(MetadataImage image, long index) {
+    private static MetadataImage placeShards(MetadataImage image, long index) {
         return image.withCoordinators(CoordinatorPlacement.place(image.nodes().values(), image.coordinators(), index));
     }
 
     private static Outcome setFenced(MetadataImage image, int nodeId, long epoch, boolean fenced, long index) {
-        return ofKnown(image, nodeId, epoch, node -> done(placed(image.withNode(node.withFenced(fenced)), index)));
+        return ofKnown(image, nodeId, epoch, node -> done(placeShards(image.withNode(node.withFenced(fenced)), index)));
     }
 
     private static Outcome caughtUp(MetadataImage image, MetadataCommand.NodeCaughtUp caughtUp) {
@@ -201,7 +201,7 @@ public final class MetadataRules {
             }
         }
         MetadataImage without = NodeIdRules.retire(image, id).withoutNode(id);
-        return done(placed(DecommissionRules.unregistered(without, node.get()), index));
+        return done(placeShards(DecommissionRules.unregistered(without, node.get()), index));
     }
 
     private static Outcome prepareOffsetsTopic(MetadataImage image, MetadataCommand.PrepareOffsetsTopic prepare) {
@@ -235,7 +235,7 @@ public final class MetadataRules {
                     "topic '" + create.name() + "' collides with the existing topic '" + twin.get() + "'");
         }
         Replicas replicas = create.assignments().isEmpty()
-                ? placed(image, List.of(), create.partitions(), create.replicationFactor(), create.topicId())
+                ? placeReplicas(image, List.of(), create.partitions(), create.replicationFactor(), create.topicId())
                 : assigned(image, create.assignments());
         return switch (replicas) {
             case Replicas.Invalid invalid -> refuse(invalid.reason(), invalid.message());
@@ -261,7 +261,7 @@ public final class MetadataRules {
     }
 
     /** Places the partitions that a topic lacks to have {@code total} of them. */
-    private static Replicas placed(
+    private static Replicas placeReplicas(
             MetadataImage image, List<PartitionInfo> present, int total, int replicationFactor, UUID seed) {
         if (total < 1 || total > MAX_PARTITIONS) {
             return tooMany(total);
@@ -373,7 +373,7 @@ public final class MetadataRules {
                     "assign exactly the " + more + " new partitions, with " + replicationFactor + " replicas each");
         }
         Replicas replicas = create.assignments().isEmpty()
-                ? placed(image, topic.partitions(), create.total(), replicationFactor, topic.id())
+                ? placeReplicas(image, topic.partitions(), create.total(), replicationFactor, topic.id())
                 : assigned(image, create.assignments());
         return switch (replicas) {
             case Replicas.Invalid invalid -> refuse(invalid.reason(), invalid.message());

@@ -46,7 +46,7 @@ final class Transaction {
     }
 
     /** Changes the state of the transactional id. */
-    void become(State next) {
+    void transitionTo(State next) {
         isNextAsked &= state.phase().isEnding();
         state = next;
         if (next.phase() != TransactionPhase.ONGOING && !next.phase().isEnding()) {

@@ -104,7 +104,7 @@ public final class TransactionMachine {
             if (transaction.phase().isEnding()) {
                 out.end(transaction.ending());
             }
-            watch(transaction, out.nowMs());
+            updateDeadline(transaction, out.nowMs());
             footprint += footprint(transaction.id());
             contentBytes += transaction.contentBytes();
         }
@@ -125,7 +125,7 @@ public final class TransactionMachine {
     private void handle(TransactionRequest request, long ticket, TransactionStep.Builder out) {
         Transaction known = byId.get(request.transactionalId());
         if (request instanceof TransactionRequest.Begin begin) {
-            begin(begin, Optional.ofNullable(known), ticket, out);
+            initProducerId(begin, Optional.ofNullable(known), ticket, out);
         } else if (request instanceof TransactionRequest.Describe) {
             describe(request.transactionalId(), known, ticket, out);
         } else if (known == null) {
@@ -204,12 +204,12 @@ public final class TransactionMachine {
 
     private void await(TransactionRequest request, Transaction transaction, long ticket, TransactionStep.Builder out) {
         transaction.waiting().add(new Transaction.Waiting(request, ticket, out.nowMs()));
-        watch(transaction, out.nowMs());
+        updateDeadline(transaction, out.nowMs());
     }
 
     // Producers that begin or take over.
 
-    private void begin(
+    private void initProducerId(
             TransactionRequest.Begin begin, Optional<Transaction> known, long ticket, TransactionStep.Builder out) {
         if (begin.timeoutMs() <= 0 || begin.timeoutMs() > settings.maxTimeoutMs()) {
             out.fail(
@@ -226,11 +226,11 @@ public final class TransactionMachine {
                         empty(begin, new Producer(id.getAsLong(), (short) 0), Optional.empty(), out.nowMs()));
                 byId.put(created.id(), created);
                 footprint += footprint(created.id());
-                become(created, created.state(), out);
+                transitionTo(created, created.state(), out);
                 out.answer(ticket, new TransactionResponse.Identity(created.producer()));
             }
         } else {
-            takeOver(begin, known.get(), ticket, out);
+            reinitProducer(begin, known.get(), ticket, out);
         }
     }
 
@@ -253,7 +253,7 @@ public final class TransactionMachine {
         out.fail(ticket, GroupError.COORDINATOR_LOAD_IN_PROGRESS, "producer ids are being fetched; try again");
     }
 
-    private void takeOver(
+    private void reinitProducer(
             TransactionRequest.Begin begin, Transaction transaction, long ticket, TransactionStep.Builder out) {
         Producer present = transaction.producer();
         if (begin.known().isPresent() && !begin.known().get().equals(present)) {
@@ -265,7 +265,7 @@ public final class TransactionMachine {
             return;
         }
         if (transaction.phase() == TransactionPhase.ONGOING) {
-            abortFromOutside(transaction, out);
+            abortAndFence(transaction, out);
         }
         if (transaction.phase().isEnding()) {
             // The abort may have raised the epoch: a producer that has shown the one before goes on with the new one.
@@ -279,17 +279,17 @@ public final class TransactionMachine {
                     out);
             return;
         }
-        Optional<Producer> next = successor(transaction.producer());
+        Optional<Producer> next = bumpEpoch(transaction.producer());
         if (next.isEmpty()) {
             idsAreFetched(ticket, out);
         } else {
-            become(transaction, empty(begin, next.get(), begin.known(), out.nowMs()), out);
+            transitionTo(transaction, empty(begin, next.get(), begin.known(), out.nowMs()), out);
             out.answer(ticket, new TransactionResponse.Identity(next.get()));
         }
     }
 
-    /** Returns the id and epoch with which a producer goes on; empty while ids are being fetched. */
-    private Optional<Producer> successor(Producer producer) {
+    /** Returns the id and epoch that a producer uses next; empty while ids are being fetched. */
+    private Optional<Producer> bumpEpoch(Producer producer) {
         if (producer.hasNext() && isCurrent.test(producer.id())) {
             return Optional.of(producer.next());
         }
@@ -345,7 +345,7 @@ public final class TransactionMachine {
     private void open(Transaction transaction, TransactionStep.Builder out) {
         State state = transaction.state();
         if (state.phase() != TransactionPhase.ONGOING) {
-            become(
+            transitionTo(
                     transaction,
                     new State(
                             state.transactionalId(),
@@ -415,7 +415,7 @@ public final class TransactionMachine {
             out.answer(ticket, new TransactionResponse.Identity(sent));
             return;
         }
-        Optional<Producer> next = successor(sent);
+        Optional<Producer> next = bumpEpoch(sent);
         if (next.isEmpty()) {
             idsAreFetched(ticket, out);
             return;
@@ -425,7 +425,7 @@ public final class TransactionMachine {
     }
 
     /** Aborts a transaction whose producer has not asked for it, and fences the producer. */
-    private void abortFromOutside(Transaction transaction, TransactionStep.Builder out) {
+    private void abortAndFence(Transaction transaction, TransactionStep.Builder out) {
         Producer fenced = transaction.producer().next();
         decide(transaction, false, fenced, Optional.empty(), fenced, true, out);
     }
@@ -444,7 +444,7 @@ public final class TransactionMachine {
             out.write(new TransactionRecord.OffsetsDecided(transaction.id(), marker.id(), group, committed));
         }
         boolean isComplete = transaction.partitions().isEmpty();
-        become(
+        transitionTo(
                 transaction,
                 new State(
                         transaction.id(),
@@ -471,7 +471,7 @@ public final class TransactionMachine {
                 && transaction.phase().isEnding()
                 && transaction.state().marker().equals(Optional.of(marker))) {
             State state = transaction.state();
-            become(
+            transitionTo(
                     transaction,
                     new State(
                             state.transactionalId(),
@@ -492,12 +492,12 @@ public final class TransactionMachine {
         return out.build();
     }
 
-    private void become(Transaction transaction, State next, TransactionStep.Builder out) {
+    private void transitionTo(Transaction transaction, State next, TransactionStep.Builder out) {
         contentBytes -= transaction.contentBytes();
-        transaction.become(next);
+        transaction.transitionTo(next);
         contentBytes += transaction.contentBytes();
         out.write(next);
-        watch(transaction, out.nowMs());
+        updateDeadline(transaction, out.nowMs());
     }
 
     // Timeouts.
@@ -528,7 +528,7 @@ public final class TransactionMachine {
             } else if (!isTimeKnown && nowMs < certainMs) {
                 setDeadline(transaction, certainMs, true);
             } else if (isOngoing) {
-                abortFromOutside(transaction, out);
+                abortAndFence(transaction, out);
             } else {
                 byId.remove(transaction.id());
                 footprint -= footprint(transaction.id());
@@ -547,7 +547,7 @@ public final class TransactionMachine {
                     GroupError.CONCURRENT_TRANSACTIONS,
                     "partitions of the last transaction of '" + transaction.id() + "' have no leader to end it");
         }
-        watch(transaction, out.nowMs());
+        updateDeadline(transaction, out.nowMs());
     }
 
     /** The time at which {@link #tick} has something to do next, in the clock of its argument. */
@@ -558,7 +558,7 @@ public final class TransactionMachine {
     }
 
     /** Sets the time at which a transaction has to be checked again. */
-    private void watch(Transaction transaction, long nowMs) {
+    private void updateDeadline(Transaction transaction, long nowMs) {
         State state = transaction.state();
         long atMs = switch (state.phase()) {
             // The clock of an earlier coordinator may have been ahead.
