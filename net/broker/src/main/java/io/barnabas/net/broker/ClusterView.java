@@ -19,7 +19,7 @@ public final class ClusterView {
 
     public static final int NO_NODE = -1;
 
-    private final Broker broker;
+    private final BrokerView broker;
     private final MetadataImage image;
     /** Most partitions of a large topic have one of a few placements, and share the lists that follow from it. */
     private final Map<Placement, Replicas> known = new ConcurrentHashMap<>();
@@ -29,9 +29,9 @@ public final class ClusterView {
     private record Replicas(List<Integer> inSync, List<Integer> missed, List<Integer> offline) {}
 
     /** Creates a view of the present state. */
-    public ClusterView(Broker broker) {
+    public ClusterView(BrokerView broker) {
         this.broker = broker;
-        this.image = broker.quorum().image();
+        this.image = broker.image();
     }
 
     /** The metadata image that the view was made from. */
@@ -49,7 +49,7 @@ public final class ClusterView {
      * place, since all nodes accept commands.
      */
     public int controller() {
-        int leader = broker.quorum().status().leader();
+        int leader = broker.quorumLeaderId();
         return image.isLive(leader)
                 ? leader
                 : liveNodes().stream().mapToInt(NodeInfo::id).findFirst().orElse(NO_NODE);

@@ -33,9 +33,9 @@ public final class PartitionEnds {
         LEADERS_START
     }
 
-    private final Broker broker;
+    private final ReplicaAccess broker;
 
-    public PartitionEnds(Broker broker) {
+    public PartitionEnds(ReplicaAccess broker) {
         this.broker = broker;
     }
 
@@ -59,7 +59,7 @@ public final class PartitionEnds {
 
     private CompletableFuture<Map<TopicPartition, Long>> find(
             Collection<TopicPartition> partitions, Question question) {
-        MetadataImage image = broker.quorum().image();
+        MetadataImage image = broker.image();
         Map<TopicPartition, Long> ends = new HashMap<>();
         Map<Integer, Map<String, ListOffsetsTopic>> elsewhere = new TreeMap<>();
         partitions.stream()

@@ -20,14 +20,14 @@ import io.barnabas.net.broker.connection.PeerRequests;
 import io.barnabas.net.broker.connection.RequestLatencies;
 import io.barnabas.net.broker.events.EventLog;
 import io.barnabas.net.broker.offsets.OffsetsView;
+import io.barnabas.net.broker.security.access.AccessControl;
+import io.barnabas.net.broker.security.login.Mechanisms;
+import io.barnabas.net.broker.security.quota.ClientQuotas;
 import io.barnabas.net.broker.transaction.CoordinatorClient;
 import io.barnabas.net.broker.transaction.LedPartitions;
 import io.barnabas.net.broker.transaction.MarkerWriter;
 import io.barnabas.net.common.config.GroupConfigs;
 import io.barnabas.net.common.config.LostTopic;
-import io.barnabas.net.broker.security.access.AccessControl;
-import io.barnabas.net.broker.security.login.Mechanisms;
-import io.barnabas.net.broker.security.quota.ClientQuotas;
 import io.barnabas.net.feature.production.ProductionFeature;
 import io.barnabas.net.node.data.FileNeeds;
 import io.barnabas.net.node.settings.GroupSettingsReader;
@@ -199,9 +199,7 @@ final class ClientParts {
             EncryptedListeners encrypted)
             throws IOException, NodeStartException {
         ConnectionLimit limit = new ConnectionLimit(
-                "max.connections",
-                () -> context.configAt(broker.quorum().image()).maxConnections(),
-                files.forClients());
+                "max.connections", () -> context.configAt(broker.image()).maxConnections(), files.forClients());
         KafkaEventLoops loops = new KafkaEventLoops(links.eventLoops().stream()
                 .limit(SizedSettings.of(config).clientLanes())
                 .toList());

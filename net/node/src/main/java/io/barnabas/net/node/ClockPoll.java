@@ -65,7 +65,7 @@ final class ClockPoll {
     private void ask() {
         long sentMs = ClusterClock.elapsedMs();
         askedMs = sentMs;
-        MetadataImage image = broker.quorum().image();
+        MetadataImage image = broker.image();
         List<NodeInfo> others = image.nodes().values().stream()
                 .filter(node -> node.id() != broker.nodeId() && image.isLive(node.id()))
                 .toList();

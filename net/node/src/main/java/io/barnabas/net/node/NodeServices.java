@@ -82,8 +82,7 @@ public final class NodeServices {
             NodeChecks.TlsCheck tls,
             ClusterStorage storage,
             Path directory,
-            Monitoring monitoring) {
-    }
+            Monitoring monitoring) {}
 
     /**
      * The inputs of the metrics and of the production check.
@@ -163,7 +162,7 @@ public final class NodeServices {
     /** Copies take batches as they are. Other topics check them against their schedule's rules and their schemas. */
     private TopicIntake intake(SchemaRegistry schemas) {
         SchemaValidation validation =
-                new SchemaValidation(schemas, () -> broker.quorum().image().clusterId());
+                new SchemaValidation(schemas, () -> broker.image().clusterId());
         return new CopyIntake(
                 broker.quorum(),
                 (topic, _, _) -> new TopicIntake.Append(ScheduleIntake.validator(broker, validation, topic)));

@@ -49,7 +49,7 @@ final class Readiness {
             return;
         }
         checkedNs = now;
-        MetadataImage image = broker.quorum().image();
+        MetadataImage image = broker.image();
         List<String> awaited = rule.awaited(image, id -> progress(image, id), now);
         catchingUp = awaited.isEmpty()
                 ? Optional.empty()
@@ -81,7 +81,7 @@ final class Readiness {
         if (broker.isCutOff()) {
             return Optional.of("this node does not know a leader of the metadata quorum");
         }
-        Optional<NodeInfo> self = broker.quorum().image().node(broker.nodeId());
+        Optional<NodeInfo> self = broker.image().node(broker.nodeId());
         if (self.isEmpty() || self.get().fenced()) {
             return Optional.of("this node is not registered yet");
         }

@@ -56,8 +56,7 @@ final class SetAsideCleaner {
                         ? checksAll || !log.isReported(nowMs)
                         : checksAll && decide(log, Map.of(), nowMs).isEmpty())
                 .toList();
-        SetAsideSurvey asked =
-                new SetAsideSurvey(broker.peers(), broker.quorum().image(), TIMEOUT);
+        SetAsideSurvey asked = new SetAsideSurvey(broker.peers(), broker.image(), TIMEOUT);
         succeeds(asked.ask(undecided));
         Map<SetAsideLog, LeaderReport> reports = asked.received();
         // A leader that a recovery has deposed still answers, so the metadata must be newer than the answers.
@@ -77,11 +76,7 @@ final class SetAsideCleaner {
     }
 
     private Optional<Reason> decide(SetAsideLog log, Map<SetAsideLog, LeaderReport> reports, long nowMs) {
-        return ErasureRule.reasonToKeep(
-                log,
-                reports.getOrDefault(log, LeaderReport.NONE),
-                broker.quorum().image(),
-                nowMs);
+        return ErasureRule.reasonToKeep(log, reports.getOrDefault(log, LeaderReport.NONE), broker.image(), nowMs);
     }
 
     private void apply(SetAsideLog log, Optional<Reason> reasonToKeep) {

@@ -46,7 +46,7 @@ final class SmallestHeap {
 
     /** Completes when the nodes have answered or failed to. A node of an earlier release does not know the request. */
     CompletableFuture<Void> compare() {
-        Map<Integer, NodeInfo> nodes = broker.quorum().image().nodes();
+        Map<Integer, NodeInfo> nodes = broker.image().nodes();
         heaps.keySet().retainAll(nodes.keySet());
         apply();
         return CompletableFuture.allOf(nodes.values().stream()

@@ -6,10 +6,10 @@ import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.OffsetsTopic;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.broker.offsets.OffsetsView;
-import io.barnabas.net.common.kafkaclient.TopicIds;
 import io.barnabas.net.broker.security.access.Access;
+import io.barnabas.net.common.kafkaclient.TopicIds;
 import java.util.Optional;
 import java.util.UUID;
 import org.apache.kafka.common.Uuid;
@@ -18,9 +18,9 @@ import org.apache.kafka.common.protocol.Errors;
 /** Finds the local leader replica of a partition that a request names, or Kafka's error code when there is none here. */
 public final class Partitions {
 
-    private final Broker broker;
+    private final ReplicaAccess broker;
 
-    public Partitions(Broker broker) {
+    public Partitions(ReplicaAccess broker) {
         this.broker = broker;
     }
 
@@ -44,7 +44,7 @@ public final class Partitions {
 
     /** Returns the topic that a request names: by id in versions that have ids, by name in older ones. */
     public Optional<TopicInfo> topic(Uuid id, String name) {
-        MetadataImage image = broker.quorum().image();
+        MetadataImage image = broker.image();
         return Uuid.ZERO_UUID.equals(id) ? image.topic(name) : image.topic(TopicIds.toJava(id));
     }
 
@@ -95,7 +95,7 @@ public final class Partitions {
 
     /** Returns {@code __consumer_offsets}, if it exists and a request names it. */
     private Optional<OffsetsTopic> offsetsTopic(Uuid id, String name) {
-        return OffsetsTopic.of(broker.quorum().image())
+        return OffsetsTopic.of(broker.image())
                 .filter(topic -> Uuid.ZERO_UUID.equals(id)
                         ? OffsetsTopic.NAME.equals(name)
                         : topic.id().equals(TopicIds.toJava(id)));
@@ -110,7 +110,7 @@ public final class Partitions {
             return new Lookup.Not(Errors.UNKNOWN_LEADER_EPOCH, NOBODY);
         }
         // The errors name no leader, since clients follow such a hint only to a higher epoch.
-        if (OffsetsTopic.leader(broker.quorum().image(), partition) != broker.nodeId() || broker.isCutOff()) {
+        if (OffsetsTopic.leader(broker.image(), partition) != broker.nodeId() || broker.isCutOff()) {
             return new Lookup.Not(Errors.NOT_LEADER_OR_FOLLOWER, NOBODY);
         }
         if (!view.get().isReady()) {

@@ -12,9 +12,9 @@ import io.barnabas.metadata.rules.MetadataRules;
 import io.barnabas.metadata.rules.Outcome;
 import io.barnabas.metadata.rules.Refusal;
 import io.barnabas.metadata.rules.image.MetadataImage;
-import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.KafkaErrors;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.tasks.InternalErrors;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -44,7 +44,7 @@ public final class Proposals {
 
     /** Proposes a command, if the node's budget has room for what it adds; never completes exceptionally. */
     public CompletableFuture<Answer> propose(MetadataCommand command) {
-        Optional<Growth> growth = MetadataFootprint.growth(broker.quorum().image(), command);
+        Optional<Growth> growth = MetadataFootprint.growth(broker.image(), command);
         if (growth.isEmpty()) {
             return submit(command);
         }
@@ -64,7 +64,7 @@ public final class Proposals {
         return answer(
                 command,
                 broker.quorum()
-                        .propose(FencedPlacement.complete(broker.quorum().image(), command))
+                        .propose(FencedPlacement.complete(broker.image(), command))
                         .thenCompose(result -> result instanceof CommandResult.Refused refused
                                         && refused.reason() == Refusal.INVALID_REPLICATION_FACTOR
                                 ? again(command, result)
@@ -77,7 +77,7 @@ public final class Proposals {
      */
     private CompletableFuture<CommandResult> again(MetadataCommand command, CommandResult refused) {
         return broker.quorum().propose(MetadataCommand.NOTHING).thenCompose(caughtUp -> {
-            MetadataCommand complete = FencedPlacement.complete(broker.quorum().image(), command);
+            MetadataCommand complete = FencedPlacement.complete(broker.image(), command);
             return complete.equals(command)
                     ? CompletableFuture.completedFuture(refused)
                     : broker.quorum().propose(complete);
@@ -99,7 +99,7 @@ public final class Proposals {
 
     /** Returns an error when a request names another cluster than this one; a null id names none. */
     public static Optional<Answer.Failed> otherCluster(Broker broker, String clusterId) {
-        String own = broker.quorum().image().clusterId();
+        String own = broker.image().clusterId();
         return clusterId == null || clusterId.equals(own)
                 ? Optional.empty()
                 : Optional.of(new Answer.Failed(
@@ -109,7 +109,7 @@ public final class Proposals {
     /** Returns the result that the command would have on this node's image, without proposing it. */
     public Answer rehearse(MetadataCommand command) {
         Answer applied = apply(command);
-        return MetadataFootprint.growth(broker.quorum().image(), command)
+        return MetadataFootprint.growth(broker.image(), command)
                 .filter(_ -> applied instanceof Answer.Done)
                 .flatMap(growth -> broker.budget().refusal(growth))
                 .map(Proposals::overLimit)
@@ -117,7 +117,7 @@ public final class Proposals {
     }
 
     private Answer apply(MetadataCommand command) {
-        MetadataImage image = broker.quorum().image();
+        MetadataImage image = broker.image();
         return switch (MetadataRules.apply(image, FencedPlacement.complete(image, command), image.index() + 1)) {
             case Outcome.Changed changed -> new Answer.Done(changed.reply());
             case Outcome.Refused refused -> new Answer.Failed(KafkaErrors.of(refused.reason()), refused.message());

@@ -1,6 +1,7 @@
 package io.barnabas.net.broker.connection;
 
 import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.BrokerView;
 
 /**
  * Sends clients away from a node that is {@linkplain Broker#isCutOff cut off}. Clients prefer an existing connection for
@@ -11,7 +12,7 @@ public final class CutOffNode {
     private CutOffNode() {}
 
     /** Whether a client repeats such a request, because the first answer did not help. */
-    public static boolean isAskedAgain(Broker broker, RequestContext context) {
+    public static boolean isAskedAgain(BrokerView broker, RequestContext context) {
         return !context.first() && broker.isCutOff();
     }
 

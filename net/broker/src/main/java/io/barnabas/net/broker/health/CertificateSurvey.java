@@ -2,12 +2,12 @@ package io.barnabas.net.broker.health;
 
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.net.admin.AdminApis;
-import io.barnabas.net.admin.message.Nothing;
-import io.barnabas.net.broker.Broker;
 import io.barnabas.net.admin.health.rules.ClusterCertificates;
 import io.barnabas.net.admin.health.rules.Finding;
 import io.barnabas.net.admin.health.rules.NodeCertificates;
 import io.barnabas.net.admin.health.rules.Observation;
+import io.barnabas.net.admin.message.Nothing;
+import io.barnabas.net.broker.PeerAccess;
 import io.barnabas.net.common.text.Controls;
 import io.barnabas.net.tls.Certificates;
 import io.barnabas.net.tls.RenewedContext;
@@ -21,7 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /** Asks all nodes which certificates they have loaded. */
-public record CertificateSurvey(Broker broker, Certificates certificates) implements FindingSource {
+public record CertificateSurvey(PeerAccess broker, Certificates certificates) implements FindingSource {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
     /** A trust store may have hundreds of public CAs. */
@@ -48,7 +48,7 @@ public record CertificateSurvey(Broker broker, Certificates certificates) implem
 
     public CompletableFuture<ClusterCertificates> ofCluster() {
         Map<Integer, CompletableFuture<Optional<NodeCertificates>>> asked = new TreeMap<>();
-        broker.quorum().image().nodes().forEach((id, node) -> asked.put(id, ask(node)));
+        broker.image().nodes().forEach((id, node) -> asked.put(id, ask(node)));
         return CompletableFuture.allOf(asked.values().toArray(CompletableFuture[]::new))
                 .thenApply(_ -> new ClusterCertificates(
                         asked.values().stream()

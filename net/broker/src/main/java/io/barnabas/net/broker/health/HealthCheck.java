@@ -10,19 +10,19 @@ import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.PartitionMembers;
 import io.barnabas.metadata.rules.image.RecoveryState;
 import io.barnabas.net.admin.health.Survey;
-import io.barnabas.net.broker.Broker;
 import io.barnabas.net.admin.health.rules.ClusterLayout;
-import io.barnabas.net.broker.health.rules.DeletionHoldFindings;
 import io.barnabas.net.admin.health.rules.Finding;
 import io.barnabas.net.admin.health.rules.HealthRule;
 import io.barnabas.net.admin.health.rules.IdleTransaction;
-import io.barnabas.net.broker.health.rules.NetworkFindings;
 import io.barnabas.net.admin.health.rules.Observation;
+import io.barnabas.net.admin.health.rules.Verdict;
+import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.health.rules.DeletionHoldFindings;
+import io.barnabas.net.broker.health.rules.NetworkFindings;
 import io.barnabas.net.broker.health.rules.RecoveryFindings;
 import io.barnabas.net.broker.health.rules.TransactionFindings;
-import io.barnabas.net.admin.health.rules.Verdict;
-import io.barnabas.net.common.config.BalanceKeys;
 import io.barnabas.net.broker.security.access.Access;
+import io.barnabas.net.common.config.BalanceKeys;
 import io.barnabas.tasks.InternalErrors;
 import java.io.IOException;
 import java.time.Duration;
@@ -69,7 +69,7 @@ public final class HealthCheck {
         this.broker = broker;
         this.survey = new Survey(this::layout, this::ask);
         this.sources = sources;
-        this.transactions = new TransactionSurvey(() -> broker.quorum().image().coordinators(), this::ask);
+        this.transactions = new TransactionSurvey(() -> broker.image().coordinators(), this::ask);
     }
 
     /** Returns the verdict on what a user may see: all nodes and replicas with the right to describe the cluster, else their topics. */
@@ -79,7 +79,7 @@ public final class HealthCheck {
         return observe()
                 .thenApply(seen -> access.allowsCluster(Operation.DESCRIBE)
                         ? NetworkFindings.addTo(HealthRule.verdict(seen.cluster()), broker.network())
-                                .with(DeletionHoldFindings.of(broker.quorum().image()))
+                                .with(DeletionHoldFindings.of(broker.image()))
                                 .with(restricted(TransactionFindings.of(seen.hanging(), seen.ofFeatures()), topics))
                                 .with(restricted(seen.ofFeatures(), topics))
                                 .with(otherHistories())
@@ -94,7 +94,7 @@ public final class HealthCheck {
     }
 
     private List<Finding> otherHistories() {
-        RecoveryState state = RecoveryState.of(broker.quorum().image());
+        RecoveryState state = RecoveryState.of(broker.image());
         return RecoveryFindings.of(state.returned(), state.rivals(), broker.nowMs());
     }
 
@@ -135,7 +135,7 @@ public final class HealthCheck {
     }
 
     private CompletableFuture<ApiMessage> ask(int id, short version, ApiMessage request) {
-        MetadataImage image = broker.quorum().image();
+        MetadataImage image = broker.image();
         long partitions = image.topics().values().stream()
                 .mapToLong(topic -> topic.partitions().size())
                 .sum();
@@ -149,7 +149,7 @@ public final class HealthCheck {
     }
 
     private ClusterLayout layout() {
-        MetadataImage image = broker.quorum().image();
+        MetadataImage image = broker.image();
         Map<String, String> defaults = broker.nodeSettings().inForce();
         return new ClusterLayout(
                 new TreeSet<>(image.nodes().keySet()),
@@ -176,7 +176,7 @@ public final class HealthCheck {
 
     private boolean hasQuorum() {
         // A node that has fenced itself is cut off too, but may know a leader.
-        return (!broker.isCutOff() || broker.quorum().status().leader() >= 0)
+        return (!broker.isCutOff() || broker.quorumLeaderId() >= 0)
                 && !broker.quorum().isLeaderSilent();
     }
 

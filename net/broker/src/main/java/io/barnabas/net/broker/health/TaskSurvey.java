@@ -2,11 +2,11 @@ package io.barnabas.net.broker.health;
 
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.net.admin.AdminApis;
-import io.barnabas.net.admin.message.Nothing;
-import io.barnabas.net.broker.Broker;
 import io.barnabas.net.admin.health.rules.Finding;
 import io.barnabas.net.admin.health.rules.Observation;
 import io.barnabas.net.admin.health.rules.Severity;
+import io.barnabas.net.admin.message.Nothing;
+import io.barnabas.net.broker.PeerAccess;
 import io.barnabas.net.common.text.Controls;
 import io.barnabas.tasks.InternalErrors;
 import io.barnabas.tasks.TaskProblem;
@@ -17,13 +17,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Asks the live nodes which of their background tasks keep failing or hang, and for their internal errors. */
-public record TaskSurvey(Broker broker) implements FindingSource {
+public record TaskSurvey(PeerAccess broker) implements FindingSource {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     @Override
     public CompletableFuture<List<Finding>> find(CompletableFuture<Observation> observed) {
-        List<CompletableFuture<List<Finding>>> asked = broker.quorum().image().nodes().values().stream()
+        List<CompletableFuture<List<Finding>>> asked = broker.image().nodes().values().stream()
                 .filter(node -> !node.fenced())
                 .map(this::ask)
                 .toList();

@@ -1,6 +1,6 @@
 package io.barnabas.net.broker.http;
 
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.BrokerView;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
@@ -13,7 +13,7 @@ import java.util.List;
  * The cookies of the console. They have no path, so a browser takes the directory of the route that sets them, which is the console's
  * own under any proxy. Their names include the cluster, because browsers send cookies to all ports of a host.
  */
-record Cookies(Broker broker) {
+record Cookies(BrokerView broker) {
 
     static final String SESSION = "session";
 
@@ -22,7 +22,7 @@ record Cookies(Broker broker) {
 
     private String name(String purpose) {
         return "barnabas-" + purpose + "-"
-                + Integer.toHexString(broker.quorum().image().clusterId().hashCode());
+                + Integer.toHexString(broker.image().clusterId().hashCode());
     }
 
     /** Returns all values: another path of the host may have a cookie of the same name. */

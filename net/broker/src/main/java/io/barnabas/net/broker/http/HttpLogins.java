@@ -1,9 +1,7 @@
 package io.barnabas.net.broker.http;
 
-import io.barnabas.net.common.text.Causes;
-import io.barnabas.net.broker.Broker;
 import io.barnabas.net.admin.message.Session;
-import io.barnabas.net.common.config.SaslNames;
+import io.barnabas.net.broker.BrokerView;
 import io.barnabas.net.broker.security.login.HttpSignIn;
 import io.barnabas.net.broker.security.login.Identity;
 import io.barnabas.net.broker.security.login.Login;
@@ -12,6 +10,8 @@ import io.barnabas.net.broker.security.login.LoginFailedException;
 import io.barnabas.net.broker.security.login.Mechanisms;
 import io.barnabas.net.broker.security.login.Tokens;
 import io.barnabas.net.broker.security.login.Validity;
+import io.barnabas.net.common.config.SaslNames;
+import io.barnabas.net.common.text.Causes;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.net.InetSocketAddress;
@@ -55,7 +55,7 @@ public final class HttpLogins {
     /** @param password the {@link #passwordHash} of the user at the time of the check */
     private record Checked(Login login, String password, long atNs) {}
 
-    public HttpLogins(Broker broker, Mechanisms passwords, HttpSignIn settings, Sessions sessions) {
+    public HttpLogins(BrokerView broker, Mechanisms passwords, HttpSignIn settings, Sessions sessions) {
         this.passwords = passwords;
         this.settings = settings;
         this.sessions = sessions;

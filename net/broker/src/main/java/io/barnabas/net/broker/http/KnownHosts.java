@@ -1,6 +1,6 @@
 package io.barnabas.net.broker.http;
 
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.BrokerView;
 import java.util.Collection;
 import java.util.Locale;
 import java.util.Set;
@@ -19,10 +19,10 @@ final class KnownHosts {
     private static final String ADDRESS = "[\\d.]+|\\[[0-9a-fA-F:.%]+]";
     private static final String PRIVATE = "[^.]*|.*\\.(localhost|local|internal)";
 
-    private final Broker broker;
+    private final BrokerView broker;
     private final Set<String> allowed;
 
-    KnownHosts(Broker broker, Collection<String> allowed) {
+    KnownHosts(BrokerView broker, Collection<String> allowed) {
         this.broker = broker;
         this.allowed = allowed.stream().map(KnownHosts::plain).collect(Collectors.toSet());
     }
@@ -39,7 +39,7 @@ final class KnownHosts {
     }
 
     private boolean isOfCluster(String name) {
-        return broker.quorum().image().nodes().values().stream()
+        return broker.image().nodes().values().stream()
                 .flatMap(node -> node.listeners().stream())
                 .anyMatch(endpoint -> plain(endpoint.host()).equals(name));
     }

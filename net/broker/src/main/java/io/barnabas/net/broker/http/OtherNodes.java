@@ -2,7 +2,7 @@ package io.barnabas.net.broker.http;
 
 import com.google.protobuf.ByteString;
 import io.barnabas.metadata.rules.image.NodeInfo;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.PeerAccess;
 import io.barnabas.net.broker.security.login.Identity;
 import io.barnabas.net.proto.PageAnswer;
 import io.barnabas.net.proto.PageQuestion;
@@ -27,9 +27,9 @@ public final class OtherNodes {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final int MAX_DOCUMENT_BYTES = 4 << 20;
 
-    private final Broker broker;
+    private final PeerAccess broker;
 
-    OtherNodes(Broker broker) {
+    OtherNodes(PeerAccess broker) {
         this.broker = broker;
     }
 
@@ -43,8 +43,7 @@ public final class OtherNodes {
             throw new RefusedException(405, "only GET requests are forwarded to other nodes");
         }
         int id = (int) request.number(NODE, broker.nodeId(), Integer.MIN_VALUE, Integer.MAX_VALUE);
-        NodeInfo node =
-                broker.quorum().image().node(id).orElseThrow(() -> new RefusedException(404, "there is no node " + id));
+        NodeInfo node = broker.image().node(id).orElseThrow(() -> new RefusedException(404, "there is no node " + id));
         PageAnswer answer = Questions.await(broker.peers().ask(node, question(request), TIMEOUT));
         return new Reply.Whole(
                 answer.getStatus(), answer.getType(), answer.getBody().toByteArray());

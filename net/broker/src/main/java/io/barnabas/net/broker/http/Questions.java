@@ -1,11 +1,11 @@
 package io.barnabas.net.broker.http;
 
 import io.barnabas.metadata.rules.image.NodeInfo;
-import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.admin.AdminApi;
 import io.barnabas.net.admin.AdminException;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.PeerAccess;
 import io.barnabas.net.broker.Peers.ForwardedUser;
+import io.barnabas.net.common.text.Causes;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -19,9 +19,9 @@ public final class Questions {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    private final Broker broker;
+    private final PeerAccess broker;
 
-    public Questions(Broker broker) {
+    public Questions(PeerAccess broker) {
         this.broker = broker;
     }
 
@@ -39,8 +39,7 @@ public final class Questions {
     /** Sends an admin request to this node, which forwards it if its routing says so. Its own answer has no timeout. */
     public <Q, A> A ask(PageRequest httpRequest, AdminApi<Q, A> api, Q request)
             throws RefusedException, InterruptedException {
-        NodeInfo self = broker.quorum()
-                .image()
+        NodeInfo self = broker.image()
                 .node(broker.nodeId())
                 .orElseThrow(() -> new RefusedException(503, "this node is not registered yet"));
         return ask(httpRequest, self, api, request);
@@ -69,9 +68,8 @@ public final class Questions {
     /** Sends a request to the coordinator of a group. */
     public ApiMessage askCoordinator(PageRequest httpRequest, String group, short version, ApiMessage request)
             throws RefusedException, InterruptedException {
-        NodeInfo node = broker.quorum()
-                .image()
-                .node(broker.quorum().image().coordinator(group).nodeId())
+        NodeInfo node = broker.image()
+                .node(broker.image().coordinator(group).nodeId())
                 .orElseThrow(() -> new RefusedException(503, "group " + group + " currently has no coordinator"));
         return ask(httpRequest, node, version, request);
     }

@@ -1,12 +1,12 @@
 package io.barnabas.net.broker.http;
 
-import io.barnabas.net.common.text.Causes;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.PeerAccess;
 import io.barnabas.net.broker.health.HealthCheck;
 import io.barnabas.net.broker.metrics.NodeMetrics;
 import io.barnabas.net.broker.security.access.AccessControl;
 import io.barnabas.net.broker.security.login.Identity;
 import io.barnabas.net.broker.security.login.Login;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.proto.PageAnswer;
 import io.barnabas.net.proto.PageQuestion;
 import io.barnabas.net.tls.ListenerTls;
@@ -43,7 +43,12 @@ public final class Router implements Front {
      * @param logins empty when HTTP requests are not authenticated
      * @param allowedHosts {@code http.allowed.hosts}
      */
-    public Router(Broker broker, Map<String, Page> pages, URL openApi, Optional<HttpLogins> logins, List<String> allowedHosts) {
+    public Router(
+            PeerAccess broker,
+            Map<String, Page> pages,
+            URL openApi,
+            Optional<HttpLogins> logins,
+            List<String> allowedHosts) {
         this.parameters = new QueryParameters(openApi);
         this.hosts = new KnownHosts(broker, allowedHosts);
         this.others = new OtherNodes(broker);

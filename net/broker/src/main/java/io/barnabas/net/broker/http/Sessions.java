@@ -1,10 +1,10 @@
 package io.barnabas.net.broker.http;
 
 import io.barnabas.net.admin.AdminApis;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.admin.message.Session;
+import io.barnabas.net.broker.PeerAccess;
 import io.barnabas.net.broker.gossip.Gossip;
 import io.barnabas.net.broker.gossip.rules.SharedEntries;
-import io.barnabas.net.admin.message.Session;
 import io.barnabas.net.broker.security.login.DelegationTokens;
 import io.barnabas.net.broker.security.login.Identity;
 import io.barnabas.tasks.Task;
@@ -32,7 +32,7 @@ public final class Sessions {
     private final Gossip<Session> gossip;
     private final LongSupplier clockMs;
 
-    public Sessions(Broker broker) {
+    public Sessions(PeerAccess broker) {
         this.clockMs = () -> broker.clock().loginMs();
         this.gossip = new Gossip<>(
                 entries,

@@ -154,7 +154,7 @@ public final class GroupLagReader {
                         .toList();
             }
             // Read on this thread, since the coordinator serves no client while it reads.
-            MetadataImage image = broker.quorum().image();
+            MetadataImage image = broker.image();
             return broker.groups().committedOffsets(asked.group().group()).stream()
                     .filter(offset -> offset.isOfLivingTopic(image))
                     .map(offset -> position(offset.topic(), offset.partition(), offset.offset(), true))

@@ -2,7 +2,7 @@ package io.barnabas.net.broker.metrics;
 
 import io.barnabas.log.rules.BatchHeader;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.broker.recordio.PartitionReader;
 import io.barnabas.net.common.rules.MarkerLag;
 import java.io.IOException;
@@ -20,7 +20,7 @@ final class MarkerSearch {
     /** A longer search continues in the background, for the next call. */
     private static final Duration WAIT = Duration.ofSeconds(1);
 
-    private final Broker broker;
+    private final ReplicaAccess broker;
     private final Map<TopicPartition, Tail> tails = new ConcurrentHashMap<>();
     private Map<TopicPartition, Long> previousEnds = Map.of();
     private @Nullable Thread search;
@@ -32,7 +32,7 @@ final class MarkerSearch {
      */
     private record Tail(UUID topicId, long from, long end, Optional<BatchHeader> before) {}
 
-    MarkerSearch(Broker broker) {
+    MarkerSearch(ReplicaAccess broker) {
         this.broker = broker;
     }
 
@@ -44,8 +44,7 @@ final class MarkerSearch {
     Map<TopicPartition, Long> find(Map<TopicPartition, Long> lowest, Map<TopicPartition, Long> ends)
             throws InterruptedException {
         // A topic may have been created again with the same name.
-        tails.values()
-                .removeIf(tail -> broker.quorum().image().topic(tail.topicId()).isEmpty());
+        tails.values().removeIf(tail -> broker.image().topic(tail.topicId()).isEmpty());
         begin(lowest, ends).join(WAIT);
         Map<TopicPartition, Long> found = new HashMap<>();
         tails.forEach((partition, tail) -> {
@@ -66,8 +65,7 @@ final class MarkerSearch {
                     .start(() -> ends.forEach((partition, end) -> {
                         // A busy partition without transactions would cost a batch at each call.
                         if (end.equals(previous.get(partition)) || !endedWithPlainRecords(partition)) {
-                            broker.quorum()
-                                    .image()
+                            broker.image()
                                     .topic(partition.topic())
                                     .ifPresent(topic ->
                                             extend(topic, partition, lowest.getOrDefault(partition, end), end));

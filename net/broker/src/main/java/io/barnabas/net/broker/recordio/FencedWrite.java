@@ -3,8 +3,8 @@ package io.barnabas.net.broker.recordio;
 import io.barnabas.log.rules.BatchHeader;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.Peers.ForwardedUser;
+import io.barnabas.net.broker.ReplicaAccess;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -21,7 +21,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 
 /** The write of one batch under a producer id of its own, so that any node can decide its outcome later. */
-public record FencedWrite(Broker broker, TopicInfo topic, int partition, long producerId) {
+public record FencedWrite(ReplicaAccess broker, TopicInfo topic, int partition, long producerId) {
 
     private static final int CRC_AT = 17;
     private static final int PRODUCER_AT = 43;
@@ -86,8 +86,7 @@ public record FencedWrite(Broker broker, TopicInfo topic, int partition, long pr
 
     /** Writes a marker with the producer's next epoch, after which the partition refuses the batch. */
     private void fence() throws IOException {
-        NodeInfo leader = broker.quorum()
-                .image()
+        NodeInfo leader = broker.image()
                 .node(broker.leaderOf(topic.id(), partition).leader())
                 .orElseThrow(() -> new IOException(topic.name() + "-" + partition + " currently has no leader"));
         WritableTxnMarker marker = new WritableTxnMarker()

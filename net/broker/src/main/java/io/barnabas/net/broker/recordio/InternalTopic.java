@@ -3,7 +3,7 @@ package io.barnabas.net.broker.recordio;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.PeerAccess;
 import io.barnabas.net.common.config.DefaultReplicationFactor;
 import io.barnabas.net.common.config.TopicConfigs;
 import java.io.IOException;
@@ -40,24 +40,24 @@ public record InternalTopic(String name, int partitions, int replicas, Map<Strin
     }
 
     /** Returns the topic if it exists, whatever its settings. */
-    public Optional<TopicInfo> find(Broker broker) {
-        return broker.quorum().image().topic(name);
+    public Optional<TopicInfo> find(PeerAccess broker) {
+        return broker.image().topic(name);
     }
 
     /** Returns the topic for writing, and creates it first if it is missing. Fails with an IOException. */
-    public CompletableFuture<TopicInfo> require(Broker broker) {
+    public CompletableFuture<TopicInfo> require(PeerAccess broker) {
         return require(broker, Map.of());
     }
 
     /** @param initial further settings of a new topic, which an operator may change */
-    public CompletableFuture<TopicInfo> require(Broker broker, Map<String, String> initial) {
+    public CompletableFuture<TopicInfo> require(PeerAccess broker, Map<String, String> initial) {
         return find(broker)
                 .map(CompletableFuture::completedFuture)
                 .orElseGet(() -> create(broker, initial))
                 .thenApply(topic -> requireFit(broker, topic));
     }
 
-    private TopicInfo requireFit(Broker broker, TopicInfo topic) {
+    private TopicInfo requireFit(PeerAccess broker, TopicInfo topic) {
         configs.forEach((key, value) -> {
             String inForce = Objects.requireNonNull(TopicConfigs.all().get(key))
                     .text(topic.configs(), broker.nodeSettings().inForce());
@@ -69,8 +69,8 @@ public record InternalTopic(String name, int partitions, int replicas, Map<Strin
         return topic;
     }
 
-    private CompletableFuture<TopicInfo> create(Broker broker, Map<String, String> initial) {
-        MetadataImage image = broker.quorum().image();
+    private CompletableFuture<TopicInfo> create(PeerAccess broker, Map<String, String> initial) {
+        MetadataImage image = broker.image();
         Optional<NodeInfo> self = image.node(broker.nodeId());
         if (self.isEmpty()) {
             return CompletableFuture.failedFuture(new IOException("node " + broker.nodeId() + " is not registered"));

@@ -2,12 +2,12 @@ package io.barnabas.net.broker.recordio;
 
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.admin.report.RemoteCondition;
 import io.barnabas.net.admin.report.ReplicaCondition;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.PeerAccess;
 import io.barnabas.net.broker.objectstore.StorageLayout;
 import io.barnabas.net.common.config.TopicConfigs;
+import io.barnabas.net.common.text.Causes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -28,7 +28,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Reads a partition from its leader, as a consumer would. */
-record LeaderReader(Broker broker, TopicInfo topic, int partition, Duration timeout, IsolationLevel isolation)
+record LeaderReader(PeerAccess broker, TopicInfo topic, int partition, Duration timeout, IsolationLevel isolation)
         implements PartitionReader {
 
     /** The last version of Fetch in which topics have names. */
@@ -41,7 +41,7 @@ record LeaderReader(Broker broker, TopicInfo topic, int partition, Duration time
     private static final int CLIENT = -1;
     private static final int DOWNLOAD_WAIT_MS = 250;
 
-    LeaderReader(Broker broker, TopicInfo topic, int partition, Duration timeout) {
+    LeaderReader(PeerAccess broker, TopicInfo topic, int partition, Duration timeout) {
         this(broker, topic, partition, timeout, IsolationLevel.READ_COMMITTED);
     }
 
@@ -110,7 +110,7 @@ record LeaderReader(Broker broker, TopicInfo topic, int partition, Duration time
     }
 
     private boolean isTiered() {
-        return StorageLayout.dependsOnStore(broker.quorum().image(), topic);
+        return StorageLayout.dependsOnStore(broker.image(), topic);
     }
 
     /** Asks the leader for the condition of a tiered partition; empty for other partitions. */
@@ -160,8 +160,7 @@ record LeaderReader(Broker broker, TopicInfo topic, int partition, Duration time
 
     private ApiMessage ask(short version, ApiMessage request) throws IOException {
         int leader = broker.leaderOf(topic.id(), partition).leader();
-        NodeInfo node = broker.quorum()
-                .image()
+        NodeInfo node = broker.image()
                 .node(leader)
                 .orElseThrow(() -> new IOException(topic.name() + "-" + partition + " currently has no leader"));
         try {

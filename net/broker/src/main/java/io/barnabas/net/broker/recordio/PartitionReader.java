@@ -4,7 +4,7 @@ import io.barnabas.log.AbortedTransaction;
 import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.rules.BatchHeader;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.broker.objectstore.StorageLayout;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -19,22 +19,22 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 public sealed interface PartitionReader extends RecordReader.Source permits ReplicaReader, LeaderReader {
 
     /** Returns a reader of the replica on this node if it is current, or else of the leader's. */
-    static PartitionReader of(Broker broker, TopicInfo topic, int partition) {
+    static PartitionReader of(ReplicaAccess broker, TopicInfo topic, int partition) {
         return broker.replica(topic.id(), partition)
                 // Only the leader knows the remote part of a log, and a fetch waits for its download.
-                .filter(replica -> !StorageLayout.dependsOnStore(broker.quorum().image(), topic))
+                .filter(replica -> !StorageLayout.dependsOnStore(broker.image(), topic))
                 .filter(PartitionReplica::knowsHighWatermark)
                 .<PartitionReader>map(PartitionReader::of)
                 .orElseGet(() -> atLeader(broker, topic, partition));
     }
 
     /** Returns a reader of the leader's replica, which has all committed records. */
-    static PartitionReader atLeader(Broker broker, TopicInfo topic, int partition) {
+    static PartitionReader atLeader(ReplicaAccess broker, TopicInfo topic, int partition) {
         return atLeader(broker, topic, partition, IsolationLevel.READ_COMMITTED);
     }
 
     /** Returns a reader of the leader's replica, which reads past open transactions if the isolation level does. */
-    static PartitionReader atLeader(Broker broker, TopicInfo topic, int partition, IsolationLevel isolation) {
+    static PartitionReader atLeader(ReplicaAccess broker, TopicInfo topic, int partition, IsolationLevel isolation) {
         return new LeaderReader(broker, topic, partition, Duration.ofSeconds(10), isolation);
     }
 
@@ -54,7 +54,7 @@ public sealed interface PartitionReader extends RecordReader.Source permits Repl
     }
 
     /** Returns the header of the leader's batch at or after an offset, also in an open transaction; empty if none can be read. */
-    static Optional<BatchHeader> headerAt(Broker broker, TopicInfo topic, int partition, long offset)
+    static Optional<BatchHeader> headerAt(ReplicaAccess broker, TopicInfo topic, int partition, long offset)
             throws IOException {
         try (MemoryLease lease = new MemoryLease(broker.recordMemory().fetching())) {
             ByteBuffer bytes = atLeader(broker, topic, partition, IsolationLevel.READ_UNCOMMITTED)

@@ -2,10 +2,10 @@ package io.barnabas.net.broker.recordio;
 
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.common.text.Causes;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.PeerAccess;
 import io.barnabas.net.broker.Peers.ForwardedUser;
 import io.barnabas.net.common.config.TopicConfigs;
+import io.barnabas.net.common.text.Causes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -29,9 +29,9 @@ public final class RecordWriter {
     private static final short BY_NAME = 12;
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    private final Broker broker;
+    private final PeerAccess broker;
 
-    public RecordWriter(Broker broker) {
+    public RecordWriter(PeerAccess broker) {
         this.broker = broker;
     }
 
@@ -58,9 +58,8 @@ public final class RecordWriter {
      */
     public CompletableFuture<Long> write(
             Optional<ForwardedUser> user, TopicInfo topic, int partition, MemoryRecords batch) {
-        Optional<NodeInfo> leader = broker.quorum()
-                .image()
-                .node(broker.leaderOf(topic.id(), partition).leader());
+        Optional<NodeInfo> leader =
+                broker.image().node(broker.leaderOf(topic.id(), partition).leader());
         if (leader.isEmpty()) {
             return CompletableFuture.failedFuture(
                     new LeaderNotAvailableException(topic.name() + "-" + partition + " currently has no leader"));

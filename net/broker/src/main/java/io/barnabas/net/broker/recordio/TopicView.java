@@ -7,15 +7,16 @@ import io.barnabas.log.ProducerContext;
 import io.barnabas.log.rules.Pieces;
 import io.barnabas.log.rules.RecordStream;
 import io.barnabas.log.rules.codec.UnreadableRecordsException;
+import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.ReplicaName;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.metadata.rules.image.Truncation;
-import io.barnabas.net.common.text.Causes;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.common.config.TopicConfigs;
+import io.barnabas.net.common.text.Causes;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -57,7 +58,8 @@ public final class TopicView<S> {
 
     private static final UUID NO_TOPIC = new UUID(0, 0);
 
-    private final Broker broker;
+    private final ReplicaAccess broker;
+    private final MetadataQuorum quorum;
     private final InternalTopic topic;
     private final S empty;
     private final Reducer<S> reducer;
@@ -97,8 +99,9 @@ public final class TopicView<S> {
      */
     public record Snapshot<S>(S state, UUID topicId, long offset) {}
 
-    public TopicView(Broker broker, InternalTopic topic, S empty, Reducer<S> reducer) {
+    public TopicView(ReplicaAccess broker, MetadataQuorum quorum, InternalTopic topic, S empty, Reducer<S> reducer) {
         this.broker = broker;
+        this.quorum = quorum;
         this.topic = topic;
         this.empty = empty;
         this.reducer = reducer;
@@ -160,8 +163,7 @@ public final class TopicView<S> {
                 info.partitions().getFirst().recovery();
         // So may a reverse, whose truncation the replicas carry out some time after the metadata have it.
         List<Truncation> truncated = info.partitions().getFirst().truncations();
-        boolean isReversing = broker.quorum()
-                .image()
+        boolean isReversing = broker.image()
                 .links()
                 .owner(info.id())
                 .filter(link -> link.state() == Link.State.REVERSING)
@@ -205,7 +207,7 @@ public final class TopicView<S> {
             if (broker.isCutOff()) {
                 return false;
             }
-            broker.quorum().propose(MetadataCommand.NOTHING).get(READ_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+            quorum.propose(MetadataCommand.NOTHING).get(READ_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
             return true;
         } catch (ExecutionException | TimeoutException e) {
             LOG.debug("the metadata of {} may be out of date", topic.name(), e);

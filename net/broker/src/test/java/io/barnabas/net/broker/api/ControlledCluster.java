@@ -6,10 +6,8 @@ import io.barnabas.log.PartitionReplica.Leadership;
 import io.barnabas.metadata.StateBudget;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.image.Endpoint;
-import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.BrokerSettings;
 import io.barnabas.net.broker.Peers;
 import io.barnabas.net.broker.RecordMemory;
@@ -19,6 +17,7 @@ import io.barnabas.net.broker.connection.testing.FakeGroups;
 import io.barnabas.net.broker.connection.testing.FakeHost;
 import io.barnabas.net.broker.connection.testing.FakeQuorum;
 import io.barnabas.net.broker.connection.testing.NoPeers;
+import io.barnabas.net.broker.connection.testing.StandaloneBroker;
 import io.barnabas.net.common.config.NodeKeys;
 import java.nio.file.Path;
 import java.util.List;
@@ -30,7 +29,7 @@ import java.util.UUID;
  * A cluster seen from its node 1, which runs no replicas: partitions are led when the test says so, and nodes are
  * fenced by it. Every node has an INTERNAL and an EXTERNAL listener.
  */
-public final class ControlledCluster implements Broker {
+public final class ControlledCluster extends StandaloneBroker {
 
     public static final String CLUSTER_ID = "controlled-cluster";
 
@@ -135,10 +134,6 @@ public final class ControlledCluster implements Broker {
     public void unfence(int node) {
         quorum.apply(new MetadataCommand.UnfenceNode(
                 node, image().node(node).orElseThrow().epoch()));
-    }
-
-    public MetadataImage image() {
-        return quorum.image();
     }
 
     public TopicInfo topic(String name) {

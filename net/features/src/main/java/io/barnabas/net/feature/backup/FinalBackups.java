@@ -4,10 +4,10 @@ import io.barnabas.log.store.ObjectStore;
 import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.objectstore.ClusterStorage;
 import io.barnabas.net.broker.objectstore.StorageLayout;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.tasks.InternalErrors;
 import java.io.IOException;
 import java.time.Duration;
@@ -59,7 +59,7 @@ final class FinalBackups implements AutoCloseable {
     /** Completes when the topic may be deleted, also if the backup has failed. */
     public synchronized CompletableFuture<Void> beforeDeleting(TopicInfo topic) {
         if (captures.isShutdown()
-                || StorageLayout.directoryOf(broker.quorum().image(), topic).isEmpty()) {
+                || StorageLayout.directoryOf(broker.image(), topic).isEmpty()) {
             return CompletableFuture.completedFuture(null);
         }
         if (waiting.topics().isEmpty()) {

@@ -2,11 +2,11 @@ package io.barnabas.net.feature.balance;
 
 import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.AdminException;
+import io.barnabas.net.admin.message.balance.BalanceRequest;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.admin.AdminDispatcher;
 import io.barnabas.net.broker.extension.Extensions;
 import io.barnabas.net.broker.extension.Feature;
-import io.barnabas.net.admin.message.balance.BalanceRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -35,7 +35,7 @@ public final class BalanceFeature implements Feature {
                 ? BalanceMetrics.ofLeader(
                         SettingsInForce.of(broker).mode(),
                         balancer.lastReport(),
-                        broker.quorum().image().balance().history())
+                        broker.image().balance().history())
                 : BalanceMetrics.zeros());
     }
 

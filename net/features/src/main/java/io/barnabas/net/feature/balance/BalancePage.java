@@ -4,14 +4,14 @@ import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.admin.BalanceEnvelope;
 import io.barnabas.net.admin.field.ReportJson;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.admin.message.balance.BalanceRequest;
+import io.barnabas.net.admin.message.balance.BalanceRequest.Action;
+import io.barnabas.net.broker.PeerAccess;
 import io.barnabas.net.broker.http.Page;
 import io.barnabas.net.broker.http.PageRequest;
 import io.barnabas.net.broker.http.Questions;
 import io.barnabas.net.broker.http.RefusedException;
 import io.barnabas.net.broker.http.Reply;
-import io.barnabas.net.admin.message.balance.BalanceRequest;
-import io.barnabas.net.admin.message.balance.BalanceRequest.Action;
 import io.netty.handler.codec.http.HttpMethod;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -23,7 +23,7 @@ public final class BalancePage implements Page {
 
     private final Questions questions;
 
-    public BalancePage(Broker broker) {
+    public BalancePage(PeerAccess broker) {
         this.questions = new Questions(broker);
     }
 

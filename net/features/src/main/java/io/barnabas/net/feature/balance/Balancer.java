@@ -7,14 +7,14 @@ import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeOverrides;
 import io.barnabas.metadata.rules.image.RecoveryState;
-import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.admin.AdminException;
-import io.barnabas.net.broker.Broker;
-import io.barnabas.net.feature.balance.rules.BalanceInput;
 import io.barnabas.net.admin.message.balance.BalanceReport;
 import io.barnabas.net.admin.message.balance.BalanceRequest;
 import io.barnabas.net.admin.message.balance.BalanceSettings;
 import io.barnabas.net.admin.message.balance.NodeLoad;
+import io.barnabas.net.broker.Broker;
+import io.barnabas.net.common.text.Causes;
+import io.barnabas.net.feature.balance.rules.BalanceInput;
 import io.barnabas.net.feature.balance.rules.NodeWatch;
 import io.barnabas.net.feature.balance.rules.Orders.RefusedOrderException;
 import io.barnabas.tasks.Task;
@@ -96,7 +96,7 @@ public final class Balancer implements AutoCloseable {
     }
 
     private BalanceInput input(Map<Integer, NodeLoad> loads) {
-        MetadataImage image = broker.quorum().image();
+        MetadataImage image = broker.image();
         nodeWatch.look(image, quorumClockMs);
         return new BalanceInput(
                 image,
@@ -147,7 +147,7 @@ public final class Balancer implements AutoCloseable {
 
     /** Until a recovery of the quorum has finished, the metadata may be older than the replicas on the disks. */
     private boolean isRecovering() {
-        return RecoveryState.of(broker.quorum().image()).isUnfinished();
+        return RecoveryState.of(broker.image()).isUnfinished();
     }
 
     /** Applies all that earlier leaders have decided, so that no decision is made on an old image. */
@@ -186,7 +186,7 @@ public final class Balancer implements AutoCloseable {
         long begun = clockMs();
         try {
             BalanceReport made = rounds.run();
-            stateAfterRound = broker.quorum().image().balance();
+            stateAfterRound = broker.image().balance();
             report = made;
             return made;
         } finally {

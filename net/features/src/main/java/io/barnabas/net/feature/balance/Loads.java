@@ -10,9 +10,9 @@ import io.barnabas.metadata.rules.image.Move;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.message.Nothing;
+import io.barnabas.net.admin.message.balance.NodeLoad;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.common.config.NodeKeys;
-import io.barnabas.net.admin.message.balance.NodeLoad;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -84,7 +84,7 @@ public final class Loads {
             }
         }
         List<NodeLoad.Replica> replicas = new ArrayList<>();
-        Map<UUID, Move> moves = broker.quorum().image().balance().moves();
+        Map<UUID, Move> moves = broker.image().balance().moves();
         for (PartitionReplica replica : host.replicas()) {
             ReplicaStatus status = replica.status();
             Move move = moves.get(replica.partitionId());

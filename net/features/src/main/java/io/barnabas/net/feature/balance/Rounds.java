@@ -8,19 +8,19 @@ import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.Move;
 import io.barnabas.metadata.rules.image.PartitionIds;
-import io.barnabas.net.common.text.Causes;
+import io.barnabas.net.admin.message.balance.BalanceReport;
+import io.barnabas.net.admin.message.balance.BalanceReport.Obstacle.Kind;
+import io.barnabas.net.admin.message.balance.BalanceRequest;
+import io.barnabas.net.admin.message.balance.NodeLoad;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.common.config.TopicConfigs;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.common.text.Words;
 import io.barnabas.net.feature.balance.rules.BalanceInput;
-import io.barnabas.net.admin.message.balance.BalanceReport.Obstacle.Kind;
-import io.barnabas.net.admin.message.balance.BalanceReport;
-import io.barnabas.net.admin.message.balance.BalanceRequest;
 import io.barnabas.net.feature.balance.rules.Conclusions;
 import io.barnabas.net.feature.balance.rules.IncomingDisks;
 import io.barnabas.net.feature.balance.rules.MoveBudget;
 import io.barnabas.net.feature.balance.rules.MoveWatch;
-import io.barnabas.net.admin.message.balance.NodeLoad;
 import io.barnabas.net.feature.balance.rules.Orders;
 import io.barnabas.net.feature.balance.rules.Orders.RefusedOrderException;
 import io.barnabas.net.feature.balance.rules.Plan;
@@ -81,7 +81,7 @@ final class Rounds {
     }
 
     private BalanceInput survey() {
-        return inputs.apply(Loads.collect(broker, broker.quorum().image()));
+        return inputs.apply(Loads.collect(broker, broker.image()));
     }
 
     /** Notes the moves that have ended, begins those that the budget allows, and returns the state after that. */
@@ -141,7 +141,7 @@ final class Rounds {
         }
         propose(new MetadataCommand.StartMoves(
                 steps.stream().map(Plan.Step::planned).toList()));
-        MetadataImage image = broker.quorum().image();
+        MetadataImage image = broker.image();
         for (Move move : moves) {
             if (move.disk().isPresent() && move.equals(image.balance().moves().get(move.partitionId()))) {
                 place(image, List.of(move), move.disk().get());

@@ -1,11 +1,11 @@
 package io.barnabas.net.feature.balance;
 
 import io.barnabas.metadata.rules.image.FeatureLevels;
-import io.barnabas.net.broker.Broker;
-import io.barnabas.net.common.config.BalanceKeys;
-import io.barnabas.net.common.config.NodeKeys;
 import io.barnabas.net.admin.message.balance.BalanceSettings;
 import io.barnabas.net.admin.message.balance.BalanceSettings.Mode;
+import io.barnabas.net.broker.BrokerView;
+import io.barnabas.net.common.config.BalanceKeys;
+import io.barnabas.net.common.config.NodeKeys;
 import java.util.Locale;
 import java.util.Map;
 
@@ -15,11 +15,11 @@ public final class SettingsInForce {
     private SettingsInForce() {}
 
     /** Returns the settings of this node. The mode is {@code off} until the cluster's feature level has the balancer. */
-    public static BalanceSettings of(Broker broker) {
+    public static BalanceSettings of(BrokerView broker) {
         Map<String, String> node = broker.nodeSettings().inForce();
         Mode mode = BalanceKeys.MODE
                 .find(node)
-                .filter(_ -> broker.quorum().image().has(FeatureLevels.Feature.BALANCING))
+                .filter(_ -> broker.image().has(FeatureLevels.Feature.BALANCING))
                 .map(name -> Mode.valueOf(name.toUpperCase(Locale.ROOT)))
                 .orElse(Mode.OFF);
         return new BalanceSettings(

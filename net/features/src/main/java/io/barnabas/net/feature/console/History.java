@@ -92,7 +92,7 @@ public final class History implements Page {
     /** Blocks until the lags are read, so that a pass never overlaps the previous one. */
     public void remember() {
         rememberTraffic();
-        broker.traffic().forgetDeleted(broker.quorum().image());
+        broker.traffic().forgetDeleted(broker.image());
         try {
             remember(groups.read());
         } catch (InterruptedException e) {

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.image.NodeInfo;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.PeerAccess;
 import io.barnabas.net.broker.connection.MessageJson;
 import io.barnabas.net.broker.http.Page;
 import io.barnabas.net.broker.http.PageRequest;
@@ -50,10 +50,10 @@ public final class KafkaPage implements Page {
     /** One list of groups is built at a time for each node. It can take tens of megabytes, and much processor time. */
     private final Map<Integer, Semaphore> listTurns = new ConcurrentHashMap<>();
 
-    private final Broker broker;
+    private final PeerAccess broker;
     private final AccessControl control;
 
-    public KafkaPage(Broker broker, AccessControl control) {
+    public KafkaPage(PeerAccess broker, AccessControl control) {
         this.broker = broker;
         this.control = control;
     }
@@ -121,7 +121,7 @@ public final class KafkaPage implements Page {
 
     private NodeInfo node(PageRequest httpRequest) throws RefusedException {
         int id = (int) httpRequest.number("node", broker.nodeId(), Integer.MIN_VALUE, Integer.MAX_VALUE);
-        return broker.quorum().image().node(id).orElseThrow(() -> new RefusedException(404, "there is no node " + id));
+        return broker.image().node(id).orElseThrow(() -> new RefusedException(404, "there is no node " + id));
     }
 
     /** Reads a request; fields that the body leaves out have their defaults. */
@@ -157,8 +157,7 @@ public final class KafkaPage implements Page {
                 quotas.entries().stream()
                         .filter(entry -> entry.ops().stream().anyMatch(change -> !change.remove()))
                         .flatMap(entry -> entry.entity().stream())
-                        .flatMap(part ->
-                                QuotaKey.validationErrorAsNew(part.entityType(), part.entityName()).stream());
+                        .flatMap(part -> QuotaKey.validationErrorAsNew(part.entityType(), part.entityName()).stream());
             default -> Stream.empty();
         };
     }

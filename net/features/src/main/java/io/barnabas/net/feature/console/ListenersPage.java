@@ -3,15 +3,15 @@ package io.barnabas.net.feature.console;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.barnabas.metadata.rules.image.Endpoint;
 import io.barnabas.metadata.rules.image.NodeInfo;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.BrokerView;
 import io.barnabas.net.broker.http.Page;
 import io.barnabas.net.broker.http.PageRequest;
 import io.barnabas.net.broker.http.RefusedException;
 import io.barnabas.net.broker.http.Reply;
+import io.barnabas.net.broker.security.login.Mechanisms;
 import io.barnabas.net.common.config.ListenerProtocols;
 import io.barnabas.net.common.config.SaslNames;
 import io.barnabas.net.common.config.SecurityKeys;
-import io.barnabas.net.broker.security.login.Mechanisms;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
@@ -30,7 +30,7 @@ public final class ListenersPage implements Page {
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    private final Broker broker;
+    private final BrokerView broker;
     private final Optional<Mechanisms> logins;
 
     /** @param user null when nobody logs in */
@@ -41,15 +41,14 @@ public final class ListenersPage implements Page {
 
     record Address(int node, String host, int port) {}
 
-    public ListenersPage(Broker broker, Optional<Mechanisms> logins) {
+    public ListenersPage(BrokerView broker, Optional<Mechanisms> logins) {
         this.broker = broker;
         this.logins = logins;
     }
 
     @Override
     public Reply answer(PageRequest request) throws RefusedException, IOException {
-        NodeInfo self = broker.quorum()
-                .image()
+        NodeInfo self = broker.image()
                 .node(broker.nodeId())
                 .orElseThrow(() -> new RefusedException(503, "this node has not joined the cluster yet"));
         String user = request.user().name();
@@ -80,7 +79,7 @@ public final class ListenersPage implements Page {
 
     /** Returns a listener's addresses on all nodes, those of live nodes first. */
     private List<Address> addresses(String listener) {
-        return broker.quorum().image().nodes().values().stream()
+        return broker.image().nodes().values().stream()
                 .sorted(Comparator.comparing(NodeInfo::fenced).thenComparingInt(NodeInfo::id))
                 .flatMap(node -> node.listeners().stream()
                         .filter(endpoint -> endpoint.listener().equals(listener))

@@ -76,7 +76,7 @@ public final class NodePage implements Page {
             throw new RefusedException(403, request.principal() + " may not describe the cluster");
         }
         int id = (int) request.number("id", broker.nodeId(), 0, Integer.MAX_VALUE);
-        MetadataImage image = broker.quorum().image();
+        MetadataImage image = broker.image();
         NodeInfo node = image.node(id).orElseThrow(() -> new RefusedException(404, "there is no node " + id));
         String text = request.query("topic").orElse("");
         NodeReplicas replicas = NodeReplicas.of(

@@ -3,8 +3,7 @@ package io.barnabas.net.feature.console;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.common.text.Causes;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.broker.http.Page;
 import io.barnabas.net.broker.http.PageRequest;
 import io.barnabas.net.broker.http.Questions;
@@ -14,11 +13,12 @@ import io.barnabas.net.broker.http.UserQuotas;
 import io.barnabas.net.broker.recordio.PartitionReader;
 import io.barnabas.net.broker.recordio.PartitionReader.Bounds;
 import io.barnabas.net.broker.recordio.RecordWriter;
+import io.barnabas.net.broker.security.access.Access;
+import io.barnabas.net.broker.security.access.AccessControl;
 import io.barnabas.net.common.record.RecordJson;
 import io.barnabas.net.common.record.RecordSearch;
 import io.barnabas.net.common.record.rules.JsonFilter;
-import io.barnabas.net.broker.security.access.Access;
-import io.barnabas.net.broker.security.access.AccessControl;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.common.text.FieldPath;
 import io.barnabas.net.feature.schema.ReadableSchemas;
 import io.barnabas.net.feature.schema.SchemaEncoding;
@@ -56,14 +56,18 @@ public final class RecordsPage implements Page {
     private static final int MOST = 100_000;
     private static final int MOST_COLUMNS = 50;
 
-    private final Broker broker;
+    private final ReplicaAccess broker;
     private final AccessControl control;
     private final SchemaRegistry schemas;
     private final UserQuotas quotas;
     private final Semaphore largeRecords;
 
     public RecordsPage(
-            Broker broker, AccessControl control, SchemaRegistry schemas, UserQuotas quotas, Semaphore largeRecords) {
+            ReplicaAccess broker,
+            AccessControl control,
+            SchemaRegistry schemas,
+            UserQuotas quotas,
+            Semaphore largeRecords) {
         this.quotas = quotas;
         this.largeRecords = largeRecords;
         this.broker = broker;
@@ -108,8 +112,7 @@ public final class RecordsPage implements Page {
         boolean isOnePartition = request.query("partition").isPresent();
         RecordsAnswer.AddedPartitions added = first -> {
             // The broken response tells the client that its offsets are void, also if the name is in use again.
-            TopicInfo now = broker.quorum()
-                    .image()
+            TopicInfo now = broker.image()
                     .topic(name)
                     .filter(found -> found.id().equals(topic.id()))
                     .orElseThrow(() -> new IOException("topic '" + name + "' was deleted"));
@@ -137,8 +140,7 @@ public final class RecordsPage implements Page {
     }
 
     private TopicInfo topic(String name) throws RefusedException {
-        return broker.quorum()
-                .image()
+        return broker.image()
                 .topic(name)
                 .orElseThrow(() -> new RefusedException(404, "there is no topic '" + name + "'"));
     }

@@ -5,15 +5,15 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.BrokerView;
 import io.barnabas.net.broker.http.Page;
 import io.barnabas.net.broker.http.PageRequest;
 import io.barnabas.net.broker.http.RefusedException;
 import io.barnabas.net.broker.http.Reply;
+import io.barnabas.net.broker.security.access.AccessControl;
 import io.barnabas.net.common.config.Setting;
 import io.barnabas.net.common.config.TopicConfigs;
 import io.barnabas.net.common.config.rules.SettingLosses;
-import io.barnabas.net.broker.security.access.AccessControl;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -24,10 +24,10 @@ final class SettingCheckPage implements Page {
 
     static final String PATH = "/api/v1/setting-check";
 
-    private final Broker broker;
+    private final BrokerView broker;
     private final AccessControl control;
 
-    SettingCheckPage(Broker broker, AccessControl control) {
+    SettingCheckPage(BrokerView broker, AccessControl control) {
         this.broker = broker;
         this.control = control;
     }
@@ -75,8 +75,7 @@ final class SettingCheckPage implements Page {
             throw new RefusedException(
                     403, request.principal() + " may not describe the settings of topic '" + name + "'");
         }
-        return broker.quorum()
-                .image()
+        return broker.image()
                 .topic(name)
                 .orElseThrow(() -> new RefusedException(404, "there is no topic '" + name + "'"));
     }

@@ -66,7 +66,7 @@ public final class TopicsPage implements Page {
             throw new RefusedException(
                     405, "only GET is accepted here; change topics through " + KafkaPage.PATH + "API");
         }
-        MetadataImage image = broker.quorum().image();
+        MetadataImage image = broker.image();
         Selection wanted = selection(request, image);
         return Reply.json(ReportJson.write(
                 request.flag(SHARE)

@@ -3,7 +3,7 @@ package io.barnabas.net.feature.delay;
 import static io.barnabas.net.broker.clock.ClusterClock.elapsedMs;
 
 import io.barnabas.net.admin.report.ScheduleCondition;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.BrokerView;
 import io.barnabas.net.broker.clock.rules.ClusterTime;
 import io.barnabas.net.feature.delay.rules.Schedule;
 import java.util.Map;
@@ -13,7 +13,7 @@ final class ConditionReporter {
 
     private static final long INTERVAL_MS = 1_000;
 
-    private final Broker broker;
+    private final BrokerView broker;
     private final Map<String, ScheduleCondition> conditions;
     private final Term term;
     private final String name;
@@ -29,7 +29,7 @@ final class ConditionReporter {
 
     private long unreadSinceMs;
 
-    ConditionReporter(Broker broker, Map<String, ScheduleCondition> conditions, Term term, Target target) {
+    ConditionReporter(BrokerView broker, Map<String, ScheduleCondition> conditions, Term term, Target target) {
         this.broker = broker;
         this.conditions = conditions;
         this.term = term;

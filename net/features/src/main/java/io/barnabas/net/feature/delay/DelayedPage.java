@@ -9,7 +9,7 @@ import io.barnabas.metadata.rules.image.ScheduleTopics;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.message.ScheduleMessages;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.PeerAccess;
 import io.barnabas.net.broker.http.Page;
 import io.barnabas.net.broker.http.PageRequest;
 import io.barnabas.net.broker.http.Questions;
@@ -24,10 +24,10 @@ final class DelayedPage implements Page {
 
     static final String PATH = "/api/v1/delayed";
 
-    private final Broker broker;
+    private final PeerAccess broker;
     private final AccessControl control;
 
-    DelayedPage(Broker broker, AccessControl control) {
+    DelayedPage(PeerAccess broker, AccessControl control) {
         this.broker = broker;
         this.control = control;
     }
@@ -39,7 +39,7 @@ final class DelayedPage implements Page {
         if (!request.access(control).allowsTopic(Operation.DESCRIBE, topic)) {
             throw new RefusedException(403, request.principal() + " may not describe topic " + topic);
         }
-        MetadataImage image = broker.quorum().image();
+        MetadataImage image = broker.image();
         if (image.readableTopic(topic).isEmpty()) {
             throw new RefusedException(404, "there is no topic " + topic);
         }

@@ -3,9 +3,9 @@ package io.barnabas.net.feature.delay;
 import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.rules.BatchHeader;
 import io.barnabas.metadata.rules.image.MetadataImage;
-import io.barnabas.net.common.text.Causes;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.BrokerView;
 import io.barnabas.net.broker.objectstore.StorageLayout;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.tasks.InternalErrors;
 import java.io.File;
 import java.io.IOException;
@@ -53,14 +53,14 @@ final class FollowerIndex {
         this.thread = Thread.ofVirtual().name("index-" + term.replica().topic()).unstarted(this::run);
     }
 
-    static boolean isWorthwhile(Broker broker, Term term) {
+    static boolean isWorthwhile(BrokerView broker, Term term) {
         PartitionReplica.Offsets offsets = term.replica().offsets();
         return offsets.highWatermark() - offsets.logStartOffset() >= MIN_RECORDS && !isTiered(broker, term);
     }
 
     /** Only the leader knows where a log begins that is also in the remote storage. */
-    private static boolean isTiered(Broker broker, Term term) {
-        MetadataImage image = broker.quorum().image();
+    private static boolean isTiered(BrokerView broker, Term term) {
+        MetadataImage image = broker.image();
         return image.topic(term.scheduleId())
                 .filter(topic -> StorageLayout.dependsOnStore(image, topic))
                 .isPresent();

@@ -1,6 +1,6 @@
 package io.barnabas.net.feature.delay;
 
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.feature.delay.rules.MemoryAccount;
 import io.barnabas.net.feature.delay.rules.Schedule;
 
@@ -10,7 +10,7 @@ record ScheduleIndex(SpillingStore store, MemoryAccount account, Schedule schedu
 
     /** @param takesOver whether delivered records are kept for a takeover */
     static ScheduleIndex empty(Scheduler.Shared shared, Term term, boolean takesOver) {
-        Broker broker = shared.broker();
+        ReplicaAccess broker = shared.broker();
         SpillingStore store = new SpillingStore(
                 shared.directory().resolve(term.scheduleId().toString()),
                 shared.memory(),

@@ -9,10 +9,10 @@ import io.barnabas.log.TrimOutcome;
 import io.barnabas.metadata.ProducerIds;
 import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.admin.report.ScheduleCondition;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.common.config.TopicConfigs;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.feature.delay.rules.Delivery;
 import io.barnabas.net.feature.delay.rules.Dispatcher;
 import io.barnabas.net.feature.delay.rules.Listing;
@@ -59,7 +59,7 @@ final class Scheduler {
 
     /** The parts that all schedulers of a node share. */
     record Shared(
-            Broker broker,
+            ReplicaAccess broker,
             Map<String, ScheduleCondition> conditions,
             ProducerIds producerIds,
             Path directory,
@@ -209,7 +209,7 @@ final class Scheduler {
     private boolean queuesIntents() {
         PartitionReplica.Offsets offsets = term.replica().offsets();
         return offsets.lastStableOffset() < offsets.highWatermark()
-                && shared.broker().quorum().image().has(FeatureLevels.Feature.QUEUED_INTENTS);
+                && shared.broker().image().has(FeatureLevels.Feature.QUEUED_INTENTS);
     }
 
     /** Waits for an event, and ends the thread when the term is over. */
@@ -391,7 +391,6 @@ final class Scheduler {
 
     private boolean uploads() {
         Map<String, String> settings = shared.broker()
-                .quorum()
                 .image()
                 .topic(term.scheduleId())
                 .map(TopicInfo::configs)

@@ -5,9 +5,9 @@ import io.barnabas.metadata.ProducerIds;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.ScheduleTopics;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.admin.report.ScheduleCondition;
 import io.barnabas.net.broker.Broker;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.feature.delay.rules.Listing;
 import io.barnabas.net.feature.delay.rules.Place;
 import io.barnabas.tasks.RunningTask;
@@ -124,7 +124,7 @@ public final class Schedulers implements AutoCloseable {
             }
         });
         following.values().removeIf(follower -> !follower.thread().isAlive());
-        MetadataImage image = broker.quorum().image();
+        MetadataImage image = broker.image();
         scheduleTopics(image)
                 .filter(topic -> !isClosed && !running.containsKey(topic.id()))
                 .flatMap(topic -> Term.ofReplica(broker, topic.id()).stream())

@@ -3,13 +3,13 @@ package io.barnabas.net.feature.delay;
 import io.barnabas.log.MemoryShare;
 import io.barnabas.log.rules.BatchHeader;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.common.text.Causes;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.broker.recordio.MemoryLease;
 import io.barnabas.net.broker.recordio.PartitionReader;
 import io.barnabas.net.broker.recordio.RecordReader;
 import io.barnabas.net.broker.recordio.RecordWriter;
 import io.barnabas.net.common.config.TopicConfigs;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.feature.delay.rules.Delivery;
 import io.barnabas.net.feature.delay.rules.Note;
 import io.barnabas.net.feature.delay.rules.Origin;
@@ -48,7 +48,7 @@ final class Target implements TargetLogs {
     private static final long MIN_PAUSE_MS = 10;
     private static final long MAX_PAUSE_MS = 500;
 
-    private final Broker broker;
+    private final ReplicaAccess broker;
     private final UUID topicId;
     private final MemoryShare ownShare;
     private final BooleanSupplier isActive;
@@ -57,7 +57,7 @@ final class Target implements TargetLogs {
     private final Map<Integer, String> errors = new ConcurrentHashMap<>();
 
     /** @param isActive whether the scheduler still works; nothing is sent or repeated afterwards */
-    Target(Broker broker, UUID topicId, BooleanSupplier isActive) {
+    Target(ReplicaAccess broker, UUID topicId, BooleanSupplier isActive) {
         this.broker = broker;
         this.topicId = topicId;
         this.ownShare = new MemoryShare(
@@ -91,7 +91,7 @@ final class Target implements TargetLogs {
     }
 
     private TopicInfo topic() throws IOException {
-        return broker.quorum().image().topic(topicId).orElseThrow(() -> new IOException("the topic was deleted"));
+        return broker.image().topic(topicId).orElseThrow(() -> new IOException("the topic was deleted"));
     }
 
     private PartitionReader reader(int partition) throws IOException {

@@ -5,7 +5,7 @@ import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.ScheduleTopics;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.common.config.Follows;
 import java.util.Optional;
 import java.util.UUID;
@@ -21,13 +21,13 @@ record Term(PartitionReplica replica, int epoch, UUID scheduleId, UUID targetId,
     private static final int NOT_LEADER = -1;
 
     /** Returns the current term; empty unless this node has to deliver the records of the topic. */
-    static Optional<Term> of(Broker broker, UUID scheduleId) {
+    static Optional<Term> of(ReplicaAccess broker, UUID scheduleId) {
         return ofReplica(broker, scheduleId).filter(Term::isLeader);
     }
 
     /** As {@link #of}, but also while this node's replica does not lead. */
-    static Optional<Term> ofReplica(Broker broker, UUID scheduleId) {
-        MetadataImage image = broker.quorum().image();
+    static Optional<Term> ofReplica(ReplicaAccess broker, UUID scheduleId) {
+        MetadataImage image = broker.image();
         TopicInfo schedule = image.topic(scheduleId).orElse(null);
         TopicInfo target = schedule == null
                 ? null
@@ -67,7 +67,7 @@ record Term(PartitionReplica replica, int epoch, UUID scheduleId, UUID targetId,
         return Follows.of(topic.configs()).isSet();
     }
 
-    boolean isCurrent(Broker broker) {
+    boolean isCurrent(ReplicaAccess broker) {
         return of(broker, scheduleId).equals(Optional.of(this));
     }
 }

@@ -4,7 +4,7 @@ import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.ScheduleTopics;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.admin.report.ScheduleCondition;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.ReplicaAccess;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -13,11 +13,11 @@ import java.util.stream.Stream;
 /** Reports the schedule topics that have no scheduler, because the target is missing or only one of the two is a copy. */
 final class UnopenedSchedules {
 
-    private final Broker broker;
+    private final ReplicaAccess broker;
     private final Map<String, ScheduleCondition> conditions;
     private Map<String, ScheduleCondition> reported = Map.of();
 
-    UnopenedSchedules(Broker broker, Map<String, ScheduleCondition> conditions) {
+    UnopenedSchedules(ReplicaAccess broker, Map<String, ScheduleCondition> conditions) {
         this.broker = broker;
         this.conditions = conditions;
     }

@@ -3,15 +3,15 @@ package io.barnabas.net.feature.delay;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.image.ScheduleTopics;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.admin.message.ScheduleMessages;
 import io.barnabas.net.admin.message.ScheduleMessages.Position;
 import io.barnabas.net.admin.message.ScheduleMessages.Query;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.BrokerView;
 import io.barnabas.net.broker.admin.AdminHandler;
 import io.barnabas.net.broker.connection.RequestContext;
 import io.barnabas.net.common.record.BytesText;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.feature.delay.rules.Listing;
 import io.barnabas.net.feature.delay.rules.Place;
 import io.barnabas.net.feature.delay.rules.Scheduled;
@@ -25,10 +25,10 @@ final class WaitingRecordsHandler implements AdminHandler<ScheduleMessages.Reque
     private static final int MAX_RECORDS = 1_000;
     private static final int MAX_CHARACTERS = 1_000;
 
-    private final Broker broker;
+    private final BrokerView broker;
     private final Schedulers schedulers;
 
-    WaitingRecordsHandler(Broker broker, Schedulers schedulers) {
+    WaitingRecordsHandler(BrokerView broker, Schedulers schedulers) {
         this.broker = broker;
         this.schedulers = schedulers;
     }
@@ -41,7 +41,7 @@ final class WaitingRecordsHandler implements AdminHandler<ScheduleMessages.Reque
             String target = ScheduleTopics.targetName(name).orElse(name);
             throw AdminException.denied("you may not read topic '" + target + "'");
         }
-        Optional<TopicInfo> topic = broker.quorum().image().topic(name).filter(ScheduleTopics::isSchedule);
+        Optional<TopicInfo> topic = broker.image().topic(name).filter(ScheduleTopics::isSchedule);
         if (topic.isEmpty()) {
             throw AdminException.notFound("there is no schedule topic '" + name + "'");
         }

@@ -6,11 +6,11 @@ import io.barnabas.log.rules.SpaceStage;
 import io.barnabas.metadata.MetadataDisk;
 import io.barnabas.metadata.QuorumStatus;
 import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.net.admin.message.Event;
+import io.barnabas.net.admin.message.Event.Kind;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.events.Conditions;
 import io.barnabas.net.broker.events.EventLog;
-import io.barnabas.net.admin.message.Event;
-import io.barnabas.net.admin.message.Event.Kind;
 import io.barnabas.net.common.text.Words;
 import io.barnabas.net.feature.events.rules.MetadataEvents;
 import java.util.List;
@@ -35,7 +35,7 @@ final class EventWatch {
         this.self = "node " + broker.nodeId();
         this.contact = new Conditions(log, Kind.NODE);
         this.disks = new Conditions(log, Kind.DISK);
-        this.image = broker.quorum().image();
+        this.image = broker.image();
     }
 
     void started() {
@@ -69,7 +69,7 @@ final class EventWatch {
             contact.well(subject, "is in contact with the metadata quorum again");
         }
         MetadataImage before = image;
-        image = broker.quorum().image();
+        image = broker.image();
         QuorumStatus quorum = broker.quorum().status();
         if (quorum.leader() == broker.nodeId()) {
             if (quorum.term() != ledTerm) {

@@ -1,25 +1,25 @@
 package io.barnabas.net.feature.find;
 
 import io.barnabas.metadata.rules.access.Operation;
-import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.field.ReportJson;
-import io.barnabas.net.broker.Broker;
-import io.barnabas.net.broker.http.Page;
-import io.barnabas.net.broker.http.PageRequest;
-import io.barnabas.net.broker.http.Questions;
-import io.barnabas.net.broker.http.RefusedException;
-import io.barnabas.net.broker.http.Reply;
-import io.barnabas.net.common.record.BytesText;
-import io.barnabas.net.common.record.HeadersJson;
-import io.barnabas.net.broker.security.access.AccessControl;
-import io.barnabas.net.feature.console.RecordsAnswer;
-import io.barnabas.net.feature.console.ValuesPage;
 import io.barnabas.net.admin.message.find.FindQuestion;
 import io.barnabas.net.admin.message.find.FindRequest;
 import io.barnabas.net.admin.message.find.Findings;
 import io.barnabas.net.admin.message.find.KeyFormat;
 import io.barnabas.net.admin.message.find.Match;
+import io.barnabas.net.broker.PeerAccess;
+import io.barnabas.net.broker.http.Page;
+import io.barnabas.net.broker.http.PageRequest;
+import io.barnabas.net.broker.http.Questions;
+import io.barnabas.net.broker.http.RefusedException;
+import io.barnabas.net.broker.http.Reply;
+import io.barnabas.net.broker.security.access.AccessControl;
+import io.barnabas.net.common.record.BytesText;
+import io.barnabas.net.common.record.HeadersJson;
+import io.barnabas.net.common.text.Causes;
+import io.barnabas.net.feature.console.RecordsAnswer;
+import io.barnabas.net.feature.console.ValuesPage;
 import io.barnabas.net.feature.schema.ReadableSchemas;
 import io.barnabas.net.feature.schema.SchemaRegistry;
 import io.barnabas.net.schema.format.RecordDecoder;
@@ -33,7 +33,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the records of a topic by key or header, and returns them in the form of the {@link RecordsPage}. */
-record FindPage(Broker broker, AccessControl control, SchemaRegistry schemas) implements Page {
+record FindPage(PeerAccess broker, AccessControl control, SchemaRegistry schemas) implements Page {
 
     static final String PATH = "/api/v1/find";
 

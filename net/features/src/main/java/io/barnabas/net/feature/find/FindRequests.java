@@ -6,22 +6,22 @@ import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.AdminException;
-import io.barnabas.net.broker.Broker;
-import io.barnabas.net.broker.Peers.ForwardedUser;
-import io.barnabas.net.broker.admin.AdminHandler;
-import io.barnabas.net.broker.connection.RequestContext;
-import io.barnabas.net.common.config.Follows;
-import io.barnabas.net.common.config.RestoreMark;
-import io.barnabas.net.broker.security.quota.ClientQuotas;
 import io.barnabas.net.admin.message.find.Cursor;
 import io.barnabas.net.admin.message.find.FindQuestion;
 import io.barnabas.net.admin.message.find.FindQuestion.LeaderPart;
 import io.barnabas.net.admin.message.find.FindRequest;
 import io.barnabas.net.admin.message.find.Findings;
 import io.barnabas.net.admin.message.find.Findings.Reason;
+import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.Peers.ForwardedUser;
+import io.barnabas.net.broker.admin.AdminHandler;
+import io.barnabas.net.broker.connection.RequestContext;
+import io.barnabas.net.broker.security.quota.ClientQuotas;
+import io.barnabas.net.common.config.Follows;
+import io.barnabas.net.common.config.RestoreMark;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.feature.schema.SchemaRegistry;
 import io.barnabas.net.schema.rules.RegistryException;
 import java.io.IOException;
@@ -85,7 +85,7 @@ public final class FindRequests implements AdminHandler<FindQuestion, Findings> 
 
         LeaderPart part = question.leaderPart();
         if (part != null) {
-            TopicInfo topic = broker.quorum().image().topic(name).orElse(null);
+            TopicInfo topic = broker.image().topic(name).orElse(null);
             if (topic == null || (part.topicId() != null && !part.topicId().equals(topic.id()))) {
                 throw AdminException.unavailable("topic '" + name + "' has just been created or deleted");
             }
@@ -116,7 +116,7 @@ public final class FindRequests implements AdminHandler<FindQuestion, Findings> 
         boolean isCurrent = metadata.catchUp();
         String unconfirmed = "the metadata quorum does not respond, so node " + broker.nodeId()
                 + " may not know all topics and partitions";
-        MetadataImage image = broker.quorum().image();
+        MetadataImage image = broker.image();
         String name = request.topic();
         TopicInfo topic = image.topic(name).orElse(null);
         if (topic == null) {
@@ -185,7 +185,7 @@ public final class FindRequests implements AdminHandler<FindQuestion, Findings> 
 
     /** Asks a leader to search its partitions, and waits for the findings. */
     private Findings ask(int leader, Map<Integer, Long> led, ForwardedUser user, FindRequest request, LeaderPart part) {
-        Optional<NodeInfo> node = broker.quorum().image().node(leader);
+        Optional<NodeInfo> node = broker.image().node(leader);
         if (node.isEmpty()) {
             return Findings.failed(led, Reason.NO_LEADER, "the partition currently has no leader");
         }

@@ -15,27 +15,27 @@ import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.metadata.rules.image.TopicNames;
 import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.field.ReportJson;
+import io.barnabas.net.admin.health.rules.Finding;
+import io.barnabas.net.admin.health.rules.Severity;
+import io.barnabas.net.admin.health.rules.Verdict;
+import io.barnabas.net.admin.message.NodeSetup;
 import io.barnabas.net.admin.message.Nothing;
+import io.barnabas.net.admin.message.ProductionReport;
+import io.barnabas.net.admin.message.ProductionReport.Objection;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.admin.AdminHandler;
 import io.barnabas.net.broker.extension.Extensions;
 import io.barnabas.net.broker.extension.Feature;
 import io.barnabas.net.broker.health.HealthCheck;
-import io.barnabas.net.admin.health.rules.Finding;
-import io.barnabas.net.admin.health.rules.Severity;
-import io.barnabas.net.admin.health.rules.Verdict;
 import io.barnabas.net.broker.http.RefusedException;
 import io.barnabas.net.broker.http.Reply;
+import io.barnabas.net.broker.security.access.Access;
+import io.barnabas.net.broker.security.access.AccessControl;
 import io.barnabas.net.common.config.DeadLetterTopic;
 import io.barnabas.net.common.config.GroupConfigs;
 import io.barnabas.net.common.config.NodeKeys;
 import io.barnabas.net.common.config.NodeSettings;
 import io.barnabas.net.common.config.TopicConfigs;
-import io.barnabas.net.broker.security.access.Access;
-import io.barnabas.net.broker.security.access.AccessControl;
-import io.barnabas.net.admin.message.NodeSetup;
-import io.barnabas.net.admin.message.ProductionReport;
-import io.barnabas.net.admin.message.ProductionReport.Objection;
 import io.barnabas.net.feature.production.rules.ProductionRule;
 import io.barnabas.net.feature.production.rules.TokenRisks;
 import io.barnabas.net.tls.Certificates;
@@ -117,12 +117,11 @@ public final class ProductionFeature implements Feature {
                         settings.defaultReplicationFactor(),
                         TopicConfigs.MIN_INSYNC_REPLICAS.in(Map.of(), inForce),
                         NodeKeys.LOG_FLUSH.in(inForce).equals("sync")),
-                TokenRisks.of(
-                        broker.settings().explicit(), broker.quorum().image().security()));
+                TokenRisks.of(broker.settings().explicit(), broker.image().security()));
     }
 
     private ProductionReport check() {
-        MetadataImage image = broker.quorum().image();
+        MetadataImage image = broker.image();
         CompletableFuture<Verdict> verdict = health.verdict(Access.OPEN);
         Map<Integer, CompletableFuture<NodeSetup>> asked = new TreeMap<>();
         image.nodes()

@@ -2,8 +2,7 @@ package io.barnabas.net.feature.schema;
 
 import com.google.protobuf.UnsafeByteOperations;
 import io.barnabas.metadata.rules.image.NodeInfo;
-import io.barnabas.net.common.text.Causes;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.PeerAccess;
 import io.barnabas.net.broker.http.OtherNodes;
 import io.barnabas.net.broker.http.Page;
 import io.barnabas.net.broker.http.PageRequest;
@@ -11,6 +10,7 @@ import io.barnabas.net.broker.http.RefusedException;
 import io.barnabas.net.broker.http.RegistryRoute;
 import io.barnabas.net.broker.http.Reply;
 import io.barnabas.net.broker.security.access.AccessControl;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.proto.PageAnswer;
 import io.barnabas.net.schema.rules.RegistryApi;
 import io.barnabas.net.schema.rules.RegistryError;
@@ -45,11 +45,11 @@ final class RegistryPage implements Page {
     /** The status by which a node says that its change may or may not be committed. */
     private static final int UNCERTAIN = 504;
 
-    private final Broker broker;
+    private final PeerAccess broker;
     private final SchemaRegistry registry;
     private final AccessControl control;
 
-    RegistryPage(Broker broker, SchemaRegistry registry, AccessControl control) {
+    RegistryPage(PeerAccess broker, SchemaRegistry registry, AccessControl control) {
         this.broker = broker;
         this.registry = registry;
         this.control = control;

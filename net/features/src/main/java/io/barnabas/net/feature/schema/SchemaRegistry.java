@@ -10,13 +10,13 @@ import io.barnabas.metadata.rules.image.ScheduleTopics;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.metadata.rules.image.TopicNames;
 import io.barnabas.metadata.rules.limit.StateLimit;
-import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.recordio.InternalTopic;
 import io.barnabas.net.broker.recordio.TopicView;
+import io.barnabas.net.broker.security.access.Access;
 import io.barnabas.net.common.config.DrainMark;
 import io.barnabas.net.common.config.Follows;
-import io.barnabas.net.broker.security.access.Access;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.schema.cache.ParserCache;
 import io.barnabas.net.schema.rules.LastingAnswers;
 import io.barnabas.net.schema.rules.Parsers;
@@ -93,7 +93,8 @@ public final class SchemaRegistry {
 
     public SchemaRegistry(Broker broker) {
         this.broker = broker;
-        this.view = new TopicView<>(broker, TOPIC, RegistryImage.EMPTY, new ImageReducer(broker.budget()));
+        this.view =
+                new TopicView<>(broker, broker.quorum(), TOPIC, RegistryImage.EMPTY, new ImageReducer(broker.budget()));
         workers.allowCoreThreadTimeOut(true);
     }
 
@@ -175,8 +176,7 @@ public final class SchemaRegistry {
         int leader = broker.leaderOf(writableTopic().id(), 0).leader();
         return leader == broker.nodeId()
                 ? new Outcome.Answered(write(request, read, history, response))
-                : new Outcome.Elsewhere(broker.quorum()
-                        .image()
+                : new Outcome.Elsewhere(broker.image()
                         .node(leader)
                         .orElseThrow(
                                 () -> RegistryError.NO_LEADER.because(TOPIC.name() + " currently has no leader.")));
@@ -220,8 +220,8 @@ public final class SchemaRegistry {
         if (made == null) {
             made = new RegistryApi(
                     parsers,
-                    () -> broker.quorum().image().clusterId(),
-                    topic -> ScheduleTopics.targetOrSelf(broker.quorum().image(), topic),
+                    () -> broker.image().clusterId(),
+                    topic -> ScheduleTopics.targetOrSelf(broker.image(), topic),
                     this::history);
             api = made;
         }
@@ -240,8 +240,7 @@ public final class SchemaRegistry {
         }
         Follows follows = Follows.of(topic.configs());
         if (follows.isSet()) {
-            String command = broker.quorum()
-                    .image()
+            String command = broker.image()
                     .links()
                     .owner(topic.id())
                     .map(link -> "link failover " + link.name())
@@ -290,7 +289,7 @@ public final class SchemaRegistry {
     /** Skips ids before the first change after a failover below feature level 9, which has begun no history. */
     private TopicView.Snapshot<RegistryImage> skipIdsAfterFailover(TopicView.Snapshot<RegistryImage> read)
             throws InterruptedException, IOException {
-        for (Link link : broker.quorum().image().links().all()) {
+        for (Link link : broker.image().links().all()) {
             boolean isFirstChange = link.mirror(read.topicId())
                     .filter(mirror -> read.offset() <= mirror.forkOffset(0).orElse(Long.MAX_VALUE))
                     .isPresent();
@@ -304,7 +303,7 @@ public final class SchemaRegistry {
     }
 
     private long history() {
-        return broker.quorum().image().history().registryId();
+        return broker.image().history().registryId();
     }
 
     private void append(TopicView.Snapshot<RegistryImage> before, List<RegistryApi.Change> changes)

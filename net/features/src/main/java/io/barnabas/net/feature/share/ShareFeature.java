@@ -65,7 +65,7 @@ public final class ShareFeature implements Feature {
                 .add((response, version) ->
                         DeadLetterCondition.addTo(response, sessions.unwrittenDeadLetters(), version));
         node.addFindings(DeadLetterFindings::of);
-        node.addFindings(_ -> DeadLetterFindings.ofHolds(broker.quorum().image()));
+        node.addFindings(_ -> DeadLetterFindings.ofHolds(broker.image()));
         node.addPage(QueuePage.PATH, new QueuePage(broker));
         node.addPage(
                 DeadLettersPage.PATH,

@@ -1,6 +1,6 @@
 package io.barnabas.net.feature.telemetry;
 
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.BrokerView;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
 import java.util.List;
@@ -14,9 +14,9 @@ import org.apache.kafka.common.message.GetTelemetrySubscriptionsResponseData;
 public final class GetTelemetrySubscriptionsHandler
         implements ApiHandler<GetTelemetrySubscriptionsRequestData, GetTelemetrySubscriptionsResponseData> {
 
-    private final Broker broker;
+    private final BrokerView broker;
 
-    public GetTelemetrySubscriptionsHandler(Broker broker) {
+    public GetTelemetrySubscriptionsHandler(BrokerView broker) {
         this.broker = broker;
     }
 
@@ -25,8 +25,7 @@ public final class GetTelemetrySubscriptionsHandler
             RequestContext context, GetTelemetrySubscriptionsRequestData request) {
         boolean isNew = Uuid.ZERO_UUID.equals(request.clientInstanceId());
         Uuid instance = isNew ? Uuid.randomUuid() : request.clientInstanceId();
-        MetricsSubscription subscription =
-                MetricsSubscription.of(broker.quorum().image(), context, instance);
+        MetricsSubscription subscription = MetricsSubscription.of(broker.image(), context, instance);
         return CompletableFuture.completedFuture(new GetTelemetrySubscriptionsResponseData()
                 .setClientInstanceId(instance)
                 .setSubscriptionId(subscription.id())

@@ -1,6 +1,6 @@
 package io.barnabas.net.feature.telemetry;
 
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.BrokerView;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
 import java.util.concurrent.CompletableFuture;
@@ -14,10 +14,10 @@ import org.apache.kafka.shaded.com.google.protobuf.InvalidProtocolBufferExceptio
 /** PushTelemetry (KIP-714): receives the metrics that a client reports. */
 final class PushTelemetryHandler implements ApiHandler<PushTelemetryRequestData, PushTelemetryResponseData> {
 
-    private final Broker broker;
+    private final BrokerView broker;
     private final ClientReports reports;
 
-    PushTelemetryHandler(Broker broker, ClientReports reports) {
+    PushTelemetryHandler(BrokerView broker, ClientReports reports) {
         this.broker = broker;
         this.reports = reports;
     }
@@ -36,8 +36,7 @@ final class PushTelemetryHandler implements ApiHandler<PushTelemetryRequestData,
             context.departure().leaving();
             return Errors.NONE;
         }
-        MetricsSubscription subscription =
-                MetricsSubscription.of(broker.quorum().image(), context, request.clientInstanceId());
+        MetricsSubscription subscription = MetricsSubscription.of(broker.image(), context, request.clientInstanceId());
         if (request.subscriptionId() != subscription.id()) {
             return Errors.UNKNOWN_SUBSCRIPTION_ID;
         }

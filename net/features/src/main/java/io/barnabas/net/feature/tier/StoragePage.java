@@ -10,7 +10,7 @@ import io.barnabas.net.admin.report.StorageCondition.Method;
 import io.barnabas.net.admin.report.StorageCondition.Requests;
 import io.barnabas.net.admin.report.StorageReport;
 import io.barnabas.net.admin.report.StorageReport.Totals;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.PeerAccess;
 import io.barnabas.net.broker.http.Page;
 import io.barnabas.net.broker.http.PageRequest;
 import io.barnabas.net.broker.http.RefusedException;
@@ -40,11 +40,11 @@ public final class StoragePage implements Page {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
-    private final Broker broker;
+    private final PeerAccess broker;
     private final StorageConditions conditions;
     private final AccessControl control;
 
-    public StoragePage(Broker broker, StorageConditions conditions, AccessControl control) {
+    public StoragePage(PeerAccess broker, StorageConditions conditions, AccessControl control) {
         this.conditions = conditions;
         this.broker = broker;
         this.control = control;
@@ -59,7 +59,7 @@ public final class StoragePage implements Page {
         DescribeLogDirsRequestData request = request(topic);
         Optional<String> url = conditions.now().map(StorageCondition::url);
         Map<Integer, CompletableFuture<ApiMessage>> asked = new TreeMap<>();
-        for (NodeInfo node : broker.quorum().image().nodes().values()) {
+        for (NodeInfo node : broker.image().nodes().values()) {
             if (url.isPresent() && !node.fenced()) {
                 asked.put(node.id(), broker.peers().ask(node, ReplicaCondition.FIRST_VERSION, request, TIMEOUT));
             }
@@ -103,8 +103,7 @@ public final class StoragePage implements Page {
         if (name.isEmpty()) {
             return new DescribeLogDirsRequestData().setTopics(null);
         }
-        TopicInfo topic = broker.quorum()
-                .image()
+        TopicInfo topic = broker.image()
                 .topic(name.get())
                 .orElseThrow(() -> new RefusedException(404, "there is no topic '" + name.get() + "'"));
         return ReplicaCondition.request(topic.partitions().stream()

@@ -23,7 +23,7 @@ public record TierFeature(Broker broker, ClusterStorage storage, AccessControl c
         node.logDirs().add((response, version) -> conditions.now().ifPresent(now -> now.addTo(response, version)));
         node.addPage(StoragePage.PATH, new StoragePage(broker, conditions, control));
         node.addMetrics(() -> StorageMetrics.of(broker, conditions.now(), byPartition));
-        node.addFindings(_ -> OwnershipFindings.of(broker.quorum().image()));
+        node.addFindings(_ -> OwnershipFindings.of(broker.image()));
         OwnershipOrders orders = new OwnershipOrders(storage);
         node.admin().serve(AdminApis.STORAGE_STATUS, AdminHandler.blocking(_ -> orders.status()));
         node.admin().serve(AdminApis.STORAGE_ORDER, AdminHandler.blocking(orders::order));

@@ -5,10 +5,10 @@ import io.barnabas.log.rules.ScrubSchedule;
 import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.net.admin.AdminException;
+import io.barnabas.net.admin.message.Verification;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.common.rules.DifferingReplicas;
 import io.barnabas.net.feature.verify.rules.LastComparison;
-import io.barnabas.net.admin.message.Verification;
 import io.barnabas.tasks.Task;
 import java.io.IOException;
 import java.time.Duration;
@@ -65,7 +65,7 @@ final class BackgroundVerification {
     }
 
     private boolean isComparedHere(PartitionReplica replica) {
-        MetadataImage image = broker.quorum().image();
+        MetadataImage image = broker.image();
         UUID id = replica.partitionId();
         return replica.leadership().local()
                 && replica.offsets().highWatermark() > 0
@@ -82,7 +82,7 @@ final class BackgroundVerification {
     }
 
     private List<Long> versions(UUID id) {
-        MetadataImage image = broker.quorum().image();
+        MetadataImage image = broker.image();
         List<Long> versions = new ArrayList<>();
         image.partitionOf(id).ifPresent(partition -> {
             versions.add(partition.members().generation());
@@ -114,7 +114,7 @@ final class BackgroundVerification {
                 LOG.warn("{}: {}", replica, result.summary());
             }
             isComplete = true;
-            if (broker.quorum().image().has(FeatureLevels.Feature.COMPARISON_TIMES)) {
+            if (broker.image().has(FeatureLevels.Feature.COMPARISON_TIMES)) {
                 broker.partitions().comparable(id).compared(broker.nowMs());
             }
         } catch (AdminException | IOException e) {

@@ -7,15 +7,15 @@ import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.PartitionIds;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.ReplicaName;
-import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.AdminException;
+import io.barnabas.net.admin.message.Verification;
+import io.barnabas.net.admin.message.VerifyMessages;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.api.Proposals;
 import io.barnabas.net.common.rules.DifferingReplicas;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.feature.verify.rules.ReplicaComparison;
-import io.barnabas.net.admin.message.Verification;
-import io.barnabas.net.admin.message.VerifyMessages;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -55,7 +55,7 @@ final class PartitionVerifier {
      * @throws AdminException when the result cannot be stored or is outdated, or the thread is interrupted
      */
     Verification verify(UUID partitionId, boolean isThrottled, Consumer<VerifyMessages.Status> progress) {
-        MetadataImage before = broker.quorum().image();
+        MetadataImage before = broker.image();
         List<ReplicaName> names = names(before, partitionId);
         Verification result =
                 ReplicaComparison.run(names, new Nodes(broker, partitionId, isThrottled, progress), MEMORY_BYTES);
@@ -110,7 +110,7 @@ final class PartitionVerifier {
     /** Returns an image with every change that was committed before the call. */
     MetadataImage currentImage() {
         propose(MetadataCommand.NOTHING);
-        return broker.quorum().image();
+        return broker.image();
     }
 
     /** The limit on stored settings does not apply, since it must not hide a difference. */
@@ -132,8 +132,7 @@ final class PartitionVerifier {
             implements ReplicaComparison.Source {
         @Override
         public DigestPage read(int node, DigestPage.Query query) throws IOException {
-            NodeInfo peer = broker.quorum()
-                    .image()
+            NodeInfo peer = broker.image()
                     .node(node)
                     .filter(known -> !known.fenced())
                     .orElseThrow(() -> new IOException("its node is not live"));

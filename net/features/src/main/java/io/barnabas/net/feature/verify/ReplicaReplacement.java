@@ -5,11 +5,11 @@ import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.PartitionMembers;
-import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.admin.AdminException;
+import io.barnabas.net.admin.message.VerifyMessages;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.common.rules.DifferingReplicas;
-import io.barnabas.net.admin.message.VerifyMessages;
+import io.barnabas.net.common.text.Causes;
 import java.util.UUID;
 
 /**
@@ -42,7 +42,7 @@ record ReplicaReplacement(Broker broker, PartitionVerifier verifier) {
             verifier.propose(new MetadataCommand.RenewReplica(
                     image.topicOf(id).orElseThrow().id(), request.partition(), request.node()));
         }
-        long renewed = incarnation(broker.quorum().image(), id, request.node());
+        long renewed = incarnation(broker.image(), id, request.node());
         // An incarnation is the first generation of its replica. The caller must not take the old replica for a
         // finished copy.
         if (verifier.state(id, request.node()).generation() < renewed) {

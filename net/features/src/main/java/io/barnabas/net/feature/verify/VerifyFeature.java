@@ -6,18 +6,18 @@ import io.barnabas.log.directory.SetAsideStore;
 import io.barnabas.log.rules.DigestPage;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.image.MetadataImage;
-import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.AdminException;
+import io.barnabas.net.admin.health.rules.Finding;
+import io.barnabas.net.admin.health.rules.Severity;
+import io.barnabas.net.admin.message.VerifyMessages;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.admin.AdminHandler;
 import io.barnabas.net.broker.extension.Extensions;
 import io.barnabas.net.broker.extension.Feature;
-import io.barnabas.net.admin.health.rules.Finding;
-import io.barnabas.net.admin.health.rules.Severity;
 import io.barnabas.net.common.rules.DifferingReplicas;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.common.text.Words;
-import io.barnabas.net.admin.message.VerifyMessages;
 import io.barnabas.tasks.RunningTask;
 import java.io.IOException;
 import java.util.List;
@@ -51,7 +51,7 @@ public final class VerifyFeature implements Feature {
             }
             return AdminHandler.blocking(requested::poll).handle(context, request);
         });
-        node.addFindings(_ -> findings(broker.quorum().image()));
+        node.addFindings(_ -> findings(broker.image()));
     }
 
     private DigestPage read(VerifyMessages.Read request) {
@@ -65,7 +65,7 @@ public final class VerifyFeature implements Feature {
 
     /** This comparison may resolve the difference before the erasure rule has seen the files that a repair has set aside. */
     private void keepReplacedFiles(UUID partitionId) throws IOException {
-        if (DifferingReplicas.of(broker.quorum().image(), partitionId).isPresent()) {
+        if (DifferingReplicas.of(broker.image(), partitionId).isPresent()) {
             SetAsideStore store = broker.partitions().setAside();
             for (SetAsideLog log : store.list()) {
                 if (log.partitionId().equals(partitionId) && log.reason() == SetAsideLog.Reason.UNCONFIRMED) {

@@ -6,14 +6,14 @@ import io.barnabas.metadata.rules.image.PartitionIds;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.RecoveryState;
 import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.admin.health.rules.Cause;
+import io.barnabas.net.admin.health.rules.PartitionHealth;
+import io.barnabas.net.admin.message.OwnershipMessages;
 import io.barnabas.net.admin.report.HeldReplica;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.PartitionEnds;
 import io.barnabas.net.broker.health.HealthCheck;
-import io.barnabas.net.admin.health.rules.Cause;
-import io.barnabas.net.admin.health.rules.PartitionHealth;
 import io.barnabas.net.broker.objectstore.StorageLayout;
-import io.barnabas.net.admin.message.OwnershipMessages;
 import io.barnabas.net.broker.security.access.Access;
 import io.barnabas.net.node.recovery.rules.Loss;
 import io.barnabas.net.node.recovery.rules.PartitionChoice;
@@ -74,7 +74,7 @@ final class PartitionRecovery {
     }
 
     private MetadataImage image() {
-        return broker.quorum().image();
+        return broker.image();
     }
 
     private Set<Integer> survivors() {

@@ -8,10 +8,10 @@ import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.RecoveryState;
 import io.barnabas.metadata.rules.image.ReplicaName;
 import io.barnabas.metadata.rules.image.TopicNames;
-import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.PartitionEnds;
 import io.barnabas.net.broker.offsets.OffsetLimits;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.common.text.Controls;
 import io.barnabas.net.common.text.SkippedInput;
 import io.barnabas.net.node.recovery.rules.Loss;
@@ -69,7 +69,7 @@ public record RecoveredOffsets(Broker broker) {
     }
 
     private List<PartitionReplica> returnedReplicas() {
-        MetadataImage image = broker.quorum().image();
+        MetadataImage image = broker.image();
         List<PartitionReplica> replicas = new ArrayList<>();
         broker.partitions()
                 .incarnations()
@@ -121,7 +121,7 @@ public record RecoveredOffsets(Broker broker) {
     Optional<String> warning(List<Loss> all, RecoveryState state) {
         // An earlier release did not store the losses.
         boolean areComplete = state.survivingIndex().isPresent();
-        Set<String> covered = PartitionRecovery.names(broker.quorum().image(), state.covered());
+        Set<String> covered = PartitionRecovery.names(broker.image(), state.covered());
         List<Loss> losses = all.stream()
                 .filter(loss -> loss.extent() != Loss.Extent.NEWEST || !covered.contains(loss.partition()))
                 .filter(loss -> !loss.partition().startsWith(TopicNames.SCHEMAS + ":"))

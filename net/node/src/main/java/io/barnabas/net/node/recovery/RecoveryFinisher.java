@@ -6,8 +6,8 @@ import io.barnabas.metadata.rules.image.ConfigResource;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeOverrides;
 import io.barnabas.metadata.rules.image.RecoveryState;
-import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.broker.Broker;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.node.recovery.rules.Loss;
 import io.barnabas.tasks.NotAvailableException;
 import java.time.Duration;
@@ -66,7 +66,7 @@ public final class RecoveryFinisher implements AutoCloseable {
     }
 
     private MetadataImage image() {
-        return broker.quorum().image();
+        return broker.image();
     }
 
     private void run() {

@@ -47,7 +47,7 @@ record ReplicaElection(Broker broker) {
     Map<UUID, List<HeldReplica>> survey(Set<Integer> survivors) throws InterruptedException, ExecutionException {
         List<HeldReplica> held = new ArrayList<>();
         for (int id : survivors) {
-            NodeInfo node = broker.quorum().image().node(id).orElseThrow();
+            NodeInfo node = broker.image().node(id).orElseThrow();
             DescribeLogDirsResponseData answer = (DescribeLogDirsResponseData) broker.peers()
                     .ask(node, ReplicaCondition.FIRST_VERSION, HeldReplica.request(), TIMEOUT)
                     .get();
@@ -63,7 +63,7 @@ record ReplicaElection(Broker broker) {
     Set<SetAsideMessages.Log> overwritten(Set<Integer> survivors) throws InterruptedException, ExecutionException {
         Set<SetAsideMessages.Log> logs = new HashSet<>();
         for (int id : survivors) {
-            NodeInfo node = broker.quorum().image().node(id).orElseThrow();
+            NodeInfo node = broker.image().node(id).orElseThrow();
             logs.addAll(broker.peers()
                     .ask(node, AdminApis.SET_ASIDE_LIST, SetAsideMessages.Query.of(List.of()), TIMEOUT)
                     .get()
@@ -76,7 +76,7 @@ record ReplicaElection(Broker broker) {
     /** Chooses for some partitions, and returns when the metadata has the result. */
     Map<TopicPartition, PartitionChoice> choose(Collection<UUID> partitionIds, Map<UUID, List<HeldReplica>> held)
             throws InterruptedException, ExecutionException {
-        MetadataImage image = broker.quorum().image();
+        MetadataImage image = broker.image();
         long survivingIndex = RecoveryState.of(image).survivingIndex().orElseThrow();
         Map<TopicPartition, PartitionChoice> choices = new LinkedHashMap<>();
         for (UUID id : partitionIds) {

@@ -41,7 +41,7 @@ public final class AddRaftVoterHandler implements ApiHandler<AddRaftVoterRequest
     }
 
     private Optional<Proposals.Answer.Failed> otherEndpoint(AddRaftVoterRequestData request) {
-        Optional<NodeInfo> node = broker.quorum().image().node(request.voterId());
+        Optional<NodeInfo> node = broker.image().node(request.voterId());
         if (node.isEmpty() || request.listeners().isEmpty()) {
             return Optional.empty();
         }

@@ -4,7 +4,7 @@ import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.net.admin.report.NodeContact;
 import io.barnabas.net.admin.report.NodeRelease;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.BrokerView;
 import io.barnabas.net.broker.connection.Api;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.PeerRequests;
@@ -36,11 +36,11 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequestDa
     /** The node id in a request that names no node. */
     private static final int NO_NODE = -1;
 
-    private final Broker broker;
+    private final BrokerView broker;
     private final List<Api<?, ?>> served;
 
     /** @param served the APIs to advertise; the list may still grow while the API table is made */
-    public ApiVersionsHandler(Broker broker, List<Api<?, ?>> served) {
+    public ApiVersionsHandler(BrokerView broker, List<Api<?, ?>> served) {
         this.broker = broker;
         this.served = served;
     }
@@ -77,7 +77,7 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequestDa
     }
 
     private void addContact(RequestContext context, ApiVersionsResponseData response) {
-        MetadataImage image = broker.quorum().image();
+        MetadataImage image = broker.image();
         Optional<String> clusterId = context.login().isKnown() ? Optional.of(image.clusterId()) : Optional.empty();
         image.node(broker.nodeId())
                 .ifPresent(self -> new NodeContact(self.id(), self.partitionAddress(), clusterId).addTo(response));
@@ -103,13 +103,13 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequestDa
         }
         boolean isMeant = !saysCluster
                 || request.nodeId() == broker.nodeId()
-                        && request.clusterId().equals(broker.quorum().image().clusterId());
+                        && request.clusterId().equals(broker.image().clusterId());
         return isMeant ? Errors.NONE : Errors.REBOOTSTRAP_REQUIRED;
     }
 
     /** Sets the features that all nodes of the cluster support (KIP-584). */
     private void setFeatures(ApiVersionsResponseData response, short apiVersion) {
-        MetadataImage image = broker.quorum().image();
+        MetadataImage image = broker.image();
         setFeature(response, FeatureLevels.NAME, FeatureLevels.OLDEST, FeatureLevels.NEWEST, image.featureLevel());
         for (KafkaFeature feature : KafkaFeature.values()) {
             setFeature(response, feature.kafkaName(), feature.min(), feature.max(), feature.level(image));

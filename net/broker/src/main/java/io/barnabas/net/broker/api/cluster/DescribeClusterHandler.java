@@ -2,7 +2,7 @@ package io.barnabas.net.broker.api.cluster;
 
 import io.barnabas.metadata.rules.image.Endpoint;
 import io.barnabas.metadata.rules.image.NodeInfo;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.BrokerView;
 import io.barnabas.net.broker.ClusterView;
 import io.barnabas.net.broker.api.AuthorizedOperations;
 import io.barnabas.net.broker.api.NodeEndpoints;
@@ -22,9 +22,9 @@ public final class DescribeClusterHandler
     private static final byte BROKERS = 1;
     private static final byte CONTROLLERS = 2;
 
-    private final Broker broker;
+    private final BrokerView broker;
 
-    public DescribeClusterHandler(Broker broker) {
+    public DescribeClusterHandler(BrokerView broker) {
         this.broker = broker;
     }
 

@@ -46,9 +46,8 @@ public final class DescribeQuorumHandler implements ApiHandler<DescribeQuorumReq
     @Override
     public CompletionStage<DescribeQuorumResponseData> handle(
             RequestContext context, DescribeQuorumRequestData request) {
-        Optional<NodeInfo> leader = broker.quorum()
-                .image()
-                .node(broker.quorum().status().leader())
+        Optional<NodeInfo> leader = broker.image()
+                .node(broker.quorumLeaderId())
                 .filter(node -> node.id() != broker.nodeId() && !PeerRequests.isFromPeer(context));
         return leader.isEmpty()
                 ? CompletableFuture.completedFuture(answer(context, request))
@@ -120,7 +119,7 @@ public final class DescribeQuorumHandler implements ApiHandler<DescribeQuorumReq
     /** Returns the addresses of the members' Raft servers (KIP-853). */
     private NodeCollection nodes() {
         QuorumStatus status = broker.quorum().status();
-        MetadataImage image = broker.quorum().image();
+        MetadataImage image = broker.image();
         NodeCollection nodes = new NodeCollection();
         Stream.concat(status.voters().stream(), status.observers().stream())
                 .flatMap(member -> image.node(member.nodeId()).stream())

@@ -4,8 +4,8 @@ import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.image.Endpoint;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
-import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.ClusterView;
+import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.broker.api.NodeEndpoints;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.CutOffNode;
@@ -33,9 +33,9 @@ public final class FindCoordinatorHandler
     private static final byte SHARE = 2;
     private static final int FIRST_BATCHED_VERSION = 4;
 
-    private final Broker broker;
+    private final ReplicaAccess broker;
 
-    public FindCoordinatorHandler(Broker broker) {
+    public FindCoordinatorHandler(ReplicaAccess broker) {
         this.broker = broker;
     }
 
@@ -88,7 +88,7 @@ public final class FindCoordinatorHandler
 
     /** Finds a coordinator. Groups and transactional ids share the shards. */
     private Coordinator find(RequestContext context, String key) {
-        MetadataImage image = broker.quorum().image();
+        MetadataImage image = broker.image();
         Optional<NodeInfo> node = image.node(image.coordinator(key).nodeId()).filter(owner -> !owner.fenced());
         if (node.isEmpty()) {
             return none(key, Errors.COORDINATOR_NOT_AVAILABLE, "no live node is its coordinator yet");

@@ -81,7 +81,7 @@ public final class UpdateFeaturesHandler implements ApiHandler<UpdateFeaturesReq
             return CompletableFuture.completedFuture(kafkaFeatureError(update));
         }
         int asked = update.maxVersionLevel();
-        int present = broker.quorum().image().featureLevel();
+        int present = broker.image().featureLevel();
         if (asked < FeatureLevels.OLDEST || asked > FeatureLevels.NEWEST) {
             return validationError(FeatureLevels.NAME + " level " + asked + " is not supported: node " + broker.nodeId()
                     + " supports levels " + FeatureLevels.OLDEST + " to " + FeatureLevels.NEWEST);
@@ -104,8 +104,7 @@ public final class UpdateFeaturesHandler implements ApiHandler<UpdateFeaturesReq
     }
 
     private Optional<String> kafkaFeatureError(FeatureUpdateKey update) {
-        return KafkaFeature.validationError(
-                update.feature(), update.maxVersionLevel(), broker.quorum().image());
+        return KafkaFeature.validationError(update.feature(), update.maxVersionLevel(), broker.image());
     }
 
     private static CompletableFuture<Optional<String>> validationError(String words) {
@@ -114,7 +113,7 @@ public final class UpdateFeaturesHandler implements ApiHandler<UpdateFeaturesReq
 
     /** Returns the nodes that do not support the level, with the reasons; empty when all do. */
     private CompletableFuture<Optional<String>> obstacles(int level) {
-        List<CompletableFuture<Optional<String>>> asked = broker.quorum().image().nodes().values().stream()
+        List<CompletableFuture<Optional<String>>> asked = broker.image().nodes().values().stream()
                 .filter(node -> node.id() != broker.nodeId())
                 .map(node -> obstacle(node, level))
                 .toList();

@@ -14,7 +14,6 @@ import io.barnabas.metadata.rules.image.OffsetsTopic;
 import io.barnabas.metadata.rules.image.RecoveryState;
 import io.barnabas.metadata.rules.image.ScheduleTopics;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.PartitionEnds;
@@ -24,6 +23,7 @@ import io.barnabas.net.broker.api.topic.TopicReadiness;
 import io.barnabas.net.broker.connection.RequestContext;
 import io.barnabas.net.broker.objectstore.StorageLayout;
 import io.barnabas.net.broker.objectstore.StorageSetup;
+import io.barnabas.net.broker.security.access.Access;
 import io.barnabas.net.common.config.ClientMetricsConfigs;
 import io.barnabas.net.common.config.DefaultReplicationFactor;
 import io.barnabas.net.common.config.DynamicKeys;
@@ -32,7 +32,7 @@ import io.barnabas.net.common.config.ListenerKey;
 import io.barnabas.net.common.config.NodeSettings;
 import io.barnabas.net.common.config.Setting;
 import io.barnabas.net.common.config.TopicConfigs;
-import io.barnabas.net.broker.security.access.Access;
+import io.barnabas.net.common.text.Causes;
 import io.netty.channel.EventLoop;
 import java.io.IOException;
 import java.util.Collection;
@@ -149,7 +149,7 @@ final class ConfigChanges {
         if (OffsetsTopic.NAME.equals(name)) {
             return done(Errors.INVALID_TOPIC_EXCEPTION, OffsetsTopic.READ_ONLY);
         }
-        Optional<TopicInfo> known = broker.quorum().image().topic(name);
+        Optional<TopicInfo> known = broker.image().topic(name);
         if (known.isPresent()) {
             return applyToTopic(known.get(), validateOnly, change);
         }
@@ -159,8 +159,7 @@ final class ConfigChanges {
         return caughtUp.get().thenCompose(answer -> switch (answer) {
             case Proposals.Answer.Failed failed -> done(failed.error(), failed.message());
             case Proposals.Answer.Done done ->
-                broker.quorum()
-                        .image()
+                broker.image()
                         .topic(name)
                         .map(topic -> applyToTopic(topic, validateOnly, change))
                         .orElseGet(
@@ -171,7 +170,7 @@ final class ConfigChanges {
     private CompletableFuture<Result> applyToTopic(
             TopicInfo topic, boolean validateOnly, Function<Map<String, String>, Change> change) {
         return wellFormed(change.apply(topic.configs()), alter -> {
-            MetadataImage image = broker.quorum().image();
+            MetadataImage image = broker.image();
             Map<String, String> after = alter.appliedTo(topic.configs());
             return TopicConfigs.validationError(
                             alter.set(), after, broker.nodeSettings().inForce())
@@ -197,7 +196,7 @@ final class ConfigChanges {
             return propose(
                     new MetadataCommand.AlterConfigs(new ConfigResource.Topic(topic.name()), set, unset), validateOnly);
         }
-        return ScheduleTopics.scheduleOf(broker.quorum().image(), topic.name())
+        return ScheduleTopics.scheduleOf(broker.image(), topic.name())
                 .map(schedule -> giveUpUploads(schedule, Map.of(), List.of(), validateOnly))
                 .orElseGet(() -> CompletableFuture.completedFuture(Result.DONE))
                 .thenCompose(result -> result.equals(Result.DONE)
@@ -214,7 +213,7 @@ final class ConfigChanges {
         return new PartitionEnds(broker).atLeaders(partitions).thenCompose(ends -> {
             Map<String, String> all = new HashMap<>(set);
             partitions.forEach(id -> all.putAll(GivenUpOffsets.raising(
-                    broker.quorum().image(), topic, id.partition(), ends.getOrDefault(id, Long.MAX_VALUE))));
+                    broker.image(), topic, id.partition(), ends.getOrDefault(id, Long.MAX_VALUE))));
             return propose(
                     new MetadataCommand.AlterConfigs(new ConfigResource.Topic(topic.name()), all, unset), validateOnly);
         });
@@ -246,7 +245,7 @@ final class ConfigChanges {
         if (name.isEmpty()) {
             return done(Errors.INVALID_REQUEST, "groups have no cluster-wide default; set it in every node.properties");
         }
-        Map<String, String> present = GroupOverrides.of(broker.quorum().image(), name);
+        Map<String, String> present = GroupOverrides.of(broker.image(), name);
         Change made = change.apply(present);
         if (made instanceof Change.Invalid invalid) {
             return done(invalid.error(), invalid.message());
@@ -305,8 +304,7 @@ final class ConfigChanges {
             NodeSettings after = new NodeSettings(
                     asked.appliedTo(present), node.isPresent() ? here.allNodes() : Map.of(), here.file());
             Optional<String> validationError = DynamicKeys.validationError(set, after)
-                    .or(() -> DefaultReplicationFactor.validationError(
-                            broker.quorum().image(), set));
+                    .or(() -> DefaultReplicationFactor.validationError(broker.image(), set));
             if (validationError.isPresent()) {
                 return done(Errors.INVALID_REQUEST, validationError.get());
             }
@@ -330,7 +328,7 @@ final class ConfigChanges {
 
     /** Ends the {@link DeletionHold}. No node serves with an image from before the recovery, so none can miss a hold. */
     private CompletableFuture<Result> confirmSettings(boolean validateOnly) {
-        return DeletionHold.coversCluster(broker.quorum().image())
+        return DeletionHold.coversCluster(broker.image())
                 ? propose(
                         new MetadataCommand.AlterConfigs(
                                 RecoveryState.RESOURCE, Map.of(), List.of(DeletionHold.UNCONFIRMED)),
@@ -346,7 +344,7 @@ final class ConfigChanges {
         if (isForOneNode && DynamicKeys.isOfAllNodes(key)) {
             return Optional.of(key + " is the same for all nodes; set it for 'nodes'");
         }
-        return DynamicKeys.needsBalancer(key) && !broker.quorum().image().has(FeatureLevels.Feature.BALANCING)
+        return DynamicKeys.needsBalancer(key) && !broker.image().has(FeatureLevels.Feature.BALANCING)
                 ? Optional.of(key + " can be set once all nodes run this release: run 'barnabas upgrade finish'")
                 : Optional.empty();
     }
@@ -391,8 +389,7 @@ final class ConfigChanges {
                             }
                             try {
                                 return propose(
-                                        StorageSetup.prepare(broker.quorum().image(), change, validateOnly),
-                                        validateOnly);
+                                        StorageSetup.prepare(broker.image(), change, validateOnly), validateOnly);
                             } catch (IOException | IllegalArgumentException e) {
                                 return done(Errors.INVALID_CONFIG, Causes.message(e));
                             }
@@ -455,12 +452,12 @@ final class ConfigChanges {
     }
 
     private Map<String, String> configsOf(ConfigResource resource) {
-        return broker.quorum().image().configs().getOrDefault(resource, Map.of());
+        return broker.image().configs().getOrDefault(resource, Map.of());
     }
 
     /** Proposes a change that nodes of an earlier release would ignore, or could not read. */
     private CompletableFuture<Result> proposeAfterUpgrade(MetadataCommand command, boolean validateOnly) {
-        return broker.quorum().image().has(FeatureLevels.Feature.DYNAMIC_SETTINGS)
+        return broker.image().has(FeatureLevels.Feature.DYNAMIC_SETTINGS)
                 ? propose(command, validateOnly)
                 : done(
                         Errors.INVALID_REQUEST,
@@ -470,8 +467,7 @@ final class ConfigChanges {
 
     private Optional<NodeInfo> node(String name) {
         try {
-            return broker.quorum()
-                    .image()
+            return broker.image()
                     .node(Integer.parseInt(name))
                     .filter(node -> Integer.toString(node.id()).equals(name));
         } catch (NumberFormatException e) {

@@ -4,9 +4,10 @@ import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.group.GroupOverrides;
 import io.barnabas.metadata.rules.image.ConfigResource.ClientMetrics;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.BrokerView;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
+import io.barnabas.net.broker.security.access.Access;
 import io.barnabas.net.common.config.ClientMetricsConfigs;
 import io.barnabas.net.common.config.DynamicKeys;
 import io.barnabas.net.common.config.GroupConfigs;
@@ -15,7 +16,6 @@ import io.barnabas.net.common.config.NodeKeys;
 import io.barnabas.net.common.config.NodeSettings;
 import io.barnabas.net.common.config.Setting;
 import io.barnabas.net.common.config.TopicConfigs;
-import io.barnabas.net.broker.security.access.Access;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -43,9 +43,9 @@ import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigType;
 public final class DescribeConfigsHandler
         implements ApiHandler<DescribeConfigsRequestData, DescribeConfigsResponseData> {
 
-    private final Broker broker;
+    private final BrokerView broker;
 
-    public DescribeConfigsHandler(Broker broker) {
+    public DescribeConfigsHandler(BrokerView broker) {
         this.broker = broker;
     }
 
@@ -120,7 +120,7 @@ public final class DescribeConfigsHandler
 
     private DescribeConfigsResult describeTopic(
             DescribeConfigsRequestData request, DescribeConfigsResource resource, DescribeConfigsResult result) {
-        Optional<TopicInfo> topic = broker.quorum().image().readableTopic(resource.resourceName());
+        Optional<TopicInfo> topic = broker.image().readableTopic(resource.resourceName());
         if (topic.isEmpty()) {
             return result.setErrorCode(Errors.UNKNOWN_TOPIC_OR_PARTITION.code())
                     .setErrorMessage("topic '" + resource.resourceName() + "' does not exist");
@@ -138,7 +138,7 @@ public final class DescribeConfigsHandler
     /** Returns a group's settings; they exist even before the first member has joined. */
     private DescribeConfigsResult describeGroup(
             DescribeConfigsRequestData request, DescribeConfigsResource resource, DescribeConfigsResult result) {
-        Map<String, String> overrides = GroupOverrides.of(broker.quorum().image(), resource.resourceName());
+        Map<String, String> overrides = GroupOverrides.of(broker.image(), resource.resourceName());
         describe(request, resource, result, GroupConfigs.all(), ConfigSource.GROUP_CONFIG, overrides);
         return result;
     }
@@ -149,7 +149,7 @@ public final class DescribeConfigsHandler
             return invalid(result, "a subscription to client metrics needs a name");
         }
         Map<String, String> own =
-                broker.quorum().image().configs().getOrDefault(new ClientMetrics(resource.resourceName()), Map.of());
+                broker.image().configs().getOrDefault(new ClientMetrics(resource.resourceName()), Map.of());
         describe(request, resource, result, ClientMetricsConfigs.all(), ConfigSource.CLIENT_METRICS_CONFIG, own);
         // Kafka does not show the default behind a subscription's own value.
         for (DescribeConfigsResourceResult config : result.configs()) {
@@ -202,7 +202,7 @@ public final class DescribeConfigsHandler
     }
 
     /** Returns the error message for a request that is meant for another node. */
-    static String otherBroker(Broker broker, String name) {
+    static String otherBroker(BrokerView broker, String name) {
         return "this is broker " + broker.nodeId() + "; send the request to broker '" + name + "'";
     }
 

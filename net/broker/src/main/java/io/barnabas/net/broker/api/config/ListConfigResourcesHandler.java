@@ -2,7 +2,7 @@ package io.barnabas.net.broker.api.config;
 
 import io.barnabas.metadata.rules.image.ConfigResource.ClientMetrics;
 import io.barnabas.metadata.rules.image.MetadataImage;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.BrokerView;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
 import java.util.HashSet;
@@ -24,9 +24,9 @@ public final class ListConfigResourcesHandler
     private static final Set<Type> KNOWN =
             Set.of(Type.TOPIC, Type.BROKER, Type.BROKER_LOGGER, Type.CLIENT_METRICS, Type.GROUP);
 
-    private final Broker broker;
+    private final BrokerView broker;
 
-    public ListConfigResourcesHandler(Broker broker) {
+    public ListConfigResourcesHandler(BrokerView broker) {
         this.broker = broker;
     }
 
@@ -40,7 +40,7 @@ public final class ListConfigResourcesHandler
             return CompletableFuture.completedFuture(response.setErrorCode(Errors.UNSUPPORTED_VERSION.code()));
         }
         boolean all = wanted.isEmpty();
-        MetadataImage image = broker.quorum().image();
+        MetadataImage image = broker.image();
         if (all || wanted.contains(Type.TOPIC)) {
             image.topics().keySet().forEach(name -> add(response, Type.TOPIC, name));
         }

@@ -12,8 +12,8 @@ import io.barnabas.net.broker.KafkaErrors;
 import io.barnabas.net.broker.api.AuthorizedOperations;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
-import io.barnabas.net.common.kafkaclient.TopicIds;
 import io.barnabas.net.broker.security.access.Access;
+import io.barnabas.net.common.kafkaclient.TopicIds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -93,7 +93,7 @@ public final class ConsumerGroupDescribeHandler
     }
 
     private DescribedGroup described(ConsumerDescription group) {
-        MetadataImage image = broker.quorum().image();
+        MetadataImage image = broker.image();
         return new DescribedGroup()
                 .setGroupId(group.group())
                 .setGroupState(group.state())

@@ -7,8 +7,8 @@ import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.KafkaErrors;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
-import io.barnabas.net.common.kafkaclient.TopicIds;
 import io.barnabas.net.broker.security.access.Access;
+import io.barnabas.net.common.kafkaclient.TopicIds;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -112,8 +112,7 @@ public final class ConsumerGroupHeartbeatHandler
     private Assignment assignment(Access access, Map<UUID, Set<Integer>> partitions) {
         return new Assignment()
                 .setTopicPartitions(partitions.entrySet().stream()
-                        .filter(topic -> broker.quorum()
-                                .image()
+                        .filter(topic -> broker.image()
                                 .topic(topic.getKey())
                                 .map(known -> access.allowsTopic(Operation.DESCRIBE, known.name()))
                                 .orElse(true))

@@ -99,7 +99,7 @@ public final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest
     private record Asked(OffsetCommitRequestTopic topic, int partition, Errors error, Optional<OffsetToCommit> known) {}
 
     private List<Asked> resolve(RequestContext context, OffsetCommitRequestData request) {
-        MetadataImage image = broker.quorum().image();
+        MetadataImage image = broker.image();
         boolean byId = context.apiVersion() >= FIRST_VERSION_BY_ID;
         List<Asked> asked = new ArrayList<>();
         for (OffsetCommitRequestTopic topic : request.topics()) {

@@ -41,7 +41,7 @@ public final class OffsetDeleteHandler implements ApiHandler<OffsetDeleteRequest
             return CompletableFuture.completedFuture(
                     new OffsetDeleteResponseData().setErrorCode(Errors.INVALID_GROUP_ID.code()));
         }
-        MetadataImage image = broker.quorum().image();
+        MetadataImage image = broker.image();
         NamedPartitions known = new NamedPartitions();
         Set<String> forbidden = request.topics().stream()
                 .map(OffsetDeleteRequestTopic::name)

@@ -121,7 +121,7 @@ public final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequestDa
 
     private CompletableFuture<FetchedOffsets> fetch(
             Access access, OffsetFetchRequestGroup asked, boolean byId, boolean requireStable) {
-        FetchedOffsets fetched = new FetchedOffsets(broker.quorum().image(), access, asked, byId);
+        FetchedOffsets fetched = new FetchedOffsets(broker.image(), access, asked, byId);
         if (!access.allowsGroup(Operation.DESCRIBE, asked.groupId())) {
             return CompletableFuture.completedFuture(fetched.refused(Errors.GROUP_AUTHORIZATION_FAILED));
         }

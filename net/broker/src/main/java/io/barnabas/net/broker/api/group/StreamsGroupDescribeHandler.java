@@ -122,7 +122,7 @@ public final class StreamsGroupDescribeHandler
     }
 
     private List<TopicInfo> topics(Map<String, Topology.InternalTopic> internal) {
-        MetadataImage image = broker.quorum().image();
+        MetadataImage image = broker.image();
         List<TopicInfo> topics = new ArrayList<>();
         internal.forEach((name, topic) -> topics.add(new TopicInfo()
                 .setName(name)

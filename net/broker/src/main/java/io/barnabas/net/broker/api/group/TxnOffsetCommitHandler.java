@@ -124,7 +124,7 @@ public final class TxnOffsetCommitHandler
     }
 
     private List<CommittedOffset> offsets(Access access, TxnOffsetCommitRequestData request, boolean byId) {
-        MetadataImage image = broker.quorum().image();
+        MetadataImage image = broker.image();
         List<CommittedOffset> offsets = new ArrayList<>();
         for (TxnOffsetCommitRequestTopic topic : request.topics()) {
             Optional<TopicInfo> known = Coordination.topic(image, byId, topic.name(), topic.topicId());
@@ -155,7 +155,7 @@ public final class TxnOffsetCommitHandler
 
     private TxnOffsetCommitResponseData answer(
             Access access, TxnOffsetCommitRequestData request, boolean byId, Errors error) {
-        MetadataImage image = broker.quorum().image();
+        MetadataImage image = broker.image();
         return new TxnOffsetCommitResponseData()
                 .setTopics(request.topics().stream()
                         .map(topic -> {

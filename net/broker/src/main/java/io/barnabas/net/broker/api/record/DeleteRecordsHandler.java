@@ -17,9 +17,9 @@ import io.barnabas.net.broker.api.HashFloodSafe;
 import io.barnabas.net.broker.api.Partitions;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
+import io.barnabas.net.broker.security.access.Access;
 import io.barnabas.net.common.config.Follows;
 import io.barnabas.net.common.config.TopicConfigs;
-import io.barnabas.net.broker.security.access.Access;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -146,7 +146,7 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
 
     private CompletableFuture<Boolean> giveUpBelow(Partitions.Lookup.Led led, long offset) {
         Map<String, String> set = GivenUpOffsets.raising(
-                broker.quorum().image(), led.topic(), led.replica().partition(), offset);
+                broker.image(), led.topic(), led.replica().partition(), offset);
         return set.isEmpty()
                 ? CompletableFuture.completedFuture(true)
                 : broker.quorum()
@@ -157,8 +157,7 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
 
     /** Only its link trims a mirror topic, except for the records that it keeps although the source no longer has them. */
     private boolean isMirrored(TopicInfo topic, int partition, long offset) {
-        return broker.quorum()
-                .image()
+        return broker.image()
                 .links()
                 .owner(topic.id())
                 .filter(link -> link.mirror(topic.id()).stream()

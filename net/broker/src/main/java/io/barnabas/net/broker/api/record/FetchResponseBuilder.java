@@ -2,7 +2,7 @@ package io.barnabas.net.broker.api.record;
 
 import io.barnabas.metadata.rules.image.Endpoint;
 import io.barnabas.metadata.rules.image.NodeInfo;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.BrokerView;
 import io.barnabas.net.broker.api.NodeEndpoints;
 import io.barnabas.net.broker.connection.RequestContext;
 import java.util.List;
@@ -18,11 +18,11 @@ final class FetchResponseBuilder {
 
     private static final int FIRST_VERSION_WITH_ENDPOINTS = 16;
 
-    private final Broker broker;
+    private final BrokerView broker;
     private final RequestContext context;
     private final FetchResponseData response = new FetchResponseData();
 
-    FetchResponseBuilder(Broker broker, RequestContext context) {
+    FetchResponseBuilder(BrokerView broker, RequestContext context) {
         this.broker = broker;
         this.context = context;
     }
@@ -38,7 +38,7 @@ final class FetchResponseBuilder {
                 && data.errorCode() != Errors.NONE.code()
                 && context.apiVersion() >= FIRST_VERSION_WITH_ENDPOINTS
                 && response.nodeEndpoints().find(leader) == null) {
-            broker.quorum().image().node(leader).ifPresent(this::addEndpoint);
+            broker.image().node(leader).ifPresent(this::addEndpoint);
         }
     }
 

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.barnabas.metadata.rules.image.PartitionMembers;
 import io.barnabas.metadata.rules.image.ReplicaName;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.PeerAccess;
 import io.barnabas.net.broker.api.Partitions;
 import java.time.Duration;
 import java.util.HashMap;
@@ -50,12 +50,12 @@ final class LeadershipCheck {
         }
     }
 
-    private final Broker broker;
+    private final PeerAccess broker;
     private final Map<TopicPartition, Claim> unconfirmed = new HashMap<>();
     private final Set<TopicPartition> fenced = new HashSet<>();
     private final Map<Integer, OffsetForLeaderEpochRequestData> requests = new HashMap<>();
 
-    LeadershipCheck(Broker broker) {
+    LeadershipCheck(PeerAccess broker) {
         this.broker = broker;
     }
 
@@ -92,7 +92,7 @@ final class LeadershipCheck {
     CompletableFuture<Set<TopicPartition>> run() {
         CompletableFuture<Boolean> done = new CompletableFuture<>();
         CompletableFuture<?>[] answers = requests.keySet().stream()
-                .flatMap(id -> broker.quorum().image().node(id).stream())
+                .flatMap(id -> broker.image().node(id).stream())
                 .map(node -> broker.peers()
                         .ask(node, VERSION, requireNonNull(requests.get(node.id())), TIMEOUT)
                         .thenAccept(response -> {

@@ -3,13 +3,13 @@ package io.barnabas.net.broker.api.record;
 import io.barnabas.log.PartitionReplica.OffsetQuery;
 import io.barnabas.log.PartitionReplica.TimestampOffset;
 import io.barnabas.metadata.rules.access.Operation;
-import io.barnabas.net.common.text.Causes;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.broker.api.NamedPartitions;
 import io.barnabas.net.broker.api.Partitions;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
 import io.barnabas.net.broker.offsets.OffsetsView;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.tasks.InternalErrors;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,10 +49,10 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestDa
     private static final long LATEST_TIERED = -5;
     private static final long EARLIEST_PENDING_UPLOAD = -6;
 
-    private final Broker broker;
+    private final ReplicaAccess broker;
     private final Partitions partitions;
 
-    public ListOffsetsHandler(Broker broker) {
+    public ListOffsetsHandler(ReplicaAccess broker) {
         this.broker = broker;
         this.partitions = new Partitions(broker);
     }

@@ -3,7 +3,7 @@ package io.barnabas.net.broker.api.record;
 import io.barnabas.log.PartitionReplica.EpochEnd;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.image.OffsetsTopic;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.broker.api.HashFloodSafe;
 import io.barnabas.net.broker.api.Partitions;
 import io.barnabas.net.broker.connection.ApiHandler;
@@ -30,7 +30,7 @@ public final class OffsetForLeaderEpochHandler
 
     private final Partitions partitions;
 
-    public OffsetForLeaderEpochHandler(Broker broker) {
+    public OffsetForLeaderEpochHandler(ReplicaAccess broker) {
         this.partitions = new Partitions(broker);
     }
 

@@ -7,7 +7,7 @@ import io.barnabas.log.PartitionReplica.Offsets;
 import io.barnabas.log.ReadOutcome;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.image.OffsetsTopic;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.broker.api.Partitions;
 import io.barnabas.net.broker.api.record.FetchSession.Key;
 import io.barnabas.net.broker.api.record.FetchSession.Wanted;
@@ -36,7 +36,7 @@ final class PartitionFetcher {
     private static final int FIRST_VERSION_WITH_OFFSET_NOT_AVAILABLE = 11;
     private static final long UNKNOWN = -1;
 
-    private final Broker broker;
+    private final ReplicaAccess broker;
     private final Partitions partitions;
     private final ReplicaSelector selector;
     private final RequestContext context;
@@ -50,7 +50,7 @@ final class PartitionFetcher {
      */
     record Read(Key key, Wanted wanted, int maxBytes, boolean atLeastOne) {}
 
-    PartitionFetcher(Broker broker, RequestContext context, FetchRequestData request) {
+    PartitionFetcher(ReplicaAccess broker, RequestContext context, FetchRequestData request) {
         this.broker = broker;
         this.partitions = new Partitions(broker);
         this.selector = ReplicaSelector.of(broker, request);
@@ -78,7 +78,7 @@ final class PartitionFetcher {
                 isolation,
                 selector,
                 !selector.rack().isEmpty() && broker.isCutOff(),
-                broker.quorum().image());
+                broker.image());
     }
 
     /** Reads a partition, and has the session watch its replica. The future is complete on return unless a disk is needed. */
@@ -116,7 +116,7 @@ final class PartitionFetcher {
             return PartitionResult.error(bare(key).setErrorCode(Errors.OFFSET_OUT_OF_RANGE.code()));
         }
         OffsetsView.Read found = view.read(key.partition(), offset, read.maxBytes(), read.atLeastOne());
-        if (OffsetsTopic.leader(broker.quorum().image(), key.partition()) != broker.nodeId()) {
+        if (OffsetsTopic.leader(broker.image(), key.partition()) != broker.nodeId()) {
             // The new leader may not have these records yet, and would find the client's next offset out of range.
             return PartitionResult.error(bare(key).setErrorCode(Errors.NOT_LEADER_OR_FOLLOWER.code()));
         }

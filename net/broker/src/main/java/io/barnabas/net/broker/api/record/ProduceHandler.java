@@ -372,7 +372,7 @@ public final class ProduceHandler implements ApiHandler<ProduceRequestData, Prod
                 .map(partition -> partition.currentLeader().leaderId())
                 .filter(leader -> leader >= 0)
                 .distinct()
-                .forEach(leader -> broker.quorum().image().node(leader).ifPresent(node -> {
+                .forEach(leader -> broker.image().node(leader).ifPresent(node -> {
                     Endpoint endpoint = NodeEndpoints.of(node, context.listener());
                     response.nodeEndpoints().add(endpoint(node, endpoint));
                 }));

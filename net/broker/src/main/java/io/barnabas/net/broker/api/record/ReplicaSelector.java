@@ -6,7 +6,7 @@ import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.common.config.NodeKeys;
 import java.util.Comparator;
 import java.util.List;
@@ -20,9 +20,9 @@ import org.apache.kafka.common.requests.FetchRequest;
  * @param rack the consumer's {@code client.rack}; empty when it has none
  * @param anyReplica whether the client reads each replica to compare them, as {@code kafka-replica-verification.sh} does
  */
-record ReplicaSelector(Broker broker, String rack, boolean anyReplica) {
+record ReplicaSelector(ReplicaAccess broker, String rack, boolean anyReplica) {
 
-    static ReplicaSelector of(Broker broker, FetchRequestData request) {
+    static ReplicaSelector of(ReplicaAccess broker, FetchRequestData request) {
         return new ReplicaSelector(
                 broker, request.rackId(), FetchRequest.replicaId(request) == FetchRequest.DEBUGGING_CONSUMER_ID);
     }
@@ -87,7 +87,7 @@ record ReplicaSelector(Broker broker, String rack, boolean anyReplica) {
      * @param clientEpoch the leader epoch that the consumer knows, or -1
      */
     boolean sendsBackTo(Leadership leader, int clientEpoch) {
-        MetadataImage image = broker.quorum().image();
+        MetadataImage image = broker.image();
         return selectsByRack()
                 && !anyReplica
                 && isInRack(image, broker.nodeId())
@@ -100,7 +100,7 @@ record ReplicaSelector(Broker broker, String rack, boolean anyReplica) {
     private boolean selectsByRack() {
         return !rack.isEmpty()
                 && !NodeKeys.REPLICA_SELECTOR.in(broker.settings().explicit()).isEmpty()
-                && broker.quorum().image().has(FeatureLevels.Feature.FOLLOWER_FETCHING);
+                && broker.image().has(FeatureLevels.Feature.FOLLOWER_FETCHING);
     }
 
     private boolean isInRack(MetadataImage image, int node) {
@@ -108,7 +108,7 @@ record ReplicaSelector(Broker broker, String rack, boolean anyReplica) {
     }
 
     private List<Integer> inSyncInRack(TopicInfo topic, int partition, int leader) {
-        MetadataImage image = broker.quorum().image();
+        MetadataImage image = broker.image();
         return image.inSync(topic.partitions().get(partition), leader).stream()
                 .filter(node -> isInRack(image, node))
                 .toList();

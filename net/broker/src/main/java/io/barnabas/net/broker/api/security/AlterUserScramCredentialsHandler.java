@@ -66,7 +66,7 @@ public final class AlterUserScramCredentialsHandler
 
     /** Revokes tokens a second time after the change, since a user can create them until then. */
     private CompletableFuture<Proposals.Answer> change(List<UserChange> changes) {
-        RemovedUsers removed = RemovedUsers.by(changes, broker.quorum().image().security());
+        RemovedUsers removed = RemovedUsers.by(changes, broker.image().security());
         return revokeTokens(removed, new Proposals.Answer.Done(new CommandReply.Done()))
                 .thenCompose(revoked -> proposeAfter(revoked, new MetadataCommand.ChangeUsers(changes)))
                 .thenCompose(changed -> revokeTokens(removed, changed));
@@ -74,8 +74,7 @@ public final class AlterUserScramCredentialsHandler
 
     private CompletableFuture<Proposals.Answer> revokeTokens(RemovedUsers removed, Proposals.Answer before) {
         CompletableFuture<Proposals.Answer> last = CompletableFuture.completedFuture(before);
-        for (MetadataCommand command :
-                removed.revocations(broker.quorum().image().security(), broker.nowMs())) {
+        for (MetadataCommand command : removed.revocations(broker.image().security(), broker.nowMs())) {
             last = last.thenCompose(previous -> proposeAfter(previous, command))
                     .thenApply(answer -> answer instanceof Proposals.Answer.Failed failed
                                     && failed.error() == Errors.DELEGATION_TOKEN_NOT_FOUND
@@ -105,8 +104,7 @@ public final class AlterUserScramCredentialsHandler
                         Optional.of(proof(wanted))));
             }
         }
-        Map<String, Map<String, String>> users =
-                broker.quorum().image().security().users();
+        Map<String, Map<String, String>> users = broker.image().security().users();
         for (ScramCredentialDeletion wanted : request.deletions()) {
             Optional<String> mechanism = mechanism(wanted.mechanism()).map(ScramMechanism::mechanismName);
             ApiError validationError =

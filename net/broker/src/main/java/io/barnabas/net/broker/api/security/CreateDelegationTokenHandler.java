@@ -8,8 +8,8 @@ import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
-import io.barnabas.net.common.config.SecurityKeys;
 import io.barnabas.net.broker.security.login.DelegationTokens;
+import io.barnabas.net.common.config.SecurityKeys;
 import io.barnabas.net.common.text.PrincipalText;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -48,7 +48,7 @@ public final class CreateDelegationTokenHandler
                     .map(renewer -> renewer.principalType() + ":" + renewer.principalName())
                     .toList();
             Optional<DelegationToken.Groups> groups =
-                    owner.equals(requester) && broker.quorum().image().has(FeatureLevels.Feature.POSSIBLE_GROUPS)
+                    owner.equals(requester) && broker.image().has(FeatureLevels.Feature.POSSIBLE_GROUPS)
                             ? Optional.of(DelegationToken.Groups.of(
                                     context.login().identity().groups()))
                             : Optional.empty();

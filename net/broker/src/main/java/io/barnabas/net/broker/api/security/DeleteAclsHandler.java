@@ -53,8 +53,7 @@ public final class DeleteAclsHandler implements ApiHandler<DeleteAclsRequestData
     }
 
     private CompletableFuture<DeleteAclsResponseData> delete(DeleteAclsRequestData request) {
-        List<AccessRule> rules =
-                broker.quorum().image().security().rules().all().toList();
+        List<AccessRule> rules = broker.image().security().rules().all().toList();
         Set<AccessRule> removed = new LinkedHashSet<>();
         DeleteAclsResponseData response = new DeleteAclsResponseData();
         for (DeleteAclsFilter wanted : request.filters()) {

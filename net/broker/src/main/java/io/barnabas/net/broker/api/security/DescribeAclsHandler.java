@@ -1,6 +1,6 @@
 package io.barnabas.net.broker.api.security;
 
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.BrokerView;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
 import io.barnabas.net.common.security.AclBindings;
@@ -23,9 +23,9 @@ import org.apache.kafka.common.resource.ResourceType;
 /** DescribeAcls: returns the access rules that match a filter. */
 public final class DescribeAclsHandler implements ApiHandler<DescribeAclsRequestData, DescribeAclsResponseData> {
 
-    private final Broker broker;
+    private final BrokerView broker;
 
-    public DescribeAclsHandler(Broker broker) {
+    public DescribeAclsHandler(BrokerView broker) {
         this.broker = broker;
     }
 
@@ -46,8 +46,7 @@ public final class DescribeAclsHandler implements ApiHandler<DescribeAclsRequest
                         request.hostFilter(),
                         AclOperation.fromCode(request.operation()),
                         AclPermissionType.fromCode(request.permissionType())));
-        List<AclBinding> matching = broker.quorum()
-                .image()
+        List<AclBinding> matching = broker.image()
                 .security()
                 .rules()
                 .all()

@@ -1,7 +1,7 @@
 package io.barnabas.net.broker.api.security;
 
 import io.barnabas.metadata.rules.access.QuotaEntity;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.BrokerView;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
 import java.util.HashMap;
@@ -26,9 +26,9 @@ public final class DescribeClientQuotasHandler
     private static final byte DEFAULT = 1;
     private static final byte ANY = 2;
 
-    private final Broker broker;
+    private final BrokerView broker;
 
-    public DescribeClientQuotasHandler(Broker broker) {
+    public DescribeClientQuotasHandler(BrokerView broker) {
         this.broker = broker;
     }
 
@@ -56,7 +56,7 @@ public final class DescribeClientQuotasHandler
             return refused(Errors.INVALID_REQUEST, "a quota cannot combine an ip with a user or a client-id");
         }
         DescribeClientQuotasResponseData response = new DescribeClientQuotasResponseData();
-        response.setEntries(broker.quorum().image().security().quotas().limits().entrySet().stream()
+        response.setEntries(broker.image().security().quotas().limits().entrySet().stream()
                 .filter(quota -> matches(quota.getKey(), wanted, request.strict()))
                 .map(quota -> entry(quota.getKey(), quota.getValue()))
                 .toList());

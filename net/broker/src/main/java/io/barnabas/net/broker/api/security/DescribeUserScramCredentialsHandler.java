@@ -4,7 +4,7 @@ import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.net.admin.field.Tags;
 import io.barnabas.net.admin.report.BroughtItems;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.BrokerView;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
 import java.util.List;
@@ -30,16 +30,16 @@ import org.apache.kafka.common.security.scram.internals.ScramCredentialUtils;
 public final class DescribeUserScramCredentialsHandler
         implements ApiHandler<DescribeUserScramCredentialsRequestData, DescribeUserScramCredentialsResponseData> {
 
-    private final Broker broker;
+    private final BrokerView broker;
 
-    public DescribeUserScramCredentialsHandler(Broker broker) {
+    public DescribeUserScramCredentialsHandler(BrokerView broker) {
         this.broker = broker;
     }
 
     @Override
     public CompletionStage<DescribeUserScramCredentialsResponseData> handle(
             RequestContext context, DescribeUserScramCredentialsRequestData request) {
-        MetadataImage image = broker.quorum().image();
+        MetadataImage image = broker.image();
         Map<String, Map<String, String>> users = image.security().users();
         Map<String, Integer> mentions = new TreeMap<>();
         if (request.users() == null || request.users().isEmpty()) {

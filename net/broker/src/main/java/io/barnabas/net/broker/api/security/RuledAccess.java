@@ -1,6 +1,6 @@
 package io.barnabas.net.broker.api.security;
 
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.BrokerView;
 import io.barnabas.net.common.config.SecurityKeys;
 
 /**
@@ -16,7 +16,7 @@ final class RuledAccess {
 
     private RuledAccess() {}
 
-    static boolean isOn(Broker broker) {
+    static boolean isOn(BrokerView broker) {
         return !SecurityKeys.AUTHORIZER.in(broker.settings().explicit()).isEmpty();
     }
 }

@@ -7,9 +7,9 @@ import io.barnabas.net.RefusalLog;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.api.Proposals;
 import io.barnabas.net.broker.connection.RequestContext;
+import io.barnabas.net.broker.security.login.DelegationTokens;
 import io.barnabas.net.common.config.SecurityKeys;
 import io.barnabas.net.common.config.Setting;
-import io.barnabas.net.broker.security.login.DelegationTokens;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -44,7 +44,7 @@ final class TokenRequests {
                 SecurityKeys.DELEGATION_SECRET
                         .find(broker.settings().explicit())
                         .orElse(""),
-                () -> broker.quorum().image().security().tokens(),
+                () -> broker.image().security().tokens(),
                 broker::nowMs);
     }
 
@@ -78,7 +78,7 @@ final class TokenRequests {
                     context,
                     Errors.DELEGATION_TOKEN_AUTH_DISABLED,
                     SecurityKeys.DELEGATION_SECRET.name() + " is not set");
-        } else if (!broker.quorum().image().has(FeatureLevels.Feature.DELEGATION_TOKENS)) {
+        } else if (!broker.image().has(FeatureLevels.Feature.DELEGATION_TOKENS)) {
             error = refuse(
                     context, Errors.UNSUPPORTED_VERSION, "the feature level is too low; run 'barnabas upgrade finish'");
         } else {
@@ -139,7 +139,7 @@ final class TokenRequests {
     /** Asks the other nodes for the tokens of nobody, which they answer once they have caught up. */
     private CompletableFuture<Void> othersCaughtUp() {
         DescribeDelegationTokenRequestData none = new DescribeDelegationTokenRequestData().setOwners(List.of());
-        return CompletableFuture.allOf(broker.quorum().image().nodes().values().stream()
+        return CompletableFuture.allOf(broker.image().nodes().values().stream()
                 .filter(node -> node.id() != broker.nodeId() && !node.fenced())
                 .map(node -> broker.peers().ask(node, DESCRIBE_VERSION, none, PEER_TIMEOUT))
                 .toArray(CompletableFuture[]::new));

@@ -65,7 +65,7 @@ public final class AlterPartitionReassignmentsHandler
             result.setErrorCode(Errors.INVALID_TOPIC_EXCEPTION.code()).setErrorMessage(OffsetsTopic.READ_ONLY);
             return CompletableFuture.completedFuture(null);
         }
-        Optional<UUID> topicId = broker.quorum().image().topic(topicName).map(TopicInfo::id);
+        Optional<UUID> topicId = broker.image().topic(topicName).map(TopicInfo::id);
         if (topicId.isEmpty()) {
             result.setErrorCode(Errors.UNKNOWN_TOPIC_OR_PARTITION.code())
                     .setErrorMessage("topic '" + topicName + "' does not exist");

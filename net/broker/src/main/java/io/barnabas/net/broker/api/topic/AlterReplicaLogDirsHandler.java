@@ -100,7 +100,7 @@ public final class AlterReplicaLogDirsHandler
     /** Notes an operator's moves in the metadata, so that the balancer does not undo them. They go on if that fails. */
     private CompletableFuture<?> holdInPlace(
             Map<String, Map<Integer, Optional<LogDirectoryStatus>>> wanted, AlterReplicaLogDirsResponseData response) {
-        MetadataImage image = broker.quorum().image();
+        MetadataImage image = broker.image();
         List<PlannedMove> moves = new ArrayList<>();
         for (AlterReplicaLogDirTopicResult result : response.results()) {
             Optional<TopicInfo> topic = image.topic(result.topicName());
@@ -128,8 +128,7 @@ public final class AlterReplicaLogDirsHandler
     }
 
     private boolean hasFailed(String topic, int partition) {
-        return broker.quorum()
-                .image()
+        return broker.image()
                 .topic(topic)
                 .filter(known ->
                         partition >= 0 && partition < known.partitions().size())
@@ -162,7 +161,7 @@ public final class AlterReplicaLogDirsHandler
         if (directory.get().offline().isPresent()) {
             return Errors.KAFKA_STORAGE_ERROR;
         }
-        Optional<TopicInfo> topic = broker.quorum().image().topic(topicName);
+        Optional<TopicInfo> topic = broker.image().topic(topicName);
         if (topic.isEmpty()
                 || partition < 0
                 || partition >= topic.get().partitions().size()) {

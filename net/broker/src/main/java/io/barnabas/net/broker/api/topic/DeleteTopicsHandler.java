@@ -92,7 +92,7 @@ public final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequest
         if (!isNamedOneWay(wanted)) {
             return Optional.empty();
         }
-        MetadataImage image = broker.quorum().image();
+        MetadataImage image = broker.image();
         return wanted.name() == null
                 ? image.readableTopic(TopicIds.toJava(wanted.topicId()))
                 : image.readableTopic(wanted.name());

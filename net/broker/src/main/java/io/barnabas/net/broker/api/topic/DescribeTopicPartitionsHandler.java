@@ -5,14 +5,14 @@ import io.barnabas.metadata.rules.access.ResourceKind;
 import io.barnabas.metadata.rules.image.OffsetsTopic;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.BrokerView;
 import io.barnabas.net.broker.ClusterView;
 import io.barnabas.net.broker.api.AuthorizedOperations;
 import io.barnabas.net.broker.api.HashFloodSafe;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
-import io.barnabas.net.common.kafkaclient.TopicIds;
 import io.barnabas.net.broker.security.access.Access;
+import io.barnabas.net.common.kafkaclient.TopicIds;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -33,9 +33,9 @@ public final class DescribeTopicPartitionsHandler
 
     private static final int MAX_PARTITIONS = 2_000;
 
-    private final Broker broker;
+    private final BrokerView broker;
 
-    public DescribeTopicPartitionsHandler(Broker broker) {
+    public DescribeTopicPartitionsHandler(BrokerView broker) {
         this.broker = broker;
     }
 

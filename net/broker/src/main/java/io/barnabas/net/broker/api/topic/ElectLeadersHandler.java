@@ -85,7 +85,7 @@ public final class ElectLeadersHandler implements ApiHandler<ElectLeadersRequest
 
     private Set<TopicPartition> all() {
         Set<TopicPartition> all = new TreeSet<>(BY_NAME);
-        Collection<TopicInfo> topics = broker.quorum().image().topics().values();
+        Collection<TopicInfo> topics = broker.image().topics().values();
         topics.forEach(topic -> IntStream.range(0, topic.partitions().size())
                 .forEach(number -> all.add(new TopicPartition(topic.name(), number))));
         return all;

@@ -28,8 +28,7 @@ final class FailedReplicaSurvey {
     }
 
     private static CompletableFuture<Void> survey(Broker broker, String topic, DescribeLogDirsPartition described) {
-        return broker.quorum()
-                .image()
+        return broker.image()
                 .topic(topic)
                 .flatMap(known -> broker.replica(known.id(), described.partitionIndex()))
                 .map(replica -> broker.partitions()

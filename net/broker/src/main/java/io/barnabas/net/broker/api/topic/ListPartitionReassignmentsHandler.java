@@ -3,7 +3,7 @@ package io.barnabas.net.broker.api.topic;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.BrokerView;
 import io.barnabas.net.broker.api.NamedPartitions;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
@@ -20,16 +20,16 @@ import org.apache.kafka.common.message.ListPartitionReassignmentsResponseData.On
 public final class ListPartitionReassignmentsHandler
         implements ApiHandler<ListPartitionReassignmentsRequestData, ListPartitionReassignmentsResponseData> {
 
-    private final Broker broker;
+    private final BrokerView broker;
 
-    public ListPartitionReassignmentsHandler(Broker broker) {
+    public ListPartitionReassignmentsHandler(BrokerView broker) {
         this.broker = broker;
     }
 
     @Override
     public CompletionStage<ListPartitionReassignmentsResponseData> handle(
             RequestContext context, ListPartitionReassignmentsRequestData request) {
-        MetadataImage image = broker.quorum().image();
+        MetadataImage image = broker.image();
         ListPartitionReassignmentsResponseData response = new ListPartitionReassignmentsResponseData();
         if (request.topics() == null) {
             image.topics().values().forEach(topic -> add(response, topic, number -> true));

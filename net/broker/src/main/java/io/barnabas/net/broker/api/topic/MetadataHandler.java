@@ -20,8 +20,8 @@ import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.CutOffNode;
 import io.barnabas.net.broker.connection.RequestContext;
 import io.barnabas.net.broker.offsets.OffsetsView;
-import io.barnabas.net.common.kafkaclient.TopicIds;
 import io.barnabas.net.broker.security.access.Access;
+import io.barnabas.net.common.kafkaclient.TopicIds;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -75,7 +75,7 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
 
     /** Whether the response has many topics or partitions. */
     public boolean takesLong(MetadataRequestData request) {
-        MetadataImage image = broker.quorum().image();
+        MetadataImage image = broker.image();
         boolean all = request.topics() == null || request.topics().isEmpty();
         if ((all ? image.topics().size() : request.topics().size()) > SHORT_ANSWER_TOPICS) {
             return true;
@@ -137,7 +137,7 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
                 .map(MetadataRequestTopic::name)
                 .filter(name -> name != null
                         && TopicNames.validationError(name).isEmpty()
-                        && broker.quorum().image().topic(name).isEmpty())
+                        && broker.image().topic(name).isEmpty())
                 .distinct()
                 .filter(name -> context.access().quietly().allowsTopic(Operation.DESCRIBE, name))
                 .toList();

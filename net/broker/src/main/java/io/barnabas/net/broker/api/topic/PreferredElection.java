@@ -6,11 +6,11 @@ import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.OffsetsTopic;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.api.NamedPartitions;
 import io.barnabas.net.broker.connection.PeerRequests;
 import io.barnabas.net.broker.connection.RequestContext;
+import io.barnabas.net.common.text.Causes;
 import io.netty.channel.EventLoop;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -61,7 +61,7 @@ final class PreferredElection {
                 outcomes.put(id, new ApiError(Errors.ELECTION_NOT_NEEDED, OffsetsTopic.READ_ONLY));
                 continue;
             }
-            Optional<TopicInfo> topic = broker.quorum().image().topic(id.topic());
+            Optional<TopicInfo> topic = broker.image().topic(id.topic());
             if (topic.isEmpty()
                     || id.partition() < 0
                     || id.partition() >= topic.get().partitions().size()) {
@@ -94,11 +94,8 @@ final class PreferredElection {
         if (leader == preferred) {
             return Optional.of(new ApiError(Errors.ELECTION_NOT_NEEDED, "node " + leader + " is already the leader"));
         }
-        boolean live = broker.quorum()
-                .image()
-                .node(preferred)
-                .filter(node -> !node.fenced())
-                .isPresent();
+        boolean live =
+                broker.image().node(preferred).filter(node -> !node.fenced()).isPresent();
         if (!live || leader < 0) {
             return Optional.of(
                     unavailable(live ? "the partition currently has no leader" : "node " + preferred + " is not live"));
@@ -123,7 +120,7 @@ final class PreferredElection {
     }
 
     private CompletableFuture<Map<TopicPartition, ApiError>> passOn(int leader, Set<TopicPartition> ids, int waitMs) {
-        Optional<NodeInfo> node = broker.quorum().image().node(leader).filter(known -> !known.fenced());
+        Optional<NodeInfo> node = broker.image().node(leader).filter(known -> !known.fenced());
         if (node.isEmpty()) {
             return CompletableFuture.completedFuture(
                     forAll(ids, unavailable("the leader, node " + leader + ", is not live")));
@@ -184,8 +181,7 @@ final class PreferredElection {
     }
 
     private boolean leadsAsPreferred(TopicPartition id) {
-        return broker.quorum()
-                .image()
+        return broker.image()
                 .topic(id.topic())
                 .filter(topic -> id.partition() < topic.partitions().size())
                 .map(topic -> topic.partitions().get(id.partition()))

@@ -9,11 +9,11 @@ import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.RecoveryState;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.metadata.rules.image.TopicNames;
-import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.admin.report.ReplicaRemains;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.PartitionEnds;
 import io.barnabas.net.broker.offsets.OffsetLimits;
+import io.barnabas.net.common.text.Causes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -50,7 +50,7 @@ record RecoveryPrecautions(Broker broker) {
     }
 
     private void takeNow(MetadataCommand.RecoverPartition recovery, ReplicaRemains replica) throws IOException {
-        MetadataImage image = broker.quorum().image();
+        MetadataImage image = broker.image();
         if (!(MetadataRules.apply(image, recovery, image.index() + 1) instanceof Outcome.Changed recovered)) {
             throw new IOException("the replicas have just changed");
         }

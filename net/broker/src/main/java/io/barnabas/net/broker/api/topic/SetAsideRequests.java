@@ -15,8 +15,8 @@ import io.barnabas.net.admin.message.SetAsideMessages.Part;
 import io.barnabas.net.admin.message.SetAsideMessages.Query;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.admin.AdminDispatcher;
-import io.barnabas.net.common.rules.MirroredBackLogs;
 import io.barnabas.net.broker.security.access.Access;
+import io.barnabas.net.common.rules.MirroredBackLogs;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.HashSet;
@@ -57,8 +57,7 @@ public final class SetAsideRequests {
     static List<SetAsideLog> reported(Broker broker) {
         long nowMs = System.currentTimeMillis();
         return broker.partitions().setAside().list().stream()
-                .filter(log -> log.isReported(nowMs)
-                        && !MirroredBackLogs.covers(broker.quorum().image(), log))
+                .filter(log -> log.isReported(nowMs) && !MirroredBackLogs.covers(broker.image(), log))
                 .toList();
     }
 

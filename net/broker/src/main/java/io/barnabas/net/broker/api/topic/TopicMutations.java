@@ -45,7 +45,7 @@ final class TopicMutations {
 
     /** Returns how many partitions a command creates or deletes; none if it is going to be refused. */
     private int partitions(MetadataCommand command) {
-        MetadataImage image = broker.quorum().image();
+        MetadataImage image = broker.image();
         if (proposals.rehearse(command) instanceof Proposals.Answer.Failed) {
             return 0;
         }

@@ -3,8 +3,8 @@ package io.barnabas.net.broker.api.topic;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.ScheduleTopics;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.ClusterView;
+import io.barnabas.net.broker.PeerAccess;
 import io.barnabas.tasks.Callbacks;
 import io.netty.channel.EventLoop;
 import java.time.Duration;
@@ -38,9 +38,9 @@ public final class TopicReadiness {
      */
     private static final long MAX_WAIT_MS = 10_000;
 
-    private final Broker broker;
+    private final PeerAccess broker;
 
-    public TopicReadiness(Broker broker) {
+    public TopicReadiness(PeerAccess broker) {
         this.broker = broker;
     }
 
@@ -58,7 +58,7 @@ public final class TopicReadiness {
 
     /** The same for the schedule topic of a topic; completes at once when it has none. */
     public CompletableFuture<Void> awaitSchedule(String target, EventLoop timer, long timeoutMs) {
-        return ScheduleTopics.scheduleOf(broker.quorum().image(), target)
+        return ScheduleTopics.scheduleOf(broker.image(), target)
                 .map(schedule -> await(schedule.name(), timer, timeoutMs))
                 .orElseGet(() -> CompletableFuture.completedFuture(null));
     }

@@ -67,7 +67,7 @@ final class UncleanElection {
 
     private CompletableFuture<ApiError> elect(
             RequestContext context, TopicPartition id, OptionalInt chosen, int timeoutMs) {
-        MetadataImage image = broker.quorum().image();
+        MetadataImage image = broker.image();
         if (OffsetsTopic.NAME.equals(id.topic())) {
             return done(Errors.ELECTION_NOT_NEEDED, OffsetsTopic.READ_ONLY);
         }
@@ -182,7 +182,7 @@ final class UncleanElection {
     }
 
     private boolean canHaveFailed() {
-        return broker.quorum().image().has(FeatureLevels.Feature.RECOVERY_OF_FAILED_REPLICAS);
+        return broker.image().has(FeatureLevels.Feature.RECOVERY_OF_FAILED_REPLICAS);
     }
 
     private static CompletableFuture<ApiError> noAnswer(List<Integer> nodes) {

@@ -41,7 +41,7 @@ public final class AddPartitionsToTxnHandler
     @Override
     public CompletionStage<AddPartitionsToTxnResponseData> handle(
             RequestContext context, AddPartitionsToTxnRequestData request) {
-        MetadataImage image = broker.quorum().image();
+        MetadataImage image = broker.image();
         Set<TransactionPartition> partitions = new HashSet<>();
         Set<String> forbidden = request.v3AndBelowTopics().stream()
                 .map(AddPartitionsToTxnTopic::name)

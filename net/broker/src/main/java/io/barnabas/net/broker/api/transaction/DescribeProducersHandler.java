@@ -5,7 +5,7 @@ import io.barnabas.log.rules.ProducerEntry;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.image.OffsetsTopic;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.broker.api.NamedPartitions;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
@@ -31,9 +31,9 @@ public final class DescribeProducersHandler
     /** Kafka's value for a missing offset or epoch. */
     private static final int NONE = -1;
 
-    private final Broker broker;
+    private final ReplicaAccess broker;
 
-    public DescribeProducersHandler(Broker broker) {
+    public DescribeProducersHandler(ReplicaAccess broker) {
         this.broker = broker;
     }
 
@@ -63,7 +63,7 @@ public final class DescribeProducersHandler
     /** @param asked gets the question to the replica, whose answer completes the returned response */
     private PartitionResponse describe(String name, int partition, List<CompletableFuture<?>> asked) {
         PartitionResponse response = new PartitionResponse().setPartitionIndex(partition);
-        Optional<TopicInfo> topic = broker.quorum().image().readableTopic(name);
+        Optional<TopicInfo> topic = broker.image().readableTopic(name);
         if (topic.isEmpty()
                 || partition < 0
                 || partition >= topic.get().partitions().size()) {

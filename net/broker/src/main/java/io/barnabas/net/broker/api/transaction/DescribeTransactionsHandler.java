@@ -60,7 +60,7 @@ public final class DescribeTransactionsHandler
                 .setTransactionStartTimeMs(summary.startedMs())
                 .setProducerId(summary.producer().id())
                 .setProducerEpoch(summary.producer().epoch());
-        MetadataImage image = broker.quorum().image();
+        MetadataImage image = broker.image();
         for (TransactionPartition partition : summary.partitions()) {
             Optional<TopicInfo> topic = image.topic(partition.topicId());
             if (topic.isPresent()

@@ -3,13 +3,13 @@ package io.barnabas.net.broker.api.transaction;
 import io.barnabas.log.AppendOutcome;
 import io.barnabas.log.rules.TransactionEnd;
 import io.barnabas.metadata.rules.access.Operation;
-import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.KafkaErrors;
+import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.broker.api.Partitions;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
-import io.barnabas.net.common.rules.DifferingReplicas;
 import io.barnabas.net.broker.security.access.Access;
+import io.barnabas.net.common.rules.DifferingReplicas;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -34,10 +34,10 @@ public final class WriteTxnMarkersHandler
     /** The version of transactions in which each has an epoch of its own (KIP-890). */
     private static final int TRANSACTIONS_WITH_EPOCHS = 2;
 
-    private final Broker broker;
+    private final ReplicaAccess broker;
     private final Partitions partitions;
 
-    public WriteTxnMarkersHandler(Broker broker) {
+    public WriteTxnMarkersHandler(ReplicaAccess broker) {
         this.broker = broker;
         this.partitions = new Partitions(broker);
     }
@@ -78,7 +78,7 @@ public final class WriteTxnMarkersHandler
             case Partitions.Lookup.View _ -> CompletableFuture.completedFuture(Errors.INVALID_TOPIC_EXCEPTION);
             // The leader may only have missed the marker of a transaction that has committed.
             case Partitions.Lookup.Led led
-            when DifferingReplicas.of(broker.quorum().image(), led.replica().partitionId())
+            when DifferingReplicas.of(broker.image(), led.replica().partitionId())
                     .isPresent() -> CompletableFuture.completedFuture(Errors.POLICY_VIOLATION);
             case Partitions.Lookup.Led led ->
                 led.replica()

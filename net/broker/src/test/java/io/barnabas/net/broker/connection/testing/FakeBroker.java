@@ -11,7 +11,6 @@ import io.barnabas.metadata.rules.image.Endpoint;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.BrokerSettings;
 import io.barnabas.net.broker.Peers;
 import io.barnabas.net.broker.RecordMemory;
@@ -32,7 +31,7 @@ import java.util.UUID;
  * A node of a cluster of three: itself has id 1, nodes 2 and 3 are only registered. Runs a fake replica of every
  * partition placed on it and leads it in term 1, at once, also of topics that handlers create.
  */
-public final class FakeBroker implements Broker, AutoCloseable {
+public final class FakeBroker extends StandaloneBroker implements AutoCloseable {
 
     /** This node. */
     public static final int ID = 1;

@@ -6,6 +6,9 @@ import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.net.admin.AdminApi;
 import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.AdminException;
+import io.barnabas.net.admin.message.link.LinkRequest;
+import io.barnabas.net.admin.message.link.LinkStatus;
+import io.barnabas.net.admin.message.link.LinkView;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.MetadataBarrier;
 import io.barnabas.net.broker.admin.AdminDispatcher;
@@ -17,13 +20,10 @@ import io.barnabas.net.feature.copy.link.control.LinkControl;
 import io.barnabas.net.feature.copy.link.control.LinkViews;
 import io.barnabas.net.feature.copy.link.control.SourceCheck;
 import io.barnabas.net.feature.copy.link.failover.Failovers;
-import io.barnabas.net.admin.message.link.LinkRequest;
-import io.barnabas.net.admin.message.link.LinkView;
 import io.barnabas.net.feature.copy.link.report.LinkReporters;
 import io.barnabas.net.feature.copy.link.reverse.ReverseRequests;
 import io.barnabas.net.feature.copy.link.status.LinkSurvey;
 import io.barnabas.net.feature.copy.link.status.NodeLinkReports;
-import io.barnabas.net.admin.message.link.LinkStatus;
 import io.barnabas.net.feature.copy.mirror.rules.TopicSelection;
 import io.barnabas.tasks.RunningTask;
 import java.util.List;
@@ -99,10 +99,7 @@ public final class LinkFeature implements Feature {
     private void register(AdminDispatcher admin) {
         LinkControl control = new LinkControl(broker);
         ReverseRequests reverse = new ReverseRequests(broker);
-        serve(
-                admin,
-                AdminApis.LINK_LIST,
-                (_, _) -> LinkViews.all(broker.quorum().image()));
+        serve(admin, AdminApis.LINK_LIST, (_, _) -> LinkViews.all(broker.image()));
         serve(admin, AdminApis.LINK_DESCRIBE, (name, _) -> describe(name));
         serve(admin, AdminApis.LINK_STATUS, this::status);
         serve(admin, AdminApis.LINK_CREATE, control::create);
@@ -135,8 +132,7 @@ public final class LinkFeature implements Feature {
         admin.serve(AdminApis.SOURCE_STATE, (context, question) -> answers.state(context.access(), question));
         admin.serve(
                 AdminApis.UNCONFIRMED_RECOVERY,
-                (_, _) -> CompletableFuture.completedFuture(
-                        DeletionHold.coversCluster(broker.quorum().image())));
+                (_, _) -> CompletableFuture.completedFuture(DeletionHold.coversCluster(broker.image())));
     }
 
     private static <B, A> void serve(
@@ -151,19 +147,19 @@ public final class LinkFeature implements Feature {
     }
 
     private LinkView describe(String name) {
-        MetadataImage image = broker.quorum().image();
+        MetadataImage image = broker.image();
         return LinkViews.full(image, LinkCalls.named(image, name));
     }
 
     private LinkStatus.All status(String name, LinkStatus.Query query) {
-        MetadataImage image = broker.quorum().image();
+        MetadataImage image = broker.image();
         return new LinkSurvey(broker)
                 .answer(name.isEmpty() ? image.links().all() : List.of(LinkCalls.named(image, name)), query);
     }
 
     /** Fails for an unknown link before any part is started. */
     private Failovers failovers(String link) {
-        LinkCalls.named(broker.quorum().image(), link);
+        LinkCalls.named(broker.image(), link);
         return parts().failovers();
     }
 

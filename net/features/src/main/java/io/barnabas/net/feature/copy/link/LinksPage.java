@@ -3,16 +3,16 @@ package io.barnabas.net.feature.copy.link;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.field.ReportJson;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.admin.message.link.FailoverOrder;
+import io.barnabas.net.admin.message.link.FailoverReport;
+import io.barnabas.net.admin.message.link.LinkRequest;
+import io.barnabas.net.admin.message.link.LinkStatus;
+import io.barnabas.net.broker.PeerAccess;
 import io.barnabas.net.broker.http.Page;
 import io.barnabas.net.broker.http.PageRequest;
 import io.barnabas.net.broker.http.Questions;
 import io.barnabas.net.broker.http.RefusedException;
 import io.barnabas.net.broker.http.Reply;
-import io.barnabas.net.admin.message.link.FailoverOrder;
-import io.barnabas.net.admin.message.link.FailoverReport;
-import io.barnabas.net.admin.message.link.LinkRequest;
-import io.barnabas.net.admin.message.link.LinkStatus;
 import io.netty.handler.codec.http.HttpMethod;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -27,7 +27,7 @@ public final class LinksPage implements Page {
 
     private record Order(@Nullable String action, @Nullable String name, boolean dryRun, boolean yes) {}
 
-    public LinksPage(Broker broker) {
+    public LinksPage(PeerAccess broker) {
         this.questions = new Questions(broker);
     }
 

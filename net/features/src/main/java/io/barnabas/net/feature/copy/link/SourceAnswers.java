@@ -7,11 +7,11 @@ import io.barnabas.metadata.rules.image.LetterHold;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.admin.AdminException;
+import io.barnabas.net.admin.message.link.SourcePosition;
+import io.barnabas.net.admin.message.link.SourceState;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.MetadataBarrier;
 import io.barnabas.net.broker.security.access.Access;
-import io.barnabas.net.admin.message.link.SourceState;
-import io.barnabas.net.admin.message.link.SourcePosition;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -64,7 +64,7 @@ record SourceAnswers(Broker broker, MetadataBarrier barrier) {
                             if (failure != null) {
                                 throw AdminException.unavailable("the metadata quorum does not respond");
                             }
-                            return answer.apply(broker.quorum().image());
+                            return answer.apply(broker.image());
                         },
                         Thread::startVirtualThread);
     }

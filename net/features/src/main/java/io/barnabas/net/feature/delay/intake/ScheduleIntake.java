@@ -9,7 +9,7 @@ import io.barnabas.log.rules.codec.UnreadableRecordsException;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.ScheduleTopics;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.BrokerView;
 import io.barnabas.net.feature.schema.SchemaValidation;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,8 +32,8 @@ public final class ScheduleIntake implements RecordValidator {
     }
 
     /** Returns the validator for one batch of any topic. For a topic without delayed delivery it is that of its schemas. */
-    public static RecordValidator validator(Broker broker, SchemaValidation schemas, TopicInfo topic) {
-        MetadataImage image = broker.quorum().image();
+    public static RecordValidator validator(BrokerView broker, SchemaValidation schemas, TopicInfo topic) {
+        MetadataImage image = broker.image();
         if (ScheduleTopics.isSchedule(topic)) {
             Optional<TopicInfo> target = ScheduleTopics.targetOf(image, topic);
             return new ClusterTimestamp(broker.clock(), time -> {

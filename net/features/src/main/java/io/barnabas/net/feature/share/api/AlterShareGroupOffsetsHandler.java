@@ -40,7 +40,7 @@ public final class AlterShareGroupOffsetsHandler
     @Override
     public CompletionStage<AlterShareGroupOffsetsResponseData> handle(
             RequestContext context, AlterShareGroupOffsetsRequestData request) {
-        MetadataImage image = broker.quorum().image();
+        MetadataImage image = broker.image();
         AlterShareGroupOffsetsResponseData response = new AlterShareGroupOffsetsResponseData();
         List<SharePosition> positions = new ArrayList<>();
         for (AlterShareGroupOffsetsRequestTopic asked : request.topics()) {

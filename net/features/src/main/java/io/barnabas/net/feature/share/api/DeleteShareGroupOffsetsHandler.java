@@ -56,7 +56,7 @@ public final class DeleteShareGroupOffsetsHandler
 
     private DeleteShareGroupOffsetsResponseData answer(
             DeleteShareGroupOffsetsRequestData request, Function<String, Errors> outcome) {
-        MetadataImage image = broker.quorum().image();
+        MetadataImage image = broker.image();
         List<DeleteShareGroupOffsetsResponseTopic> topics = request.topics().stream()
                 .map(asked -> {
                     Errors error = outcome.apply(asked.topicName());

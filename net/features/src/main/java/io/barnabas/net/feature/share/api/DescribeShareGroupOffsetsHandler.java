@@ -12,8 +12,8 @@ import io.barnabas.net.broker.PartitionEnds;
 import io.barnabas.net.broker.api.group.Coordination;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
-import io.barnabas.net.common.kafkaclient.TopicIds;
 import io.barnabas.net.broker.security.access.Access;
+import io.barnabas.net.common.kafkaclient.TopicIds;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -106,7 +106,7 @@ public final class DescribeShareGroupOffsetsHandler
             group.topics().forEach(topic -> wanted.put(topic.topicName(), topic.partitions()));
         }
         return ends.of(known.keySet()).thenApply(found -> {
-            MetadataImage image = broker.quorum().image();
+            MetadataImage image = broker.image();
             DescribeShareGroupOffsetsResponseGroup described =
                     new DescribeShareGroupOffsetsResponseGroup().setGroupId(group.groupId());
             wanted.forEach((name, partitions) -> {

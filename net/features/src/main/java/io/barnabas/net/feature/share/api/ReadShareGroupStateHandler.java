@@ -6,6 +6,7 @@ import io.barnabas.metadata.rules.group.GroupRequest;
 import io.barnabas.metadata.rules.group.GroupResponse.ShareTaken;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.admin.report.ShareStates;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.KafkaErrors;
 import io.barnabas.net.broker.api.group.Coordination;
@@ -15,7 +16,6 @@ import io.barnabas.net.broker.connection.RequestContext;
 import io.barnabas.net.common.kafkaclient.TopicIds;
 import io.barnabas.net.feature.share.partition.SharePlace;
 import io.barnabas.net.feature.share.partition.ShareSessions;
-import io.barnabas.net.admin.report.ShareStates;
 import io.barnabas.net.feature.share.partition.SharedPartition;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -63,7 +63,7 @@ public final class ReadShareGroupStateHandler
     }
 
     private CompletableFuture<ReadStateResult> read(RequestContext context, String group, ReadStateData data) {
-        Optional<TopicInfo> topic = broker.quorum().image().topic(TopicIds.toJava(data.topicId()));
+        Optional<TopicInfo> topic = broker.image().topic(TopicIds.toJava(data.topicId()));
         List<CompletableFuture<PartitionResult>> partitions = data.partitions().stream()
                 .map(partition -> topic.isEmpty()
                         ? CompletableFuture.completedFuture(new PartitionResult()
@@ -101,7 +101,7 @@ public final class ReadShareGroupStateHandler
 
     private CompletableFuture<Optional<PartitionResult>> askLeader(String group, TopicInfo topic, int partition) {
         int leader = broker.leaderOf(topic.id(), partition).leader();
-        Optional<NodeInfo> node = broker.quorum().image().node(leader).filter(one -> leader != broker.nodeId());
+        Optional<NodeInfo> node = broker.image().node(leader).filter(one -> leader != broker.nodeId());
         if (node.isEmpty()) {
             return CompletableFuture.completedFuture(Optional.empty());
         }

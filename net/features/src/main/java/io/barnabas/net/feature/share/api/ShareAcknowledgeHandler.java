@@ -1,7 +1,7 @@
 package io.barnabas.net.feature.share.api;
 
 import io.barnabas.log.PartitionReplica.Leadership;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.broker.api.HashFloodSafe;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
@@ -30,11 +30,11 @@ import org.apache.kafka.common.protocol.Errors;
 public final class ShareAcknowledgeHandler
         implements ApiHandler<ShareAcknowledgeRequestData, ShareAcknowledgeResponseData> {
 
-    private final Broker broker;
+    private final ReplicaAccess broker;
     private final ShareSessions sessions;
     private final SharedLeaders leaders;
 
-    public ShareAcknowledgeHandler(Broker broker, ShareSessions sessions) {
+    public ShareAcknowledgeHandler(ReplicaAccess broker, ShareSessions sessions) {
         this.broker = broker;
         this.sessions = sessions;
         this.leaders = new SharedLeaders(broker);

@@ -12,8 +12,8 @@ import io.barnabas.net.broker.api.AuthorizedOperations;
 import io.barnabas.net.broker.api.group.Coordination;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
-import io.barnabas.net.common.kafkaclient.TopicIds;
 import io.barnabas.net.broker.security.access.Access;
+import io.barnabas.net.common.kafkaclient.TopicIds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -90,7 +90,7 @@ public final class ShareGroupDescribeHandler
     }
 
     private DescribedGroup described(ShareDescription group) {
-        MetadataImage image = broker.quorum().image();
+        MetadataImage image = broker.image();
         return new DescribedGroup()
                 .setGroupId(group.group())
                 .setGroupState(group.state())

@@ -2,7 +2,7 @@ package io.barnabas.net.feature.share.api;
 
 import io.barnabas.log.PartitionReplica.Leadership;
 import io.barnabas.metadata.rules.access.Operation;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.broker.api.Partitions;
 import io.barnabas.net.broker.connection.RequestContext;
 import io.barnabas.net.common.kafkaclient.TopicIds;
@@ -22,7 +22,7 @@ final class SharedLeaders {
 
     private final Partitions partitions;
 
-    SharedLeaders(Broker broker) {
+    SharedLeaders(ReplicaAccess broker) {
         this.partitions = new Partitions(broker);
     }
 

@@ -5,13 +5,13 @@ import io.barnabas.metadata.rules.group.GroupRecord.ShareRun;
 import io.barnabas.metadata.rules.group.GroupRequest;
 import io.barnabas.metadata.rules.group.GroupResponse;
 import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.admin.report.ShareStates;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.KafkaErrors;
 import io.barnabas.net.broker.api.group.Coordination;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
 import io.barnabas.net.common.kafkaclient.TopicIds;
-import io.barnabas.net.admin.report.ShareStates;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -48,7 +48,7 @@ public final class WriteShareGroupStateHandler
     }
 
     private CompletableFuture<WriteStateResult> write(String group, WriteStateData data) {
-        Optional<TopicInfo> topic = broker.quorum().image().topic(TopicIds.toJava(data.topicId()));
+        Optional<TopicInfo> topic = broker.image().topic(TopicIds.toJava(data.topicId()));
         List<CompletableFuture<PartitionResult>> partitions = data.partitions().stream()
                 .map(partition -> topic.isEmpty()
                         ? refused(partition, Errors.UNKNOWN_TOPIC_OR_PARTITION)

@@ -1,16 +1,16 @@
 package io.barnabas.net.feature.share.page;
 
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.admin.message.share.LetterNotes;
+import io.barnabas.net.admin.message.share.Redrive;
+import io.barnabas.net.admin.message.share.RedriveProgress;
+import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.broker.http.PageRequest;
 import io.barnabas.net.broker.http.Questions;
 import io.barnabas.net.broker.http.RefusedException;
 import io.barnabas.net.broker.recordio.PartitionReader;
 import io.barnabas.net.broker.recordio.StoredRecord;
 import io.barnabas.net.feature.console.RecordCopies;
-import io.barnabas.net.admin.message.share.LetterNotes;
-import io.barnabas.net.admin.message.share.Redrive;
-import io.barnabas.net.admin.message.share.RedriveProgress;
 import io.barnabas.net.schema.format.DecodedRecord;
 import io.barnabas.net.schema.format.RecordDecoder;
 import java.io.IOException;
@@ -43,7 +43,7 @@ final class DeadLetterQueue {
     private static final short FETCH_VERSION = 8;
     private static final short COMMIT_VERSION = 8;
 
-    private final Broker broker;
+    private final ReplicaAccess broker;
     private final Questions questions;
     private final PageRequest request;
     private final String group;
@@ -54,7 +54,7 @@ final class DeadLetterQueue {
     private boolean isBehindTransaction;
 
     /** @param topic the topic of the group's dead letters */
-    DeadLetterQueue(Broker broker, PageRequest request, String group, TopicInfo topic, RecordCopies copies)
+    DeadLetterQueue(ReplicaAccess broker, PageRequest request, String group, TopicInfo topic, RecordCopies copies)
             throws RefusedException, InterruptedException {
         this.broker = broker;
         this.questions = new Questions(broker);

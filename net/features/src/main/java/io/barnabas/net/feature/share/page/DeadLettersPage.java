@@ -4,16 +4,17 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.common.text.Causes;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.admin.message.share.Redrive;
+import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.broker.http.Page;
 import io.barnabas.net.broker.http.PageRequest;
 import io.barnabas.net.broker.http.RefusedException;
 import io.barnabas.net.broker.http.Reply;
 import io.barnabas.net.broker.http.UserQuotas;
-import io.barnabas.net.common.record.BytesText;
 import io.barnabas.net.broker.security.access.Access;
 import io.barnabas.net.broker.security.access.AccessControl;
+import io.barnabas.net.common.record.BytesText;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.common.text.Words;
 import io.barnabas.net.feature.console.LargeRecordsTurn;
 import io.barnabas.net.feature.console.RecordCopies;
@@ -21,7 +22,6 @@ import io.barnabas.net.feature.schema.ReadableSchemas;
 import io.barnabas.net.feature.schema.SchemaRegistry;
 import io.barnabas.net.feature.share.page.DeadLetterQueue.Letter;
 import io.barnabas.net.feature.share.partition.ShareSettings;
-import io.barnabas.net.admin.message.share.Redrive;
 import io.barnabas.net.schema.format.RecordDecoder;
 import io.netty.handler.codec.http.HttpMethod;
 import java.io.IOException;
@@ -47,14 +47,18 @@ public final class DeadLettersPage implements Page {
     private static final int MOST_LISTED = 10_000;
     private static final int EXCERPT = 1_000;
 
-    private final Broker broker;
+    private final ReplicaAccess broker;
     private final AccessControl control;
     private final SchemaRegistry schemas;
     private final UserQuotas quotas;
     private final Semaphore largeRecords;
 
     public DeadLettersPage(
-            Broker broker, AccessControl control, SchemaRegistry schemas, UserQuotas quotas, Semaphore largeRecords) {
+            ReplicaAccess broker,
+            AccessControl control,
+            SchemaRegistry schemas,
+            UserQuotas quotas,
+            Semaphore largeRecords) {
         this.largeRecords = largeRecords;
         this.broker = broker;
         this.control = control;
@@ -67,7 +71,7 @@ public final class DeadLettersPage implements Page {
         String group =
                 request.query("group").orElseThrow(() -> new RefusedException(400, "specify a group: ?group=NAME"));
         Optional<String> name = ShareSettings.of(broker, group).deadLetters();
-        Optional<TopicInfo> topic = name.flatMap(broker.quorum().image()::topic);
+        Optional<TopicInfo> topic = name.flatMap(broker.image()::topic);
         if (topic.isEmpty()) {
             return json(name, List.of(), Optional.empty());
         }

@@ -2,10 +2,13 @@ package io.barnabas.net.feature.share.page;
 
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.AdminException;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.admin.message.share.Redrive;
+import io.barnabas.net.admin.message.share.Redrive.Letter;
+import io.barnabas.net.admin.message.share.RedriveBatch;
+import io.barnabas.net.admin.message.share.RedriveProgress;
+import io.barnabas.net.broker.PeerAccess;
 import io.barnabas.net.broker.http.PageRequest;
 import io.barnabas.net.broker.http.Questions;
 import io.barnabas.net.broker.http.RefusedException;
@@ -14,10 +17,7 @@ import io.barnabas.net.broker.recordio.OutgoingBatch;
 import io.barnabas.net.broker.recordio.RecordWriter;
 import io.barnabas.net.broker.security.access.Access;
 import io.barnabas.net.common.security.QuotaKey;
-import io.barnabas.net.admin.message.share.Redrive;
-import io.barnabas.net.admin.message.share.Redrive.Letter;
-import io.barnabas.net.admin.message.share.RedriveBatch;
-import io.barnabas.net.admin.message.share.RedriveProgress;
+import io.barnabas.net.common.text.Causes;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.HashMap;
@@ -34,7 +34,7 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 
 /** Reads and writes for a redrive that an HTTP request has started, with the permissions and quotas of its user. */
 record HttpRedrive(
-        Broker broker, UserQuotas quotas, PageRequest request, Access access, String group, DeadLetterQueue queue)
+        PeerAccess broker, UserQuotas quotas, PageRequest request, Access access, String group, DeadLetterQueue queue)
         implements Redrive.Cluster<RefusedException> {
 
     @Override
@@ -158,8 +158,7 @@ record HttpRedrive(
     }
 
     private TopicInfo topic(TopicPartition partition) throws RefusedException {
-        return broker.quorum()
-                .image()
+        return broker.image()
                 .topic(partition.topic())
                 .orElseThrow(() -> new RefusedException(409, "there is no topic '" + partition.topic() + "'"));
     }

@@ -3,7 +3,9 @@ package io.barnabas.net.feature.share.page;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.barnabas.metadata.rules.group.GroupRequest;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.admin.message.share.UnfinishedRecords;
+import io.barnabas.net.admin.report.ShareStates;
+import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.broker.http.Page;
 import io.barnabas.net.broker.http.PageRequest;
 import io.barnabas.net.broker.http.Questions;
@@ -11,8 +13,6 @@ import io.barnabas.net.broker.http.RefusedException;
 import io.barnabas.net.broker.http.Reply;
 import io.barnabas.net.broker.recordio.PartitionReader;
 import io.barnabas.net.broker.recordio.RecordReader;
-import io.barnabas.net.admin.report.ShareStates;
-import io.barnabas.net.admin.message.share.UnfinishedRecords;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -41,10 +41,10 @@ public final class QueuePage implements Page {
     private static final short OFFSETS_VERSION = 1;
     private static final short STATE_VERSION = 0;
 
-    private final Broker broker;
+    private final ReplicaAccess broker;
     private final Questions questions;
 
-    public QueuePage(Broker broker) {
+    public QueuePage(ReplicaAccess broker) {
         this.broker = broker;
         this.questions = new Questions(broker);
     }
@@ -97,7 +97,7 @@ public final class QueuePage implements Page {
     /** Returns when the first unfinished record was written; empty when that cannot be read now. */
     private Optional<Long> timestamp(
             DescribeShareGroupOffsetsResponseTopic topic, DescribeShareGroupOffsetsResponsePartition partition) {
-        Optional<TopicInfo> known = broker.quorum().image().topic(topic.topicName());
+        Optional<TopicInfo> known = broker.image().topic(topic.topicName());
         if (known.isEmpty()) {
             return Optional.empty();
         }

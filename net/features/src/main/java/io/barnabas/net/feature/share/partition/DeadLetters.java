@@ -3,7 +3,7 @@ package io.barnabas.net.feature.share.partition;
 import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.rules.codec.UnreadableRecordsException;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.common.text.Causes;
+import io.barnabas.net.admin.message.share.GivenUp;
 import io.barnabas.net.admin.report.DeadLetterCondition;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.recordio.MemoryLease;
@@ -12,7 +12,7 @@ import io.barnabas.net.broker.recordio.PartitionReader;
 import io.barnabas.net.broker.recordio.RecordReader;
 import io.barnabas.net.broker.recordio.RecordWriter;
 import io.barnabas.net.common.config.TopicConfigs;
-import io.barnabas.net.admin.message.share.GivenUp;
+import io.barnabas.net.common.text.Causes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;
@@ -193,7 +193,7 @@ final class DeadLetters {
     String settingsOf(ShareSettings group) {
         return group.copies() + " "
                 + group.deadLetters()
-                        .flatMap(broker.quorum().image()::topic)
+                        .flatMap(broker.image()::topic)
                         .map(topic -> topic.id() + " " + topic.configs() + " "
                                 + TopicConfigs.resolve(
                                         topic.configs(), broker.nodeSettings().inForce()))

@@ -1,10 +1,10 @@
 package io.barnabas.net.feature.share.partition;
 
 import io.barnabas.log.PartitionReplica;
-import io.barnabas.net.common.text.Causes;
-import io.barnabas.net.admin.report.DeadLetterCondition;
-import io.barnabas.net.broker.Broker;
 import io.barnabas.net.admin.message.share.GivenUp;
+import io.barnabas.net.admin.report.DeadLetterCondition;
+import io.barnabas.net.broker.BrokerView;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.feature.share.rules.ShareLedger;
 import io.barnabas.net.feature.share.rules.UnwrittenLetters;
 import io.barnabas.tasks.Callbacks;
@@ -24,7 +24,7 @@ final class LetterQueue {
 
     private static final Logger LOG = LoggerFactory.getLogger(LetterQueue.class);
 
-    private final Broker broker;
+    private final BrokerView broker;
     private final DeadLetters deadLetters;
     private final SharePlace place;
     private final PartitionReplica replica;
@@ -38,7 +38,7 @@ final class LetterQueue {
 
     /** @param partition runs a step under the partition's lock unless it is closed, and then calls {@link #advance} and saves */
     LetterQueue(
-            Broker broker,
+            BrokerView broker,
             DeadLetters deadLetters,
             SharePlace place,
             PartitionReplica replica,

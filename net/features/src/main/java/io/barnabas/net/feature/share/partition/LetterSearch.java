@@ -35,7 +35,7 @@ public final class LetterSearch {
     }
 
     public void search() {
-        MetadataImage image = broker.quorum().image();
+        MetadataImage image = broker.image();
         Map<SharePlace, Long> found = new HashMap<>();
         for (String group : LetterTopics.byGroup(image).keySet()) {
             int limit = ShareSettings.of(broker, group).limits().maxDeliveries();

@@ -41,7 +41,7 @@ public record LetterTopics(Broker broker) {
     /** Returns a topic for the dead letters of a source, and creates it if it is missing. */
     CompletableFuture<TopicInfo> require(String name, String sourceName) {
         NodeSettings node = broker.nodeSettings();
-        Optional<TopicInfo> source = broker.quorum().image().topic(sourceName);
+        Optional<TopicInfo> source = broker.image().topic(sourceName);
         int replicas = Math.max(
                 node.defaultReplicationFactor(),
                 source.map(this::wantedReplicas).orElse(1));
@@ -53,13 +53,12 @@ public record LetterTopics(Broker broker) {
 
     /** Adapts the topics to sources that were added or changed. For the quorum's leader. */
     public void adapt() {
-        byGroup(broker.quorum().image())
+        byGroup(broker.image())
                 .forEach((group, name) -> broker.quorum().groupRecords().progress(group).stream()
                         .map(GroupRecord.ShareProgress::topic)
                         .distinct()
-                        .flatMap(source -> broker.quorum().image().topic(source).stream())
-                        .forEach(source -> broker.quorum()
-                                .image()
+                        .flatMap(source -> broker.image().topic(source).stream())
+                        .forEach(source -> broker.image()
                                 .topic(name)
                                 .filter(topic -> DeadLetterTopic.isManaged(topic.configs()))
                                 .ifPresent(topic -> adapt(topic, source))));
@@ -78,8 +77,8 @@ public record LetterTopics(Broker broker) {
         }
         int factor = Math.min(
                 wantedReplicas(source),
-                NodeOverrides.stayingNodes(broker.quorum().image()).size());
-        if (factor > wantedReplicas(topic) && broker.quorum().image().has(FeatureLevels.Feature.BALANCING)) {
+                NodeOverrides.stayingNodes(broker.image()).size());
+        if (factor > wantedReplicas(topic) && broker.image().has(FeatureLevels.Feature.BALANCING)) {
             propose(topic, new MetadataCommand.SetReplicationFactors(Map.of(topic.id(), factor)));
         }
     }
@@ -96,7 +95,7 @@ public record LetterTopics(Broker broker) {
     }
 
     private int wantedReplicas(TopicInfo topic) {
-        return broker.quorum().image().balance().replicationFactors().getOrDefault(topic.id(), replicas(topic));
+        return broker.image().balance().replicationFactors().getOrDefault(topic.id(), replicas(topic));
     }
 
     private static int replicas(TopicInfo topic) {

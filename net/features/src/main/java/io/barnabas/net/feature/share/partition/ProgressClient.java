@@ -3,7 +3,7 @@ package io.barnabas.net.feature.share.partition;
 import io.barnabas.metadata.rules.image.FeatureLevels.Feature;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.net.admin.report.ShareStates;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.PeerAccess;
 import io.barnabas.net.common.kafkaclient.TopicIds;
 import io.barnabas.net.feature.share.rules.ShareLedger;
 import java.time.Duration;
@@ -34,9 +34,9 @@ final class ProgressClient {
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(15);
     private static final long PAUSE_MS = 50;
 
-    private final Broker broker;
+    private final PeerAccess broker;
 
-    ProgressClient(Broker broker) {
+    ProgressClient(PeerAccess broker) {
         this.broker = broker;
     }
 
@@ -104,7 +104,7 @@ final class ProgressClient {
         List<WriteShareGroupStateRequestData.StateBatch> batches = new ArrayList<>();
         long first = startOffset;
         int complete = 0;
-        int rejected = broker.quorum().image().has(Feature.REJECTED_RECORDS) ? ShareStates.REJECTED : 0;
+        int rejected = broker.image().has(Feature.REJECTED_RECORDS) ? ShareStates.REJECTED : 0;
         for (ShareLedger.KnownRun run : known) {
             batches.add(new WriteShareGroupStateRequestData.StateBatch()
                     .setFirstOffset(first)
@@ -154,9 +154,8 @@ final class ProgressClient {
             Function<Errors, T> failed) {
         long untilNs = sinceNs + RETRY_NS;
         Supplier<CompletableFuture<T>> once = () -> {
-            Optional<NodeInfo> coordinator = broker.quorum()
-                    .image()
-                    .node(broker.quorum().image().coordinator(group).nodeId());
+            Optional<NodeInfo> coordinator =
+                    broker.image().node(broker.image().coordinator(group).nodeId());
             return coordinator.isEmpty()
                     ? CompletableFuture.completedFuture(failed.apply(Errors.COORDINATOR_NOT_AVAILABLE))
                     : broker.peers()

@@ -9,8 +9,9 @@ import io.barnabas.metadata.rules.group.GroupResponse;
 import io.barnabas.metadata.rules.image.Coordinator;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.admin.AdminException;
+import io.barnabas.net.admin.message.share.RedriveBatch;
+import io.barnabas.net.admin.message.share.RedriveProgress;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.Peers.ForwardedUser;
 import io.barnabas.net.broker.admin.AdminHandler;
@@ -20,8 +21,7 @@ import io.barnabas.net.broker.recordio.MemoryLease;
 import io.barnabas.net.broker.recordio.PartitionReader;
 import io.barnabas.net.broker.recordio.RecordWriter;
 import io.barnabas.net.broker.security.access.Access;
-import io.barnabas.net.admin.message.share.RedriveBatch;
-import io.barnabas.net.admin.message.share.RedriveProgress;
+import io.barnabas.net.common.text.Causes;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -82,7 +82,7 @@ public final class RedriveWriter implements AdminHandler<RedriveBatch, RedriveBa
 
     /** Settles the intents that failures have left, while their destinations still have the records. */
     public void settleAll() throws IOException {
-        for (RedriveIntent intent : RedriveIntent.all(broker.quorum().image())) {
+        for (RedriveIntent intent : RedriveIntent.all(broker.image())) {
             try {
                 inTurn(intent.letters().group(), turn -> turn);
             } catch (AdminException e) {
@@ -108,7 +108,7 @@ public final class RedriveWriter implements AdminHandler<RedriveBatch, RedriveBa
             try {
                 Turn turn = new Turn(RedriveProgress.groupOf(shareGroup));
                 turn.requireCoordinator();
-                for (RedriveIntent intent : RedriveIntent.all(broker.quorum().image())) {
+                for (RedriveIntent intent : RedriveIntent.all(broker.image())) {
                     if (intent.letters().group().equals(shareGroup)) {
                         turn.settle(intent);
                     }
@@ -132,8 +132,7 @@ public final class RedriveWriter implements AdminHandler<RedriveBatch, RedriveBa
     }
 
     private TopicInfo topic(String name, int partition) {
-        return broker.quorum()
-                .image()
+        return broker.image()
                 .topic(name)
                 .filter(topic -> topic.partition(partition).isPresent())
                 .orElseThrow(() -> AdminException.notFound("there is no partition " + name + ":" + partition));
@@ -147,12 +146,12 @@ public final class RedriveWriter implements AdminHandler<RedriveBatch, RedriveBa
 
         Turn(String group) {
             this.group = group;
-            this.coordinator = broker.quorum().image().coordinator(group);
+            this.coordinator = broker.image().coordinator(group);
         }
 
         void requireCoordinator() {
             if (coordinator.nodeId() != broker.nodeId()
-                    || !coordinator.equals(broker.quorum().image().coordinator(group))) {
+                    || !coordinator.equals(broker.image().coordinator(group))) {
                 throw AdminException.unavailable("the coordinator of group " + group + " has changed");
             }
         }
@@ -208,7 +207,7 @@ public final class RedriveWriter implements AdminHandler<RedriveBatch, RedriveBa
 
         void settle(RedriveIntent intent) throws IOException {
             RedriveBatch.Letters letters = intent.letters();
-            MetadataImage image = broker.quorum().image();
+            MetadataImage image = broker.image();
             Optional<TopicInfo> destination = image.topic(intent.destinationId());
             if (destination.isPresent() && image.topic(intent.topicId()).isPresent()) {
                 RedriveProgress before = progress(letters);

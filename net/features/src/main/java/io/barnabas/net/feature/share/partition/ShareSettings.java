@@ -1,7 +1,7 @@
 package io.barnabas.net.feature.share.partition;
 
 import io.barnabas.metadata.rules.group.GroupOverrides;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.BrokerView;
 import io.barnabas.net.common.config.GroupConfigs;
 import io.barnabas.net.feature.share.rules.DeliveryLimits;
 import java.util.Map;
@@ -27,8 +27,8 @@ public record ShareSettings(
         String reset) {
 
     /** Returns the settings of a group on this node. */
-    public static ShareSettings of(Broker broker, String group) {
-        Map<String, String> overrides = GroupOverrides.of(broker.quorum().image(), group);
+    public static ShareSettings of(BrokerView broker, String group) {
+        Map<String, String> overrides = GroupOverrides.of(broker.image(), group);
         Map<String, String> node = broker.settings().explicit();
         return new ShareSettings(
                 new DeliveryLimits(

@@ -6,13 +6,13 @@ import io.barnabas.log.PartitionReplica.OffsetQuery;
 import io.barnabas.log.PartitionReplica.Registration;
 import io.barnabas.log.ReadOutcome;
 import io.barnabas.log.rules.BatchHeader;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.admin.message.share.UnfinishedRecords;
+import io.barnabas.net.broker.BrokerView;
 import io.barnabas.net.broker.connection.SliceRecords;
 import io.barnabas.net.common.config.GroupConfigs;
 import io.barnabas.net.feature.share.rules.Acknowledgement;
 import io.barnabas.net.feature.share.rules.ShareLedger;
 import io.barnabas.net.feature.share.rules.ShareLedger.Demand;
-import io.barnabas.net.admin.message.share.UnfinishedRecords;
 import io.barnabas.tasks.Callbacks;
 import io.barnabas.tasks.InternalErrors;
 import java.io.IOException;
@@ -54,7 +54,7 @@ public final class SharedPartition {
 
     private static final long LEAST_READ = 64 << 10;
 
-    private final Broker broker;
+    private final BrokerView broker;
     private final ProgressClient progress;
     private final LetterQueue letters;
     private final SharePlace place;
@@ -96,7 +96,7 @@ public final class SharedPartition {
     private long unwrittenSinceNs;
 
     SharedPartition(
-            Broker broker,
+            BrokerView broker,
             ProgressClient progress,
             DeadLetters deadLetters,
             SharePlace place,

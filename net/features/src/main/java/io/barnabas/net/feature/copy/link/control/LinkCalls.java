@@ -8,9 +8,9 @@ import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.Refusal;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.MetadataImage;
-import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.broker.Broker;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.common.text.Words;
 import java.security.SecureRandom;
 import java.util.List;
@@ -37,7 +37,7 @@ public final class LinkCalls {
 
     /** Proposes a command, waits until this node has applied it, and returns the image. */
     public static MetadataImage propose(Broker broker, MetadataCommand command) {
-        MetadataImage image = broker.quorum().image();
+        MetadataImage image = broker.image();
         MetadataCommand complete =
                 HistoryRules.complete(image, FencedPlacement.complete(image, command), SEEDS.nextLong());
         CommandResult result;
@@ -51,7 +51,7 @@ public final class LinkCalls {
                     ? AdminException.unavailable(message)
                     : AdminException.refused(message);
         }
-        return broker.quorum().image();
+        return broker.image();
     }
 
     /** Begins the history of a cluster into which a backup is restored. */

@@ -14,12 +14,12 @@ import io.barnabas.metadata.rules.image.ScheduleTopics;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.metadata.rules.image.TopicNames;
 import io.barnabas.net.admin.AdminException;
-import io.barnabas.net.broker.Broker;
-import io.barnabas.net.common.text.Words;
-import io.barnabas.net.feature.copy.link.control.SelectionCheck.Selected;
 import io.barnabas.net.admin.message.link.LinkChange;
 import io.barnabas.net.admin.message.link.LinkSpec;
 import io.barnabas.net.admin.message.link.LinkView;
+import io.barnabas.net.broker.Broker;
+import io.barnabas.net.common.text.Words;
+import io.barnabas.net.feature.copy.link.control.SelectionCheck.Selected;
 import io.barnabas.net.feature.copy.link.source.SourceSettings;
 import io.barnabas.net.feature.copy.mirror.rules.TopicSelection;
 import java.util.Comparator;
@@ -38,7 +38,7 @@ public final class LinkControl {
     }
 
     public LinkChange create(String name, LinkSpec spec) {
-        MetadataImage image = broker.quorum().image();
+        MetadataImage image = broker.image();
         UUID id = Optional.ofNullable(spec.id()).orElseGet(UUID::randomUUID);
         if (image.links().withId(id).isEmpty()) {
             LinkRules.creationError(image, name, Link.State.ACTIVE).ifPresent(error -> {
@@ -53,7 +53,7 @@ public final class LinkControl {
     }
 
     public LinkChange update(String name, LinkSpec spec) {
-        MetadataImage image = broker.quorum().image();
+        MetadataImage image = broker.image();
         Link link = LinkCalls.named(image, name);
         // The state of the link may forbid any update, which is a better message than that the source is down.
         rehearse(image, new LinkCommand.UpdateLink(link.ref(), link.definition()));
@@ -80,14 +80,14 @@ public final class LinkControl {
     }
 
     public LinkView setPaused(String name, boolean isPaused) {
-        Link link = LinkCalls.named(broker.quorum().image(), name);
+        Link link = LinkCalls.named(broker.image(), name);
         MetadataImage image =
                 LinkCalls.propose(broker, new LinkCommand.SetLinkPaused(link.ref(), isPaused, broker.nowMs()));
         return LinkViews.brief(image, LinkCalls.named(image, name));
     }
 
     public LinkView clearGaps(String name) {
-        Link link = LinkCalls.named(broker.quorum().image(), name);
+        Link link = LinkCalls.named(broker.image(), name);
         MetadataImage image = LinkCalls.propose(broker, new LinkCommand.ClearMirrorGaps(link.ref()));
         return LinkViews.brief(image, LinkCalls.named(image, name));
     }

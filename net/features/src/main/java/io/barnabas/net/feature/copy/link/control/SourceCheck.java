@@ -8,13 +8,13 @@ import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.AdminException;
-import io.barnabas.net.broker.Broker;
-import io.barnabas.net.common.kafkaclient.BoundedClients;
-import io.barnabas.net.common.text.Words;
+import io.barnabas.net.admin.message.link.LinkProblem;
 import io.barnabas.net.admin.message.link.LinkRequest;
 import io.barnabas.net.admin.message.link.LinkSpec;
 import io.barnabas.net.admin.message.link.SourceProbe;
-import io.barnabas.net.admin.message.link.LinkProblem;
+import io.barnabas.net.broker.PeerAccess;
+import io.barnabas.net.common.kafkaclient.BoundedClients;
+import io.barnabas.net.common.text.Words;
 import io.barnabas.net.feature.copy.link.source.SourceClients;
 import io.barnabas.net.feature.copy.link.source.SourceProblems;
 import io.barnabas.net.feature.copy.link.source.SourceSettings;
@@ -57,9 +57,9 @@ public final class SourceCheck {
      *
      * @throws AdminException when it is invalid, or a node cannot use it
      */
-    public static Checked check(Broker broker, String name, LinkSpec spec) {
+    public static Checked check(PeerAccess broker, String name, LinkSpec spec) {
         LinkSource given = sourceOf(spec);
-        MetadataImage image = broker.quorum().image();
+        MetadataImage image = broker.image();
 
         Map<Integer, CompletableFuture<SourceProbe>> others = new TreeMap<>();
         for (NodeInfo node : image.nodes().values()) {

@@ -4,7 +4,6 @@ import io.barnabas.metadata.GroupRecords;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.admin.report.ReplicaCondition;
 import io.barnabas.net.broker.Broker;
@@ -16,6 +15,7 @@ import io.barnabas.net.common.compare.RecordReader;
 import io.barnabas.net.common.compare.rules.Description;
 import io.barnabas.net.common.compare.rules.Item;
 import io.barnabas.net.common.compare.rules.RecordTally;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.feature.copy.mirror.rules.CopySettings.Value;
 import java.io.IOException;
 import java.time.Duration;
@@ -172,7 +172,7 @@ final class ComparedStandby implements ComparedCopy {
     public boolean isInUse(Item group) {
         if (groupsInUse == null) {
             Set<String> found = new HashSet<>();
-            broker.quorum().image().nodes().values().stream()
+            broker.image().nodes().values().stream()
                     .filter(node -> !node.fenced())
                     .flatMap(node ->
                             ask(node.id(), GROUPS_VERSION, new ListGroupsRequestData(), ListGroupsResponseData.class)
@@ -187,7 +187,7 @@ final class ComparedStandby implements ComparedCopy {
 
     @Override
     public boolean mayHaveStore() {
-        return StorageLayout.url(broker.quorum().image()).isPresent();
+        return StorageLayout.url(broker.image()).isPresent();
     }
 
     private PartitionReader.Bounds bounds(TopicPartition id) {
@@ -203,8 +203,7 @@ final class ComparedStandby implements ComparedCopy {
     }
 
     private TopicInfo topic(String name) {
-        return broker.quorum()
-                .image()
+        return broker.image()
                 .topic(name)
                 .orElseThrow(() -> AdminException.unavailable("topic '" + name + "' was deleted"));
     }
@@ -214,7 +213,7 @@ final class ComparedStandby implements ComparedCopy {
     }
 
     private <A extends ApiMessage> A ask(int nodeId, short version, ApiMessage request, Class<A> answer) {
-        MetadataImage image = broker.quorum().image();
+        MetadataImage image = broker.image();
         NodeInfo node =
                 image.node(nodeId).orElseThrow(() -> AdminException.unavailable("a mirror partition has no leader"));
         return answer.cast(Waits.get(broker.peers().ask(node, version, request, TIMEOUT), TIMEOUT, "node " + nodeId));

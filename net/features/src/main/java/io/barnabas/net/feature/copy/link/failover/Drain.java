@@ -2,19 +2,19 @@ package io.barnabas.net.feature.copy.link.failover;
 
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.admin.AdminException;
-import io.barnabas.net.broker.Broker;
-import io.barnabas.net.common.text.Words;
-import io.barnabas.net.common.compare.ClusterException;
 import io.barnabas.net.admin.message.link.DrainProgress;
-import io.barnabas.net.feature.copy.link.failover.rules.DrainRule;
 import io.barnabas.net.admin.message.link.FailoverReport;
-import io.barnabas.net.feature.copy.link.failover.rules.FailoverRule;
-import io.barnabas.net.feature.copy.link.failover.rules.IdleWatch;
-import io.barnabas.net.admin.message.link.SyncReport;
 import io.barnabas.net.admin.message.link.LinkStatus;
 import io.barnabas.net.admin.message.link.LinkWords;
+import io.barnabas.net.admin.message.link.SyncReport;
+import io.barnabas.net.broker.Broker;
+import io.barnabas.net.common.compare.ClusterException;
+import io.barnabas.net.common.text.Causes;
+import io.barnabas.net.common.text.Words;
+import io.barnabas.net.feature.copy.link.failover.rules.DrainRule;
+import io.barnabas.net.feature.copy.link.failover.rules.FailoverRule;
+import io.barnabas.net.feature.copy.link.failover.rules.IdleWatch;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -181,8 +181,7 @@ final class Drain {
         SourceTopics.Closing closing = close(topics);
         Map<TopicPartition, Long> ends = copyTheRest(link, partitions, closing);
 
-        Optional<List<String>> notes =
-                comparison().run(link, MirrorLeaders.topics(broker.quorum().image(), link), ends);
+        Optional<List<String>> notes = comparison().run(link, MirrorLeaders.topics(broker.image(), link), ends);
         session.step("the final checks");
         if (notes.isEmpty()
                 || !Set.copyOf(failover.partitions(unchanged(pinned))).equals(ends.keySet())) {
@@ -371,7 +370,7 @@ final class Drain {
     }
 
     private List<String> topics(Link link) {
-        return MirrorLeaders.topics(broker.quorum().image(), link).stream()
+        return MirrorLeaders.topics(broker.image(), link).stream()
                 .map(TopicInfo::name)
                 .sorted()
                 .toList();

@@ -7,9 +7,9 @@ import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.GroupShards;
 import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.broker.Broker;
-import io.barnabas.net.common.text.Words;
 import io.barnabas.net.common.compare.ClusterReader;
 import io.barnabas.net.common.compare.rules.Item;
+import io.barnabas.net.common.text.Words;
 import io.barnabas.net.feature.copy.link.control.LinkCalls;
 import io.barnabas.net.feature.copy.link.failover.rules.QueueRule;
 import io.barnabas.net.feature.copy.mirror.SourceGroups;
@@ -130,8 +130,7 @@ record DrainedQueues(Broker broker, SourceTopics source, ComparedStandby standby
     /** Returns the source's progress, if it shows it and this cluster can take it. */
     private Optional<List<ShareProgress>> copyable(Item queue) {
         return source.progress(queue.name())
-                .filter(_ ->
-                        !standby.isInUse(queue) && broker.quorum().image().has(FeatureLevels.Feature.REJECTED_RECORDS));
+                .filter(_ -> !standby.isInUse(queue) && broker.image().has(FeatureLevels.Feature.REJECTED_RECORDS));
     }
 
     private void copyProgress(Item queue, List<ShareProgress> theirs, Map<TopicPartition, Long> ends) {

@@ -4,15 +4,15 @@ import io.barnabas.metadata.rules.LinkCommand;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.admin.AdminException;
-import io.barnabas.net.broker.Broker;
-import io.barnabas.net.common.text.Words;
-import io.barnabas.net.common.compare.ClusterException;
-import io.barnabas.net.feature.copy.link.control.LinkCalls;
 import io.barnabas.net.admin.message.link.DrainOrder;
 import io.barnabas.net.admin.message.link.DrainProgress;
 import io.barnabas.net.admin.message.link.SyncReport;
+import io.barnabas.net.broker.Broker;
+import io.barnabas.net.common.compare.ClusterException;
+import io.barnabas.net.common.text.Causes;
+import io.barnabas.net.common.text.Words;
+import io.barnabas.net.feature.copy.link.control.LinkCalls;
 import io.barnabas.tasks.InternalErrors;
 import io.barnabas.tasks.RunningTask;
 import io.barnabas.tasks.Task;
@@ -206,7 +206,7 @@ final class Drains implements AutoCloseable {
 
     /** Makes every failover that was proposed so far invalid; returns false if one has taken effect. */
     private boolean fence(Link link) {
-        MetadataImage image = broker.quorum().image();
+        MetadataImage image = broker.image();
         Optional<Link> now = image.links().withId(link.id());
         if (now.isEmpty()) {
             // The topics of a link that was deleted without a failover stay read-only.
@@ -222,9 +222,9 @@ final class Drains implements AutoCloseable {
     }
 
     private void inspectAll() {
-        slots.keySet().removeIf(id -> broker.quorum().image().links().withId(id).isEmpty());
+        slots.keySet().removeIf(id -> broker.image().links().withId(id).isEmpty());
         long term = broker.quorum().status().term();
-        broker.quorum().image().links().all().forEach(link -> inspectIfDue(link, term));
+        broker.image().links().all().forEach(link -> inspectIfDue(link, term));
     }
 
     private void inspectIfDue(Link link, long term) {
@@ -239,7 +239,7 @@ final class Drains implements AutoCloseable {
     }
 
     private void inspect(Link link, Slot slot) {
-        List<String> topics = MirrorLeaders.topics(broker.quorum().image(), link).stream()
+        List<String> topics = MirrorLeaders.topics(broker.image(), link).stream()
                 .map(TopicInfo::name)
                 .toList();
         if (topics.isEmpty()) {
@@ -267,7 +267,7 @@ final class Drains implements AutoCloseable {
     }
 
     private SourceTopics source(Link link) {
-        return new SourceTopics(link, broker.quorum().image().clusterId());
+        return new SourceTopics(link, broker.image().clusterId());
     }
 
     /** Running drains stop at their next step, and leave the source to the next leader. */

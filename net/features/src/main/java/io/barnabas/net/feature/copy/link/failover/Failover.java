@@ -8,18 +8,18 @@ import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.MirrorTopic;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.admin.AdminException;
-import io.barnabas.net.broker.Broker;
-import io.barnabas.net.common.rules.HistoryNotes;
-import io.barnabas.net.feature.copy.link.control.LinkCalls;
 import io.barnabas.net.admin.message.link.FailoverOrder;
 import io.barnabas.net.admin.message.link.FailoverReport;
 import io.barnabas.net.admin.message.link.FailoverReport.Outcome;
-import io.barnabas.net.feature.copy.link.failover.rules.FailoverRule;
 import io.barnabas.net.admin.message.link.LedMirror;
+import io.barnabas.net.admin.message.link.LinkStatus;
+import io.barnabas.net.broker.Broker;
+import io.barnabas.net.common.rules.HistoryNotes;
+import io.barnabas.net.feature.copy.link.control.LinkCalls;
+import io.barnabas.net.feature.copy.link.failover.rules.FailoverRule;
 import io.barnabas.net.feature.copy.link.status.LinkCheckpoints;
 import io.barnabas.net.feature.copy.link.status.LinkSurvey;
 import io.barnabas.net.feature.copy.link.status.rules.LinkLayout;
-import io.barnabas.net.admin.message.link.LinkStatus;
 import io.barnabas.net.feature.copy.link.status.rules.LinkStatusRule;
 import io.barnabas.net.feature.copy.link.status.rules.MirroredBackRule;
 import java.time.Duration;
@@ -64,7 +64,7 @@ final class Failover {
 
     /** Returns the link of a name, unless it cannot fail over. */
     Link link(String name) {
-        Link link = LinkCalls.named(broker.quorum().image(), name);
+        Link link = LinkCalls.named(broker.image(), name);
         if (link.state() == Link.State.REVERSING) {
             throw AdminException.refused("link '" + name
                     + "' is being reversed, so its topics still have records that the source does not have; wait"
@@ -109,13 +109,12 @@ final class Failover {
     }
 
     private List<String> withWarnings(List<String> notes) {
-        return Stream.concat(
-                        notes.stream(), HistoryNotes.at(broker.quorum().image().featureLevel()).stream())
+        return Stream.concat(notes.stream(), HistoryNotes.at(broker.image().featureLevel()).stream())
                 .toList();
     }
 
     private List<String> reversalNotes(String name) {
-        return MirroredBackRule.notes(broker.quorum().image(), link(name));
+        return MirroredBackRule.notes(broker.image(), link(name));
     }
 
     /** Makes the checks of a failover, and changes nothing. */
@@ -138,7 +137,7 @@ final class Failover {
     LinkStatus lastCheckpoint(Link link) {
         Link before = link.withState(Link.State.PAUSED, link.stateSinceMs(), link.epoch());
         return LinkStatusRule.status(
-                LinkLayout.of(broker.quorum().image(), before, Long.MAX_VALUE), Map.of(), link.stateSinceMs());
+                LinkLayout.of(broker.image(), before, Long.MAX_VALUE), Map.of(), link.stateSinceMs());
     }
 
     LinkStatus status(Link link) {
@@ -146,7 +145,7 @@ final class Failover {
     }
 
     List<TopicPartition> partitions(Link link) {
-        return MirrorLeaders.partitions(broker.quorum().image(), link);
+        return MirrorLeaders.partitions(broker.image(), link);
     }
 
     Map<TopicPartition, LedMirror> findLeaders(Link link) {
@@ -168,7 +167,7 @@ final class Failover {
 
     /** Opens the topics of a link, unless it has changed. */
     void commit(Link link, Map<TopicPartition, Long> starts, Map<TopicPartition, Long> ends) {
-        boolean storesStarts = broker.quorum().image().has(FeatureLevels.Feature.HISTORIES);
+        boolean storesStarts = broker.image().has(FeatureLevels.Feature.HISTORIES);
         LinkCalls.propose(
                 broker,
                 new LinkCommand.FailOverLink(
@@ -180,7 +179,7 @@ final class Failover {
 
     private Map<UUID, List<Long>> byTopic(Link link, Map<TopicPartition, Long> offsets) {
         Map<UUID, List<Long>> byTopic = new HashMap<>();
-        for (TopicInfo topic : MirrorLeaders.topics(broker.quorum().image(), link)) {
+        for (TopicInfo topic : MirrorLeaders.topics(broker.image(), link)) {
             byTopic.put(
                     topic.id(),
                     IntStream.range(0, topic.partitions().size())
@@ -193,7 +192,7 @@ final class Failover {
 
     /** Waits until the leaders of a link that has failed over take the records of producers. */
     FailoverRule awaitWritable(Link link, LinkStatus before) {
-        MetadataImage image = broker.quorum().image();
+        MetadataImage image = broker.image();
         Map<TopicPartition, Long> forks = new HashMap<>();
         for (TopicInfo topic : MirrorLeaders.topics(image, link)) {
             MirrorTopic mirror = link.mirror(topic.id()).orElseThrow();

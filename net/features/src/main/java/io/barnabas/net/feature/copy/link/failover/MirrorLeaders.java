@@ -6,13 +6,13 @@ import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.admin.AdminApis;
-import io.barnabas.net.admin.report.RemoteCondition;
-import io.barnabas.net.broker.Broker;
-import io.barnabas.net.feature.copy.link.control.LinkCalls;
 import io.barnabas.net.admin.message.link.LedMirror;
 import io.barnabas.net.admin.message.link.LedMirror.Answer;
 import io.barnabas.net.admin.message.link.LedMirror.Question;
 import io.barnabas.net.admin.message.link.LinkRequest;
+import io.barnabas.net.admin.report.RemoteCondition;
+import io.barnabas.net.broker.Broker;
+import io.barnabas.net.feature.copy.link.control.LinkCalls;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -60,7 +60,7 @@ public final class MirrorLeaders {
 
     Answer answer(String name, Question question) {
         Waits.get(broker.quorum().reached(question.index()), ANSWER_TIMEOUT, "this node to catch up with the metadata");
-        MetadataImage image = broker.quorum().image();
+        MetadataImage image = broker.image();
         Link link = LinkCalls.named(image, name);
         if (link.state() == Link.State.PAUSED) {
             fetchersStopped
@@ -111,7 +111,7 @@ public final class MirrorLeaders {
         Map<TopicPartition, LedMirror> leaders = new HashMap<>();
         long startNs = System.nanoTime();
         while (!isEnough.test(leaders, Duration.ofNanos(System.nanoTime() - startNs))) {
-            for (NodeInfo node : broker.quorum().image().nodes().values()) {
+            for (NodeInfo node : broker.image().nodes().values()) {
                 if (!node.fenced()) {
                     asked.computeIfAbsent(
                             node.id(),

@@ -80,7 +80,7 @@ public final class LinkFetchers implements AutoCloseable {
     private void step() {
         boolean isTick = System.nanoTime() - maintainedNs >= TICK.toNanos();
         maintainedNs = isTick ? System.nanoTime() : maintainedNs;
-        reconcile(broker.quorum().image(), isTick);
+        reconcile(broker.image(), isTick);
     }
 
     private synchronized void reconcile(MetadataImage image, boolean isTick) {
@@ -128,7 +128,7 @@ public final class LinkFetchers implements AutoCloseable {
      *     link is active
      */
     public synchronized CompletableFuture<Void> stopped(String link) {
-        MetadataImage image = broker.quorum().image();
+        MetadataImage image = broker.image();
         if (image.links()
                 .named(link)
                 .filter(now -> now.state() == Link.State.ACTIVE)

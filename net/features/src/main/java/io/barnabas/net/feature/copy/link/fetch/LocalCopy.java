@@ -12,11 +12,11 @@ import io.barnabas.metadata.rules.image.MirrorGap;
 import io.barnabas.metadata.rules.image.MirrorTopic;
 import io.barnabas.metadata.rules.image.ScheduleTopics;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.MetadataBarrier;
 import io.barnabas.net.broker.objectstore.StorageLayout;
 import io.barnabas.net.common.config.TopicConfigs;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.feature.copy.batch.CopiedBatches;
 import io.barnabas.net.feature.copy.link.reverse.rules.Tail;
 import io.barnabas.net.feature.copy.mirror.Destination;
@@ -166,11 +166,7 @@ final class LocalCopy implements Destination {
     }
 
     private Optional<Link> currentLink() {
-        return broker.quorum()
-                .image()
-                .links()
-                .owner(topicId)
-                .filter(now -> now.ref().equals(link));
+        return broker.image().links().owner(topicId).filter(now -> now.ref().equals(link));
     }
 
     @Override
@@ -186,15 +182,11 @@ final class LocalCopy implements Destination {
 
     /** Whether this is a schedule topic, whose old records could be delivered again if it had a gap behind them. */
     boolean isSchedule() {
-        return broker.quorum()
-                .image()
-                .topic(topicId)
-                .filter(ScheduleTopics::isSchedule)
-                .isPresent();
+        return broker.image().topic(topicId).filter(ScheduleTopics::isSchedule).isPresent();
     }
 
     boolean isTiered() {
-        MetadataImage image = broker.quorum().image();
+        MetadataImage image = broker.image();
         return image.topic(topicId)
                 .filter(topic -> StorageLayout.dependsOnStore(image, topic))
                 .isPresent();
@@ -206,7 +198,7 @@ final class LocalCopy implements Destination {
 
     LogConfig config() {
         Map<String, String> overrides =
-                broker.quorum().image().topic(topicId).map(TopicInfo::configs).orElse(Map.of());
+                broker.image().topic(topicId).map(TopicInfo::configs).orElse(Map.of());
         return TopicConfigs.resolve(overrides, broker.nodeSettings().inForce());
     }
 
@@ -325,7 +317,7 @@ final class LocalCopy implements Destination {
         if (!isClosed
                 && trim.isDone()
                 && start > replica.offsets().logStartOffset()
-                && !DeletionHold.covers(broker.quorum().image(), topicId)) {
+                && !DeletionHold.covers(broker.image(), topicId)) {
             trim = replica.trimTo(start);
         }
     }

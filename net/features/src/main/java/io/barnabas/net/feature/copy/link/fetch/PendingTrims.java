@@ -1,8 +1,8 @@
 package io.barnabas.net.feature.copy.link.fetch;
 
 import io.barnabas.metadata.rules.image.Link;
-import io.barnabas.net.broker.Broker;
 import io.barnabas.net.admin.message.link.SyncReport;
+import io.barnabas.net.broker.PeerAccess;
 import io.barnabas.net.feature.copy.link.status.LinkSurvey;
 import java.util.HashMap;
 import java.util.Map;
@@ -29,7 +29,7 @@ final class PendingTrims {
 
     private record Trim(long offset, long sinceNs) {}
 
-    PendingTrims(Broker broker, Link link) {
+    PendingTrims(PeerAccess broker, Link link) {
         this.survey = new LinkSurvey(broker);
         this.link = link;
     }

@@ -84,7 +84,7 @@ final class LostWriter {
     private TopicInfo require(TopicInfo original) throws IOException {
         creating.lock();
         try {
-            MetadataImage image = broker.quorum().image();
+            MetadataImage image = broker.image();
             Map<String, String> settings =
                     LostTopic.settings(original, broker.nodeSettings().inForce());
             int partitions = original.partitions().size();
@@ -104,7 +104,7 @@ final class LostWriter {
                             new ConfigResource.Topic(lost.name()), settings, List.of()));
                 }
             }
-            return LostTopic.find(broker.quorum().image(), original.name())
+            return LostTopic.find(broker.image(), original.name())
                     .orElseThrow(
                             () -> new Blocked("the topic for the lost records of " + original.name() + " was deleted"));
         } finally {
@@ -113,6 +113,6 @@ final class LostWriter {
     }
 
     private void propose(MetadataCommand command) throws IOException {
-        Waiting.propose(broker, FencedPlacement.complete(broker.quorum().image(), command));
+        Waiting.propose(broker, FencedPlacement.complete(broker.image(), command));
     }
 }

@@ -17,17 +17,17 @@ import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.RemovedRecords;
 import io.barnabas.metadata.rules.image.ScheduleTopics;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.AdminException;
+import io.barnabas.net.admin.message.link.LinkRequest;
+import io.barnabas.net.admin.message.link.ReverseMessages.Point;
+import io.barnabas.net.admin.message.link.ReverseMessages.PointQuestion;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.offsets.OffsetLimits;
 import io.barnabas.net.common.config.LostTopic;
 import io.barnabas.net.common.kafkaclient.TopicIds;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.feature.copy.link.control.LinkCalls;
-import io.barnabas.net.admin.message.link.LinkRequest;
-import io.barnabas.net.admin.message.link.ReverseMessages.Point;
-import io.barnabas.net.admin.message.link.ReverseMessages.PointQuestion;
 import io.barnabas.net.feature.copy.link.reverse.rules.Blocked;
 import io.barnabas.net.feature.copy.link.reverse.rules.Log;
 import io.barnabas.net.feature.copy.link.reverse.rules.LogRecord;
@@ -110,7 +110,7 @@ final class NodeSteps implements ReverseSteps {
     }
 
     private NodeInfo leader(TopicInfo topic, int partition) throws Blocked {
-        MetadataImage now = broker.quorum().image();
+        MetadataImage now = broker.image();
         return now.node(broker.leaderOf(topic.id(), partition).leader())
                 .orElseThrow(
                         () -> new Blocked(topic.name() + ":" + partition + " has no leader; see 'barnabas status'"));
@@ -160,7 +160,7 @@ final class NodeSteps implements ReverseSteps {
 
     @Override
     public Optional<Log> lost(TopicPartition partition) {
-        return LostTopic.find(broker.quorum().image(), partition.topic())
+        return LostTopic.find(broker.image(), partition.topic())
                 .filter(lost -> partition.partition() < lost.partitions().size())
                 .map(lost -> local(lost, partition.partition()))
                 .map(log -> from -> Waiting.forFirstLeader(() -> log.read(from)));
@@ -178,7 +178,7 @@ final class NodeSteps implements ReverseSteps {
     /** Returns an image with all that was committed before the call, if the link is unchanged in it. */
     private MetadataImage currentImage() throws IOException {
         Waiting.propose(broker, MetadataCommand.NOTHING);
-        MetadataImage now = broker.quorum().image();
+        MetadataImage now = broker.image();
         if (!now.links().withId(link.id()).map(Link::ref).equals(Optional.of(link.ref()))) {
             throw new Blocked("the link was changed");
         }

@@ -2,7 +2,7 @@ package io.barnabas.net.feature.copy.link.reverse;
 
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.NodeInfo;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.PeerAccess;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Aborts the transactions that are open in the topics of a link, by fencing their producers. */
-record OpenTransactions(Broker broker, Link link) {
+record OpenTransactions(PeerAccess broker, Link link) {
 
     private static final Logger LOG = LoggerFactory.getLogger(OpenTransactions.class);
     private static final String ONGOING = "Ongoing";
@@ -24,7 +24,7 @@ record OpenTransactions(Broker broker, Link link) {
 
     /** Tries once. A coordinator that does not answer is left for the next attempt. */
     void abort() {
-        for (NodeInfo node : broker.quorum().image().nodes().values()) {
+        for (NodeInfo node : broker.image().nodes().values()) {
             try {
                 if (!node.fenced()) {
                     abortAt(node);
@@ -61,8 +61,7 @@ record OpenTransactions(Broker broker, Link link) {
     }
 
     private boolean isClosed(String name) {
-        return broker.quorum()
-                .image()
+        return broker.image()
                 .topic(name)
                 .flatMap(topic -> link.mirror(topic.id()))
                 .isPresent();

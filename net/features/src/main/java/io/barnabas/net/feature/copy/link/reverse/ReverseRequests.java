@@ -8,6 +8,17 @@ import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.MirrorTopic;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.admin.AdminException;
+import io.barnabas.net.admin.message.link.LinkProblem;
+import io.barnabas.net.admin.message.link.LinkStatus;
+import io.barnabas.net.admin.message.link.LinkView;
+import io.barnabas.net.admin.message.link.LinkWords;
+import io.barnabas.net.admin.message.link.ReverseMessages.Lost;
+import io.barnabas.net.admin.message.link.ReverseMessages.Order;
+import io.barnabas.net.admin.message.link.ReverseMessages.Plan;
+import io.barnabas.net.admin.message.link.ReverseMessages.Point;
+import io.barnabas.net.admin.message.link.ReverseMessages.PointQuestion;
+import io.barnabas.net.admin.message.link.ReverseMessages.Progress;
+import io.barnabas.net.admin.message.link.ReverseMessages.Stage;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.PartitionEnds;
 import io.barnabas.net.common.config.LostTopic;
@@ -16,21 +27,10 @@ import io.barnabas.net.feature.copy.link.control.LinkCalls;
 import io.barnabas.net.feature.copy.link.control.LinkControl;
 import io.barnabas.net.feature.copy.link.control.LinkViews;
 import io.barnabas.net.feature.copy.link.control.SourceCheck;
-import io.barnabas.net.admin.message.link.LinkView;
-import io.barnabas.net.admin.message.link.ReverseMessages.Lost;
-import io.barnabas.net.admin.message.link.ReverseMessages.Order;
-import io.barnabas.net.admin.message.link.ReverseMessages.Plan;
-import io.barnabas.net.admin.message.link.ReverseMessages.Point;
-import io.barnabas.net.admin.message.link.ReverseMessages.PointQuestion;
-import io.barnabas.net.admin.message.link.ReverseMessages.Progress;
-import io.barnabas.net.admin.message.link.ReverseMessages.Stage;
-import io.barnabas.net.admin.message.link.LinkProblem;
 import io.barnabas.net.feature.copy.link.reverse.rules.Completion;
 import io.barnabas.net.feature.copy.link.reverse.rules.ReversePlan;
 import io.barnabas.net.feature.copy.link.status.LinkCheckpoints;
 import io.barnabas.net.feature.copy.link.status.LinkSurvey;
-import io.barnabas.net.admin.message.link.LinkStatus;
-import io.barnabas.net.admin.message.link.LinkWords;
 import io.barnabas.net.feature.copy.link.status.rules.MirroredBackRule;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -89,7 +89,7 @@ public record ReverseRequests(Broker broker) {
 
     /** Returns the progress on the old cluster. */
     public Progress progress(String name, Reverser reverser) {
-        MetadataImage image = broker.quorum().image();
+        MetadataImage image = broker.image();
         if (image.links().named(name).filter(Link::ownsTopics).isEmpty()) {
             // A new leader of the quorum may not have applied the link's creation yet.
             image = LinkCalls.propose(broker, MetadataCommand.NOTHING);
@@ -152,7 +152,7 @@ public record ReverseRequests(Broker broker) {
     private List<Lost> lostTopics(List<TopicInfo> originals) {
         List<Lost> all = new ArrayList<>();
         for (TopicInfo original : originals) {
-            LostTopic.find(broker.quorum().image(), original.name()).ifPresent(lost -> {
+            LostTopic.find(broker.image(), original.name()).ifPresent(lost -> {
                 List<TopicPartition> partitions = lost.partitions().stream()
                         .map(partition -> new TopicPartition(lost.name(), partition.partition()))
                         .toList();

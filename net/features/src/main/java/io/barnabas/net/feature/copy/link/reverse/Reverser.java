@@ -2,13 +2,13 @@ package io.barnabas.net.feature.copy.link.reverse;
 
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.MetadataImage;
-import io.barnabas.net.common.text.Causes;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.admin.message.link.LinkProblem;
 import io.barnabas.net.admin.message.link.ReverseMessages.Progress;
 import io.barnabas.net.admin.message.link.ReverseMessages.Stage;
-import io.barnabas.net.admin.message.link.LinkProblem;
-import io.barnabas.net.feature.copy.link.report.LinkReporters;
 import io.barnabas.net.admin.message.link.SyncReport;
+import io.barnabas.net.broker.Broker;
+import io.barnabas.net.common.text.Causes;
+import io.barnabas.net.feature.copy.link.report.LinkReporters;
 import io.barnabas.net.feature.copy.link.reverse.rules.Blocked;
 import io.barnabas.tasks.InternalErrors;
 import io.barnabas.tasks.RunningTask;
@@ -50,7 +50,7 @@ public final class Reverser implements AutoCloseable {
     }
 
     private void check() {
-        MetadataImage image = broker.quorum().image();
+        MetadataImage image = broker.image();
         forgetEnded();
         for (Link link : image.links().all()) {
             if (isDue(link) && !runs.containsKey(link.id())) {
@@ -86,8 +86,7 @@ public final class Reverser implements AutoCloseable {
 
     /** Tells the status of a link what its reverse waits for. */
     private Optional<SyncReport> report(String name) {
-        return broker.quorum()
-                .image()
+        return broker.image()
                 .links()
                 .named(name)
                 .filter(link -> link.state() == Link.State.REVERSING)
@@ -116,7 +115,7 @@ public final class Reverser implements AutoCloseable {
         private void repeat() {
             try {
                 for (long pauseMs = FIRST_PAUSE_MS; ; ) {
-                    MetadataImage image = broker.quorum().image();
+                    MetadataImage image = broker.image();
                     Optional<Link> link = image.links().withId(linkId).filter(Reverser.this::isDue);
                     if (link.isEmpty()) {
                         return;

@@ -3,12 +3,12 @@ package io.barnabas.net.feature.copy.link.status;
 import io.barnabas.metadata.rules.LinkCommand;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.net.admin.message.link.LinkStatus;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.PartitionEnds;
 import io.barnabas.net.feature.copy.link.source.SourceQuestions;
 import io.barnabas.net.feature.copy.link.status.rules.CheckpointRule;
 import io.barnabas.net.feature.copy.link.status.rules.LinkLayout;
-import io.barnabas.net.admin.message.link.LinkStatus;
 import io.barnabas.net.feature.copy.link.status.rules.MirroredBackRule;
 import io.barnabas.tasks.Task;
 import java.time.Duration;
@@ -45,7 +45,7 @@ public final class LinkCheckpoints {
     }
 
     private void storeAll() throws InterruptedException, ExecutionException, TimeoutException {
-        MetadataImage image = broker.quorum().image();
+        MetadataImage image = broker.image();
         CompletableFuture.allOf(image.links().all().stream()
                         .filter(link -> link.state() == Link.State.ACTIVE)
                         .map(link -> store(survey.layout(image, link)))
@@ -73,7 +73,7 @@ public final class LinkCheckpoints {
      * @param link the link as it was before the status was taken
      */
     public static CompletableFuture<?> confirmMirroredBack(Broker broker, Link link, LinkStatus status) {
-        MetadataImage image = broker.quorum().image();
+        MetadataImage image = broker.image();
         Map<String, UUID> complete = MirroredBackRule.topics(image, link, status).stream()
                 .collect(Collectors.toMap(id -> image.topic(id).orElseThrow().name(), id -> id));
         if (complete.isEmpty()) {

@@ -4,12 +4,12 @@ import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.net.admin.AdminApis;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.admin.message.link.LinkStatus;
+import io.barnabas.net.admin.message.link.NodeLinkReport;
+import io.barnabas.net.broker.PeerAccess;
 import io.barnabas.net.common.config.LinkKeys;
 import io.barnabas.net.feature.copy.link.status.rules.LinkLayout;
-import io.barnabas.net.admin.message.link.LinkStatus;
 import io.barnabas.net.feature.copy.link.status.rules.LinkStatusRule;
-import io.barnabas.net.admin.message.link.NodeLinkReport;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -30,20 +30,20 @@ public final class LinkSurvey {
     private static final Logger LOG = LoggerFactory.getLogger(LinkSurvey.class);
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
-    private final Broker broker;
+    private final PeerAccess broker;
 
-    public LinkSurvey(Broker broker) {
+    public LinkSurvey(PeerAccess broker) {
         this.broker = broker;
     }
 
     /** Returns the status of all links, by name. Without links no node is asked. */
     public CompletableFuture<List<LinkStatus>> all() {
-        return statuses(broker.quorum().image().links().all());
+        return statuses(broker.image().links().all());
     }
 
     /** Returns the status of those of some links that a query asks for. Blocks the calling thread. */
     public LinkStatus.All answer(Collection<Link> links, LinkStatus.Query query) {
-        MetadataImage image = broker.quorum().image();
+        MetadataImage image = broker.image();
         String topic = query.topic();
         Collection<Link> wanted = topic == null
                 ? links
@@ -60,7 +60,7 @@ public final class LinkSurvey {
     }
 
     public CompletableFuture<LinkStatus> status(Link link) {
-        return status(layout(broker.quorum().image(), link), broker.nowMs());
+        return status(layout(broker.image(), link), broker.nowMs());
     }
 
     LinkLayout layout(MetadataImage image, Link link) {
@@ -76,7 +76,7 @@ public final class LinkSurvey {
     /** Returns the reports of the nodes that answer, by node. */
     public CompletableFuture<Map<Integer, NodeLinkReport>> reports(Link link) {
         Map<Integer, CompletableFuture<Optional<NodeLinkReport>>> asked = new TreeMap<>();
-        for (NodeInfo node : broker.quorum().image().nodes().values()) {
+        for (NodeInfo node : broker.image().nodes().values()) {
             if (!node.fenced()) {
                 asked.put(node.id(), ask(node, link));
             }

@@ -7,10 +7,10 @@ import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.broker.Broker;
-import io.barnabas.net.feature.copy.link.report.LinkReporters;
-import io.barnabas.net.admin.message.link.PartitionReport;
 import io.barnabas.net.admin.message.link.NodeLinkReport;
+import io.barnabas.net.admin.message.link.PartitionReport;
+import io.barnabas.net.broker.ReplicaAccess;
+import io.barnabas.net.feature.copy.link.report.LinkReporters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,8 +28,8 @@ public final class NodeLinkReports {
      * Returns the report; empty if this node does not know the link. It reads all mirror partitions, and must not run
      * on an event loop.
      */
-    public static Optional<NodeLinkReport> of(Broker broker, LinkReporters reporters, UUID linkId) {
-        MetadataImage image = broker.quorum().image();
+    public static Optional<NodeLinkReport> of(ReplicaAccess broker, LinkReporters reporters, UUID linkId) {
+        MetadataImage image = broker.image();
         return image.links()
                 .withId(linkId)
                 .map(link -> new NodeLinkReport(
@@ -39,7 +39,7 @@ public final class NodeLinkReports {
 
     /** Returns the fetchers' reports, and the ends of the led partitions that nothing fetches, as in a paused link. */
     private static List<PartitionReport> partitions(
-            Broker broker, LinkReporters reporters, MetadataImage image, Link link) {
+            ReplicaAccess broker, LinkReporters reporters, MetadataImage image, Link link) {
         List<PartitionReport> reports = new ArrayList<>(reporters.partitions(link.name()));
         Map<UUID, Set<Integer>> fetched = reports.stream()
                 .collect(Collectors.groupingBy(

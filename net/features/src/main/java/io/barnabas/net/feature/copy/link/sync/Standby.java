@@ -9,8 +9,8 @@ import io.barnabas.metadata.rules.Outcome;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.broker.Broker;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.feature.copy.link.sync.rules.ItemKind;
 import io.barnabas.net.feature.copy.link.sync.rules.ItemPlan;
 import io.barnabas.tasks.ExpectedFailure;
@@ -51,7 +51,7 @@ record Standby(Broker broker, Link.Ref ref) {
     }
 
     MetadataImage image() {
-        return broker.quorum().image();
+        return broker.image();
     }
 
     /** Returns the link as it is now. */

@@ -1,9 +1,9 @@
 package io.barnabas.net.feature.copy.link.sync;
 
 import io.barnabas.metadata.rules.image.Link;
+import io.barnabas.net.admin.message.link.SyncReport;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.feature.copy.link.report.LinkReporters;
-import io.barnabas.net.admin.message.link.SyncReport;
 import io.barnabas.tasks.NotAvailableException;
 import io.barnabas.tasks.RunningTask;
 import io.barnabas.tasks.Task;
@@ -45,7 +45,7 @@ public final class Synchronizer implements AutoCloseable {
     private synchronized CompletableFuture<Void> reconcile() {
         Map<Link.Ref, Link> wanted = new HashMap<>();
         if (!isClosed && broker.leadsQuorum()) {
-            broker.quorum().image().links().all().stream()
+            broker.image().links().all().stream()
                     .filter(link -> link.state() == Link.State.ACTIVE)
                     .forEach(link -> wanted.put(link.ref(), link));
         }
@@ -59,7 +59,7 @@ public final class Synchronizer implements AutoCloseable {
     }
 
     private Optional<LinkSync> find(String name) {
-        return broker.quorum().image().links().named(name).map(link -> running.get(link.ref()));
+        return broker.image().links().named(name).map(link -> running.get(link.ref()));
     }
 
     /**
