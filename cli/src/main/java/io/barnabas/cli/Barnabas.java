@@ -1,7 +1,6 @@
 package io.barnabas.cli;
 
 import io.barnabas.cli.container.ContainerStart;
-import io.barnabas.cli.start.NodeStartCommand;
 import io.barnabas.cli.shared.AdviceWriter;
 import io.barnabas.cli.shared.DashedValues;
 import io.barnabas.cli.shared.DecimalConverter;
@@ -10,6 +9,7 @@ import io.barnabas.cli.shared.OutputException;
 import io.barnabas.cli.shared.RepeatedKeys;
 import io.barnabas.cli.shared.Shutdown;
 import io.barnabas.cli.shared.StandardOutput;
+import io.barnabas.cli.start.NodeStartCommand;
 import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.common.text.Controls;
 import io.barnabas.net.common.text.Spelling;

@@ -3,8 +3,8 @@ package io.barnabas.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.cli.container.ContainerStart;
-import io.barnabas.cli.start.NodeStart;
 import io.barnabas.cli.shared.CommandFailedException;
+import io.barnabas.cli.start.NodeStart;
 import io.barnabas.net.node.container.LocalContainer;
 import io.barnabas.net.node.container.rules.ContainerSettings;
 import io.barnabas.net.node.container.rules.Outcome;

@@ -45,8 +45,15 @@ class FormatsTest {
             told.computeIfAbsent(row.group(1), name -> new HashSet<>()).addAll(numbers(row.group(2)));
         }
         Map<String, Set<Integer>> written = new TreeMap<>();
-        for (String module :
-                List.of("metadata-quorum", "partition-log", "net/registry", "net/protocol", "net/transport", "net/broker", "net/features", "net/node")) {
+        for (String module : List.of(
+                "metadata-quorum",
+                "partition-log",
+                "net/registry",
+                "net/protocol",
+                "net/transport",
+                "net/broker",
+                "net/features",
+                "net/node")) {
             try (Stream<Path> files = Files.walk(ROOT.resolve(module).resolve("src/main"))) {
                 for (Path file : files.filter(Files::isRegularFile).toList()) {
                     add(file, written);

@@ -1,9 +1,9 @@
 package io.barnabas.chaos.cluster;
 
-import io.barnabas.cli.shared.ClientSettings;
 import io.barnabas.cli.secure.JoinToken;
 import io.barnabas.cli.secure.NodeSecurity;
 import io.barnabas.cli.secure.SettingsText;
+import io.barnabas.cli.shared.ClientSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -65,7 +65,9 @@ public final class ClusterSecurity {
     /** Only the administrator's password depends on the cluster. A clone has that of its original. For any thread. */
     public Login login(String user) {
         return new Login(
-                user, "password-" + (user.equals(ClientSettings.ADMIN) ? cluster.clusterId() : user), trustStore.file());
+                user,
+                "password-" + (user.equals(ClientSettings.ADMIN) ? cluster.clusterId() : user),
+                trustStore.file());
     }
 
     /** Returns a file with a user's client settings. For any thread. */

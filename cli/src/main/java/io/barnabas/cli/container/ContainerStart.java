@@ -1,8 +1,8 @@
 package io.barnabas.cli.container;
 
-import io.barnabas.cli.start.NodeStart;
 import io.barnabas.cli.quorum.Formatting;
 import io.barnabas.cli.shared.CommandFailedException;
+import io.barnabas.cli.start.NodeStart;
 import io.barnabas.net.common.text.Controls;
 import io.barnabas.net.node.Preloading;
 import io.barnabas.net.node.container.ContainerFiles;

@@ -2,7 +2,6 @@ package io.barnabas.cli.follow;
 
 import static java.util.Objects.requireNonNull;
 
-import io.barnabas.net.common.config.DynamicKeys;
 import io.barnabas.net.common.compare.ClusterException;
 import io.barnabas.net.common.compare.ClusterReader;
 import io.barnabas.net.common.compare.ComparedCopy;
@@ -10,6 +9,7 @@ import io.barnabas.net.common.compare.RecordReader;
 import io.barnabas.net.common.compare.rules.Description;
 import io.barnabas.net.common.compare.rules.Item;
 import io.barnabas.net.common.compare.rules.RecordTally;
+import io.barnabas.net.common.config.DynamicKeys;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package io.barnabas.cli.follow;
 
 import io.barnabas.cli.shared.CommandFailedException;
-import io.barnabas.net.common.text.Controls;
 import io.barnabas.net.common.compare.ClusterReader;
 import io.barnabas.net.common.compare.rules.Item;
+import io.barnabas.net.common.text.Controls;
 import io.barnabas.net.feature.copy.mirror.SourceGroups;
 import java.io.PrintWriter;
 import java.util.HashMap;

@@ -4,15 +4,15 @@ import static java.util.Objects.requireNonNull;
 
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.PartitionRef;
-import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.AdminException;
-import io.barnabas.net.common.kafkaclient.KafkaConnection;
+import io.barnabas.net.admin.message.link.SourceState;
 import io.barnabas.net.common.compare.ClusterReader;
 import io.barnabas.net.common.compare.rules.Comparison;
 import io.barnabas.net.common.compare.rules.Description;
 import io.barnabas.net.common.compare.rules.Item;
-import io.barnabas.net.admin.message.link.SourceState;
+import io.barnabas.net.common.kafkaclient.KafkaConnection;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.feature.copy.link.source.SourceQuestions;
 import io.barnabas.net.feature.copy.mirror.rules.SourceStart;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package io.barnabas.cli.follow;
 
 import io.barnabas.cli.shared.CommandFailedException;
-import io.barnabas.net.common.config.TopicConfigs;
 import io.barnabas.net.common.compare.ClusterException;
 import io.barnabas.net.common.compare.ClusterReader;
+import io.barnabas.net.common.config.TopicConfigs;
 import io.barnabas.net.feature.copy.mirror.CopiedTopics;
 import io.barnabas.net.feature.copy.mirror.TopicDestination;
 import io.barnabas.net.feature.copy.mirror.TopicFinding;

@@ -3,12 +3,12 @@ package io.barnabas.cli.follow;
 import static java.util.Objects.requireNonNull;
 
 import io.barnabas.cli.records.Tail;
-import io.barnabas.net.common.kafkaclient.KafkaConnection;
-import io.barnabas.net.feature.copy.batch.CopiedBatches;
 import io.barnabas.net.common.compare.ClusterException;
 import io.barnabas.net.common.compare.ClusterReader;
 import io.barnabas.net.common.compare.RecordReader;
 import io.barnabas.net.common.compare.rules.RecordTally.Range;
+import io.barnabas.net.common.kafkaclient.KafkaConnection;
+import io.barnabas.net.feature.copy.batch.CopiedBatches;
 import io.barnabas.net.feature.copy.mirror.Destination;
 import io.barnabas.net.feature.copy.mirror.rules.Overlap;
 import java.io.IOException;

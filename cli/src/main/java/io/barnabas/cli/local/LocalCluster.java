@@ -1,8 +1,8 @@
 package io.barnabas.cli.local;
 
-import io.barnabas.cli.shared.ClientSettings;
 import io.barnabas.cli.secure.JoinToken;
 import io.barnabas.cli.secure.NodeSecurity;
+import io.barnabas.cli.shared.ClientSettings;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Failures;
 import io.barnabas.cli.shared.KnownClusters;
@@ -11,10 +11,10 @@ import io.barnabas.cli.shared.Program;
 import io.barnabas.cli.shared.ProgressWait;
 import io.barnabas.net.common.config.HostPort;
 import io.barnabas.net.common.config.NodeKeys;
+import io.barnabas.net.common.file.DurableFile;
 import io.barnabas.net.node.data.ClusterId;
 import io.barnabas.net.node.data.DataDirectory;
 import io.barnabas.net.node.data.DataDirectoryException;
-import io.barnabas.net.common.file.DurableFile;
 import io.barnabas.net.node.data.FirstUsers;
 import io.barnabas.net.node.settings.NodeConfig;
 import java.io.IOException;

@@ -1,10 +1,10 @@
 package io.barnabas.cli.quorum;
 
 import io.barnabas.cli.secure.CertificateChanges;
-import io.barnabas.cli.shared.ClientSettings;
 import io.barnabas.cli.secure.JoinToken;
 import io.barnabas.cli.secure.NodeSecurity;
 import io.barnabas.cli.shared.BootstrapServers;
+import io.barnabas.cli.shared.ClientSettings;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Failures;
@@ -259,7 +259,8 @@ final class QuorumFormatCommand implements Runnable {
         if (ofMetrics.isPresent()) {
             FirstUsers.addMonitor(node.metadataDir(), NodeSecurity.MONITOR, ofMetrics.get());
         }
-        String servers = BootstrapServers.of(node.nodeId(), node.clientAddress(), node.raft().voters());
+        String servers = BootstrapServers.of(
+                node.nodeId(), node.clientAddress(), node.raft().voters());
         ClientSettings.writeForAdmin(clientSettings(), servers, security.authority(), password);
         // Only this node's address is certain to belong to this cluster.
         KnownClusters.remember(node.bootstrap(), clientSettings());

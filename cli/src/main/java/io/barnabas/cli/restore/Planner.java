@@ -1,7 +1,7 @@
 package io.barnabas.cli.restore;
 
-import io.barnabas.cli.follow.Copies;
 import io.barnabas.cli.apply.rules.InheritedSettings;
+import io.barnabas.cli.follow.Copies;
 import io.barnabas.net.broker.objectstore.StorageUrl;
 import io.barnabas.net.common.config.DynamicKeys;
 import io.barnabas.net.common.config.Follows;

@@ -1,8 +1,8 @@
 package io.barnabas.cli.restore;
 
 import io.barnabas.cli.shared.CommandFailedException;
-import io.barnabas.net.feature.backup.rules.BackupEntry;
 import io.barnabas.net.common.compare.rules.Comparison;
+import io.barnabas.net.feature.backup.rules.BackupEntry;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;

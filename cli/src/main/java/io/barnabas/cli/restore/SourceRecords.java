@@ -1,9 +1,9 @@
 package io.barnabas.cli.restore;
 
-import io.barnabas.net.feature.copy.batch.CopiedBatches;
-import io.barnabas.net.feature.copy.batch.RecordSource;
 import io.barnabas.net.common.compare.RecordReader;
 import io.barnabas.net.common.compare.rules.RecordTally;
+import io.barnabas.net.feature.copy.batch.CopiedBatches;
+import io.barnabas.net.feature.copy.batch.RecordSource;
 import io.barnabas.net.schema.format.SchemaId;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,7 +1,7 @@
 package io.barnabas.cli.secure;
 
-import io.barnabas.net.common.text.PropertiesText;
 import io.barnabas.net.common.file.DurableFile;
+import io.barnabas.net.common.text.PropertiesText;
 import io.barnabas.net.tls.Authority;
 import java.io.IOException;
 import java.io.StringReader;

@@ -3,9 +3,9 @@ package io.barnabas.cli.link;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.barnabas.net.common.security.PemIdentity;
 import io.barnabas.net.feature.copy.link.source.SourceSettings;
 import io.barnabas.net.tls.Authority;
-import io.barnabas.net.common.security.PemIdentity;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;

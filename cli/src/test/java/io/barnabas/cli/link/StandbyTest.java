@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.barnabas.cli.Run;
-import io.barnabas.cli.shared.ClientSettings;
 import io.barnabas.cli.shared.AdminApiClient;
+import io.barnabas.cli.shared.ClientSettings;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.net.admin.AdminApis;
-import io.barnabas.net.common.config.DrainMark;
 import io.barnabas.net.admin.message.link.LinkRequest;
 import io.barnabas.net.admin.message.link.LinkView;
+import io.barnabas.net.common.config.DrainMark;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

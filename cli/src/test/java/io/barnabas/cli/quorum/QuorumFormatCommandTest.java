@@ -3,12 +3,12 @@ package io.barnabas.cli.quorum;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.cli.Run;
+import io.barnabas.net.common.security.PemIdentity;
 import io.barnabas.net.node.data.ClusterId;
 import io.barnabas.net.node.data.DataDirectory;
 import io.barnabas.net.node.data.JoinMark;
 import io.barnabas.net.node.settings.NodeConfig;
 import io.barnabas.net.tls.Authority;
-import io.barnabas.net.common.security.PemIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

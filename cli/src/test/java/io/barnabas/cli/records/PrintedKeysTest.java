@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.cli.Barnabas;
+import io.barnabas.net.admin.message.find.KeyFormat;
 import io.barnabas.net.common.record.BytesText;
 import io.barnabas.net.common.text.Controls;
-import io.barnabas.net.admin.message.find.KeyFormat;
 import io.barnabas.seeds.Seeds;
 import java.nio.ByteBuffer;
 import java.util.List;

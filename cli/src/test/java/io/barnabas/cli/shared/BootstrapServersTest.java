@@ -55,6 +55,8 @@ class BootstrapServersTest {
 
         NodeConfig node = NodeConfig.read(file, _ -> {});
 
-        assertThat(BootstrapServers.of(node.nodeId(), node.clientAddress(), node.raft().voters())).isEqualTo(servers);
+        assertThat(BootstrapServers.of(
+                        node.nodeId(), node.clientAddress(), node.raft().voters()))
+                .isEqualTo(servers);
     }
 }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.cli.registry.RegistryLogin;
-import io.barnabas.net.tls.Authority;
 import io.barnabas.net.common.security.PemIdentity;
+import io.barnabas.net.tls.Authority;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

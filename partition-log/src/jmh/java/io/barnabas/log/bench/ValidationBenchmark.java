@@ -1,13 +1,13 @@
 package io.barnabas.log.bench;
 
-import io.barnabas.log.rules.RecordInspector;
-import io.barnabas.log.rules.LogConfig;
-import io.barnabas.log.MemoryShare;
 import io.barnabas.log.DecompressionBudget;
+import io.barnabas.log.MemoryShare;
 import io.barnabas.log.rules.BatchCheck;
-import io.barnabas.log.rules.BatchValidator;
 import io.barnabas.log.rules.BatchRules;
+import io.barnabas.log.rules.BatchValidator;
 import io.barnabas.log.rules.Batches;
+import io.barnabas.log.rules.LogConfig;
+import io.barnabas.log.rules.RecordInspector;
 import io.barnabas.log.rules.RecordStream;
 import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
@@ -48,7 +48,8 @@ public class ValidationBenchmark {
     @Param({"100", "1000"})
     public int valueBytes;
 
-    private final DecompressionBudget decompression = new DecompressionBudget(new MemoryShare("unpacking records", 4 * CODEC_MEMORY));
+    private final DecompressionBudget decompression =
+            new DecompressionBudget(new MemoryShare("unpacking records", 4 * CODEC_MEMORY));
     private BatchCheck.Valid framed;
 
     @Setup
@@ -70,7 +71,12 @@ public class ValidationBenchmark {
     @OperationsPerInvocation(RECORDS)
     public Optional<BatchCheck> walk() throws InterruptedIOException {
         try (DecompressionBudget.Loan loan = decompression.borrow(CODEC_MEMORY)) {
-            return BatchValidator.tryValidate(framed, LogConfig.DEFAULT, NOW, new RecordStream.Limits(Long.MAX_VALUE, loan), RecordInspector.NONE);
+            return BatchValidator.tryValidate(
+                    framed,
+                    LogConfig.DEFAULT,
+                    NOW,
+                    new RecordStream.Limits(Long.MAX_VALUE, loan),
+                    RecordInspector.NONE);
         }
     }
 

@@ -1,9 +1,9 @@
 package io.barnabas.cli.balance;
 
-import io.barnabas.net.common.text.Words;
 import io.barnabas.net.admin.message.balance.BalanceReport;
 import io.barnabas.net.admin.message.balance.BalanceReport.Goal;
 import io.barnabas.net.admin.message.balance.BalanceReport.Obstacle;
+import io.barnabas.net.common.text.Words;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,9 +2,9 @@ package io.barnabas.cli.compare;
 
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Counts;
-import io.barnabas.net.common.text.Controls;
 import io.barnabas.net.common.compare.rules.Comparison;
 import io.barnabas.net.common.compare.rules.Difference;
+import io.barnabas.net.common.text.Controls;
 import java.io.PrintWriter;
 import java.util.LinkedHashMap;
 import java.util.List;

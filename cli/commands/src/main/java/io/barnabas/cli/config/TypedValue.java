@@ -1,8 +1,8 @@
 package io.barnabas.cli.config;
 
 import io.barnabas.cli.shared.CommandFailedException;
-import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.common.config.SettingText;
+import io.barnabas.net.common.text.Causes;
 import java.util.LinkedHashMap;
 import java.util.Map;
 

@@ -2,11 +2,11 @@ package io.barnabas.cli.group;
 
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
-import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.admin.message.share.Redrive;
 import io.barnabas.net.admin.message.share.Redrive.Letter;
 import io.barnabas.net.admin.message.share.RedriveBatch;
 import io.barnabas.net.admin.message.share.RedriveProgress;
+import io.barnabas.net.common.text.Causes;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;

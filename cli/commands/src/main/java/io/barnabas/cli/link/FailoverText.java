@@ -1,12 +1,12 @@
 package io.barnabas.cli.link;
 
 import io.barnabas.cli.shared.CommandFailedException;
-import io.barnabas.net.common.text.Controls;
-import io.barnabas.net.common.text.Words;
 import io.barnabas.net.admin.message.link.FailoverReport;
 import io.barnabas.net.admin.message.link.FailoverReport.Obstacle;
 import io.barnabas.net.admin.message.link.FailoverReport.Outcome;
 import io.barnabas.net.admin.message.link.FailoverReport.Partition;
+import io.barnabas.net.common.text.Controls;
+import io.barnabas.net.common.text.Words;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,9 +2,9 @@ package io.barnabas.cli.link;
 
 import io.barnabas.cli.shared.Output;
 import io.barnabas.net.admin.field.ReportJson;
-import io.barnabas.net.common.text.Words;
 import io.barnabas.net.admin.message.link.LinkChange;
 import io.barnabas.net.admin.message.link.LinkView;
+import io.barnabas.net.common.text.Words;
 import java.io.PrintWriter;
 import java.util.List;
 import picocli.CommandLine;

@@ -1,8 +1,8 @@
 package io.barnabas.cli.partition;
 
-import io.barnabas.net.admin.report.ReplicaRemains;
 import io.barnabas.net.admin.health.rules.PartitionHealth;
 import io.barnabas.net.admin.health.rules.ReplicaHealth;
+import io.barnabas.net.admin.report.ReplicaRemains;
 import io.barnabas.net.common.rules.SurvivorRule;
 import java.io.PrintWriter;
 import java.util.ArrayList;

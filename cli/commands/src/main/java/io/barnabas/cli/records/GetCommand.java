@@ -1,10 +1,10 @@
 package io.barnabas.cli.records;
 
 import io.barnabas.cli.shared.ClusterClient;
-import io.barnabas.net.common.text.Words;
 import io.barnabas.net.admin.message.find.FindRequest;
 import io.barnabas.net.admin.message.find.Findings;
 import io.barnabas.net.admin.message.find.Match;
+import io.barnabas.net.common.text.Words;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

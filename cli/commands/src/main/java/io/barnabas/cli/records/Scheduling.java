@@ -1,8 +1,8 @@
 package io.barnabas.cli.records;
 
 import io.barnabas.cli.shared.Durations;
-import io.barnabas.net.common.text.TimeText;
 import io.barnabas.net.common.schedule.ScheduleHeaders;
+import io.barnabas.net.common.text.TimeText;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Instant;

@@ -1,12 +1,12 @@
 package io.barnabas.cli.records;
 
 import io.barnabas.cli.shared.Durations;
-import io.barnabas.net.common.text.Controls;
-import io.barnabas.net.common.text.Words;
 import io.barnabas.net.admin.message.find.FindRequest;
 import io.barnabas.net.admin.message.find.Findings;
 import io.barnabas.net.admin.message.find.KeyFormat;
 import io.barnabas.net.admin.message.find.Match;
+import io.barnabas.net.common.text.Controls;
+import io.barnabas.net.common.text.Words;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.barnabas.cli.shared;
 
-import io.barnabas.net.common.text.PropertiesText;
 import io.barnabas.net.common.file.DurableFile;
+import io.barnabas.net.common.text.PropertiesText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,8 +19,7 @@ public final class ClientSettings {
 
     private static final String LETTERS = "abcdefghijkmnpqrstuvwxyzABCDEFGHJKLMNPQRSTUVWXYZ23456789";
     private static final int PASSWORD_LETTERS = 24;
-    private static final Pattern ADMIN_LOGIN =
-            Pattern.compile("username=\"" + ADMIN + "\" password=\"(\\w+)\";");
+    private static final Pattern ADMIN_LOGIN = Pattern.compile("username=\"" + ADMIN + "\" password=\"(\\w+)\";");
 
     private ClientSettings() {}
 

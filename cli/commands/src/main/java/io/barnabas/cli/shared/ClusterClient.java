@@ -3,10 +3,10 @@ package io.barnabas.cli.shared;
 import static java.util.Objects.requireNonNull;
 
 import io.barnabas.cli.shared.PortProbe.Answer;
-import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.admin.report.RemoteCondition;
-import io.barnabas.net.common.kafkaclient.KafkaConnection;
 import io.barnabas.net.common.compare.ClusterAccess;
+import io.barnabas.net.common.kafkaclient.KafkaConnection;
+import io.barnabas.net.common.text.Causes;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;

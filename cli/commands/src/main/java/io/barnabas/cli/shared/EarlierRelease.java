@@ -1,10 +1,10 @@
 package io.barnabas.cli.shared;
 
-import io.barnabas.net.admin.report.ReplicaCondition;
 import io.barnabas.net.admin.health.Survey;
 import io.barnabas.net.admin.health.rules.ClusterLayout;
 import io.barnabas.net.admin.health.rules.HealthRule;
 import io.barnabas.net.admin.health.rules.Verdict;
+import io.barnabas.net.admin.report.ReplicaCondition;
 import io.barnabas.net.common.config.TopicConfigs;
 import io.barnabas.net.common.kafkaclient.KafkaConnection;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.barnabas.cli.shared;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.common.compare.ClusterException;
+import io.barnabas.net.common.text.Causes;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;

@@ -2,9 +2,9 @@ package io.barnabas.cli.shared;
 
 import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.AdminException;
-import io.barnabas.net.admin.message.Nothing;
 import io.barnabas.net.admin.health.rules.Finding;
 import io.barnabas.net.admin.health.rules.Verdict;
+import io.barnabas.net.admin.message.Nothing;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;

@@ -1,11 +1,11 @@
 package io.barnabas.cli.voter;
 
-import io.barnabas.cli.voter.rules.VoterRemoval;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Confirmation;
 import io.barnabas.cli.shared.Output;
 import io.barnabas.cli.shared.Permissions;
+import io.barnabas.cli.voter.rules.VoterRemoval;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;

@@ -1,10 +1,10 @@
 package io.barnabas.net.broker;
 
 import io.barnabas.metadata.rules.image.NodeInfo;
-import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.admin.AdminApi;
 import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.broker.security.login.Identity;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.proto.PageAnswer;
 import io.barnabas.net.proto.PageQuestion;
 import java.net.InetAddress;

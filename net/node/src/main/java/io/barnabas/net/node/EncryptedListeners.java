@@ -1,9 +1,9 @@
 package io.barnabas.net.node;
 
-import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.common.config.ListenerKey;
 import io.barnabas.net.common.config.SecurityKeys;
 import io.barnabas.net.common.config.Setting;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.node.settings.NodeConfig;
 import io.barnabas.net.node.settings.ProtectedListener;
 import io.barnabas.net.tls.Certificates;

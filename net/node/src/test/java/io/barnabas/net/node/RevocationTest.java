@@ -213,7 +213,8 @@ class RevocationTest {
     void everyPageThatStreamsIsInTheTable() throws IOException {
         List<String> pages = new ArrayList<>();
         try (Stream<Path> files = Files.walk(Path.of(".."))) {
-            for (Path file : files.filter(path -> path.toString().matches(".*/src/main/.*\\.java")).toList()) {
+            for (Path file : files.filter(path -> path.toString().matches(".*/src/main/.*\\.java"))
+                    .toList()) {
                 if (Pattern.compile("new Reply\\.(Stream|Document)\\(")
                         .matcher(Files.readString(file))
                         .find()) {

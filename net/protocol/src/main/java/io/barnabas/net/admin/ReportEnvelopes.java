@@ -2,11 +2,11 @@ package io.barnabas.net.admin;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.barnabas.metadata.rules.codec.RecordCodec;
-import io.barnabas.net.admin.message.Nothing;
 import io.barnabas.net.admin.health.rules.Verdict;
+import io.barnabas.net.admin.message.Nothing;
 import io.barnabas.net.admin.message.balance.NodeLoad;
-import io.barnabas.net.admin.message.link.SourceState;
 import io.barnabas.net.admin.message.link.NodeLinkReport;
+import io.barnabas.net.admin.message.link.SourceState;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package io.barnabas.net.raft;
 
-import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.ConnectionLimit;
 import io.barnabas.net.OpenFiles;
 import io.barnabas.net.RefusalLog;
 import io.barnabas.net.Sockets;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.frame.ArrivedFrame;
 import io.barnabas.net.frame.FrameReader;
 import io.barnabas.net.tls.OpenConnections;

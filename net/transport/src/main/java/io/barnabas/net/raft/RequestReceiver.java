@@ -1,7 +1,7 @@
 package io.barnabas.net.raft;
 
-import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.RefusalLog;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.raft.Frames.AppendAnswer;
 import io.barnabas.tasks.Callbacks;
 import io.barnabas.tasks.InternalErrors;

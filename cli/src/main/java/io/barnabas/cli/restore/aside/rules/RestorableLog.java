@@ -1,11 +1,11 @@
 package io.barnabas.cli.restore.aside.rules;
 
 import io.barnabas.net.admin.message.SetAsideMessages.Contents;
+import io.barnabas.net.common.compare.ClusterException;
 import io.barnabas.net.common.text.Words;
 import io.barnabas.net.feature.backup.read.Gap;
 import io.barnabas.net.feature.copy.batch.CopiedBatches;
 import io.barnabas.net.feature.copy.batch.RecordSource;
-import io.barnabas.net.common.compare.ClusterException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;

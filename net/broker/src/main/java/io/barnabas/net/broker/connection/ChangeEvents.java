@@ -1,8 +1,8 @@
 package io.barnabas.net.broker.connection;
 
-import io.barnabas.net.broker.events.EventAccess;
 import io.barnabas.net.admin.message.Event;
 import io.barnabas.net.admin.message.Event.Kind;
+import io.barnabas.net.broker.events.EventAccess;
 import io.barnabas.net.common.security.AclBindings;
 import io.barnabas.net.common.text.PropertiesText;
 import java.math.BigDecimal;

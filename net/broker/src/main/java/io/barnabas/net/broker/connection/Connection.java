@@ -1,7 +1,6 @@
 package io.barnabas.net.broker.connection;
 
 import io.barnabas.metadata.rules.access.AccessRules;
-import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.ConnectionLimit;
 import io.barnabas.net.RefusalLog;
 import io.barnabas.net.broker.events.EventLog;
@@ -9,6 +8,7 @@ import io.barnabas.net.broker.security.access.Access;
 import io.barnabas.net.broker.security.access.AccessControl;
 import io.barnabas.net.broker.security.login.Login;
 import io.barnabas.net.broker.security.login.RevocationWatch;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.frame.ArrivedFrame;
 import io.barnabas.net.frame.FrameMemory;
 import io.barnabas.net.frame.FrameReader;

@@ -1,12 +1,12 @@
 package io.barnabas.net.broker.extension;
 
+import io.barnabas.net.admin.health.rules.Finding;
+import io.barnabas.net.admin.health.rules.NodeReport;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.admin.AdminDispatcher;
 import io.barnabas.net.broker.api.topic.DescribeLogDirsHandler;
 import io.barnabas.net.broker.connection.Api;
 import io.barnabas.net.broker.health.FindingSource;
-import io.barnabas.net.admin.health.rules.Finding;
-import io.barnabas.net.admin.health.rules.NodeReport;
 import io.barnabas.net.broker.http.Page;
 import io.barnabas.net.broker.metrics.MetricSource;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;

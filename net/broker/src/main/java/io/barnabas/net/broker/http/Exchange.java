@@ -1,10 +1,10 @@
 package io.barnabas.net.broker.http;
 
-import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.ConnectionLimit;
 import io.barnabas.net.RefusalLog;
 import io.barnabas.net.broker.security.login.RevocationWatch;
 import io.barnabas.net.broker.security.login.Validity;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.tasks.InternalErrors;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;

@@ -1,11 +1,11 @@
 package io.barnabas.net.broker.http;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.broker.security.access.Access;
 import io.barnabas.net.broker.security.access.AccessControl;
 import io.barnabas.net.broker.security.login.Identity;
 import io.barnabas.net.broker.security.login.Login;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.common.text.UserText;
 import io.barnabas.net.schema.format.value.InvalidJsonException;
 import io.barnabas.net.schema.format.value.JsonText;

@@ -1,13 +1,13 @@
 package io.barnabas.net.broker.http;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.admin.field.ReportJson;
-import io.barnabas.net.broker.http.SingleSignOn.Attempt;
 import io.barnabas.net.admin.message.Session;
+import io.barnabas.net.broker.http.SingleSignOn.Attempt;
 import io.barnabas.net.broker.security.login.Identity;
 import io.barnabas.net.broker.security.login.LoginAudit;
 import io.barnabas.net.broker.security.login.LoginFailedException;
+import io.barnabas.net.common.text.Causes;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.barnabas.net.broker.http;
 
 import io.barnabas.net.admin.field.ReportJson;
-import io.barnabas.net.broker.health.HealthCheck;
 import io.barnabas.net.admin.health.rules.Severity;
+import io.barnabas.net.broker.health.HealthCheck;
 import io.barnabas.net.broker.security.access.Access;
 import io.barnabas.net.broker.security.access.AccessControl;
 

@@ -1,10 +1,10 @@
 package io.barnabas.net.broker.metrics;
 
 import io.barnabas.net.admin.field.ReportJson;
-import io.barnabas.net.broker.health.HealthCheck;
 import io.barnabas.net.admin.health.rules.Finding;
 import io.barnabas.net.admin.health.rules.Severity;
 import io.barnabas.net.admin.health.rules.Verdict;
+import io.barnabas.net.broker.health.HealthCheck;
 import io.barnabas.net.broker.security.access.Access;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import java.util.List;

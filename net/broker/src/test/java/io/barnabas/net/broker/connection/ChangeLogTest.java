@@ -2,8 +2,8 @@ package io.barnabas.net.broker.connection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.net.broker.events.EventLog;
 import io.barnabas.net.admin.message.Event;
+import io.barnabas.net.broker.events.EventLog;
 import io.barnabas.net.broker.security.access.Access;
 import io.barnabas.net.broker.security.login.Login;
 import io.barnabas.net.broker.security.quota.ClientQuotas;

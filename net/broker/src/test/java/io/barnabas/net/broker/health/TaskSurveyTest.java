@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.net.admin.AdminApis;
+import io.barnabas.net.admin.health.rules.Finding;
 import io.barnabas.net.broker.connection.testing.FakeBroker;
 import io.barnabas.net.broker.connection.testing.NoPeers;
-import io.barnabas.net.admin.health.rules.Finding;
 import io.barnabas.tasks.TaskProblem;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -3,13 +3,13 @@ package io.barnabas.net.feature.balance;
 import static io.barnabas.net.admin.field.ReportJson.label;
 
 import io.barnabas.metadata.rules.image.Move;
-import io.barnabas.net.broker.metrics.Family;
-import io.barnabas.net.broker.metrics.Metric;
-import io.barnabas.net.admin.message.balance.BalanceReport.Obstacle.Kind;
 import io.barnabas.net.admin.message.balance.BalanceReport;
 import io.barnabas.net.admin.message.balance.BalanceReport.Moves;
+import io.barnabas.net.admin.message.balance.BalanceReport.Obstacle.Kind;
 import io.barnabas.net.admin.message.balance.BalanceReport.Progress;
 import io.barnabas.net.admin.message.balance.BalanceSettings.Mode;
+import io.barnabas.net.broker.metrics.Family;
+import io.barnabas.net.broker.metrics.Metric;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import java.util.ArrayList;
 import java.util.List;

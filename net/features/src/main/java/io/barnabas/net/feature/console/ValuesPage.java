@@ -1,13 +1,13 @@
 package io.barnabas.net.feature.console;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.broker.http.Page;
 import io.barnabas.net.broker.http.PageRequest;
 import io.barnabas.net.broker.http.RefusedException;
 import io.barnabas.net.broker.http.Reply;
 import io.barnabas.net.common.config.SettingText;
 import io.barnabas.net.common.text.AmountText;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.common.text.PrincipalText;
 import io.barnabas.net.common.text.TimeText;
 import java.time.DateTimeException;

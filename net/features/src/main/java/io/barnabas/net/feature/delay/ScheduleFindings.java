@@ -1,10 +1,10 @@
 package io.barnabas.net.feature.delay;
 
 import io.barnabas.metadata.rules.image.ScheduleTopics;
-import io.barnabas.net.admin.report.ScheduleCondition;
 import io.barnabas.net.admin.health.rules.Finding;
 import io.barnabas.net.admin.health.rules.NodeReport;
 import io.barnabas.net.admin.health.rules.Severity;
+import io.barnabas.net.admin.report.ScheduleCondition;
 import io.barnabas.net.common.text.Words;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,18 +1,18 @@
 package io.barnabas.net.feature.events;
 
 import io.barnabas.metadata.rules.access.Operation;
-import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.admin.AdminApis;
+import io.barnabas.net.admin.message.Event;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.events.EventAccess;
 import io.barnabas.net.broker.events.EventLog;
-import io.barnabas.net.admin.message.Event;
 import io.barnabas.net.broker.events.rules.Timeline;
 import io.barnabas.net.broker.extension.Extensions;
 import io.barnabas.net.broker.extension.Feature;
 import io.barnabas.net.broker.gossip.Gossip;
 import io.barnabas.net.broker.security.access.Access;
 import io.barnabas.net.broker.security.access.AccessControl;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.tasks.RunningTask;
 import io.barnabas.tasks.Task;
 import java.io.IOException;

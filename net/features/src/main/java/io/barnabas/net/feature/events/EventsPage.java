@@ -2,8 +2,8 @@ package io.barnabas.net.feature.events;
 
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.net.admin.field.ReportJson;
-import io.barnabas.net.broker.events.EventLog;
 import io.barnabas.net.admin.message.Event;
+import io.barnabas.net.broker.events.EventLog;
 import io.barnabas.net.broker.http.Page;
 import io.barnabas.net.broker.http.PageRequest;
 import io.barnabas.net.broker.http.RefusedException;

@@ -1,12 +1,12 @@
 package io.barnabas.net.feature.find;
 
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.barnabas.net.broker.security.access.Access;
 import io.barnabas.net.admin.message.find.FindQuestion;
 import io.barnabas.net.admin.message.find.FindRequest;
 import io.barnabas.net.admin.message.find.Findings;
 import io.barnabas.net.admin.message.find.KeyFormat;
 import io.barnabas.net.admin.message.find.Match;
+import io.barnabas.net.broker.security.access.Access;
 import io.barnabas.net.feature.schema.SchemaRegistry;
 import io.barnabas.net.schema.format.ParsedSchema;
 import io.barnabas.net.schema.format.RecordEncoder;

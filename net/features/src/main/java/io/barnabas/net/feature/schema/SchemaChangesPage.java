@@ -1,12 +1,12 @@
 package io.barnabas.net.feature.schema;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.broker.http.Page;
 import io.barnabas.net.broker.http.PageRequest;
 import io.barnabas.net.broker.http.RefusedException;
 import io.barnabas.net.broker.http.Reply;
 import io.barnabas.net.broker.security.access.AccessControl;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.schema.format.SchemaChanges;
 import io.barnabas.net.schema.format.SchemaId;
 import io.barnabas.net.schema.rules.RegistryException;

@@ -2,8 +2,8 @@ package io.barnabas.net.feature.schema;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.barnabas.net.broker.http.RefusedException;
-import io.barnabas.net.common.record.RecordJson;
 import io.barnabas.net.broker.security.access.Access;
+import io.barnabas.net.common.record.RecordJson;
 import io.barnabas.net.common.text.UserText;
 import io.barnabas.net.schema.format.RecordEncoder;
 import io.barnabas.net.schema.format.SchemaException;

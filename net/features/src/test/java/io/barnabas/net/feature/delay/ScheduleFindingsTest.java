@@ -2,9 +2,9 @@ package io.barnabas.net.feature.delay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.net.admin.report.ScheduleCondition;
 import io.barnabas.net.admin.health.rules.Finding;
 import io.barnabas.net.admin.health.rules.NodeReport;
+import io.barnabas.net.admin.report.ScheduleCondition;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -2,8 +2,8 @@ package io.barnabas.net.node.recovery;
 
 import io.barnabas.metadata.rules.identity.IdentityFile;
 import io.barnabas.metadata.rules.identity.RecoveryEpoch;
-import io.barnabas.net.node.data.DataDirectories;
 import io.barnabas.net.common.file.DurableFile;
+import io.barnabas.net.node.data.DataDirectories;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,16 +1,16 @@
 package io.barnabas.net.node.settings;
 
-import io.barnabas.net.common.text.Causes;
-import io.barnabas.net.common.config.HostPort;
-import io.barnabas.net.common.config.ListenerKey;
-import io.barnabas.net.common.config.SaslNames;
-import io.barnabas.net.common.config.SecurityKeys;
-import io.barnabas.net.common.config.Setting;
 import io.barnabas.net.broker.security.access.AccessControl;
 import io.barnabas.net.broker.security.login.HttpSignIn;
 import io.barnabas.net.broker.security.login.Kerberos;
 import io.barnabas.net.broker.security.login.Mechanisms;
 import io.barnabas.net.broker.security.login.Tokens;
+import io.barnabas.net.common.config.HostPort;
+import io.barnabas.net.common.config.ListenerKey;
+import io.barnabas.net.common.config.SaslNames;
+import io.barnabas.net.common.config.SecurityKeys;
+import io.barnabas.net.common.config.Setting;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.raft.RaftTls;
 import java.net.URI;
 import java.nio.file.Path;

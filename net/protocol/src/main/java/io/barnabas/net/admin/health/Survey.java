@@ -1,10 +1,10 @@
 package io.barnabas.net.admin.health;
 
-import io.barnabas.net.admin.report.StorageReport;
 import io.barnabas.net.admin.health.rules.ClusterLayout;
 import io.barnabas.net.admin.health.rules.NodeReport;
 import io.barnabas.net.admin.health.rules.NodeReport.Leadership;
 import io.barnabas.net.admin.health.rules.Observation;
+import io.barnabas.net.admin.report.StorageReport;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

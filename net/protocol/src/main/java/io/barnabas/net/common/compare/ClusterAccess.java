@@ -2,8 +2,8 @@ package io.barnabas.net.common.compare;
 
 import static java.util.Objects.requireNonNull;
 
-import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.common.kafkaclient.KafkaConnection;
+import io.barnabas.net.common.text.Causes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;

@@ -2,10 +2,10 @@ package io.barnabas.net.common.compare;
 
 import static java.util.Objects.requireNonNull;
 
-import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.common.compare.rules.Description;
 import io.barnabas.net.common.compare.rules.Item;
 import io.barnabas.net.common.compare.rules.RecordTally;
+import io.barnabas.net.common.text.Causes;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

@@ -70,7 +70,11 @@ public final class AccessControl {
     public Access of(Identity user, InetSocketAddress remote) {
         return !settings.enforced() || settings.superUsers().contains(user.principal())
                 ? Access.OPEN
-                : new Ruled(rules.get(), AccessQuestion.caller(user.principal(), user.groups(), remote.getAddress()), remote, true);
+                : new Ruled(
+                        rules.get(),
+                        AccessQuestion.caller(user.principal(), user.groups(), remote.getAddress()),
+                        remote,
+                        true);
     }
 
     /** Whether a topic has no rules of its own, because those of its target hold. */

@@ -1,7 +1,7 @@
 package io.barnabas.net.broker.security.login;
 
-import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.common.config.SaslNames;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.tls.ListenerTls;
 import java.time.Duration;
 import java.util.List;

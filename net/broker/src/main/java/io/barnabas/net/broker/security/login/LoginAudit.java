@@ -1,7 +1,7 @@
 package io.barnabas.net.broker.security.login;
 
-import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.RefusalLog;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.common.text.Controls;
 import java.net.InetSocketAddress;
 import java.util.Optional;

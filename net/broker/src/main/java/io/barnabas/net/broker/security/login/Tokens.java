@@ -1,8 +1,8 @@
 package io.barnabas.net.broker.security.login;
 
 import io.barnabas.metadata.rules.access.PossibleGroups;
-import io.barnabas.net.common.config.SaslNames;
 import io.barnabas.net.broker.security.login.rules.TokenRule;
+import io.barnabas.net.common.config.SaslNames;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

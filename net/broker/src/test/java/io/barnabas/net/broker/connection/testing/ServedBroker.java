@@ -52,7 +52,12 @@ public final class ServedBroker implements AutoCloseable {
         this(broker, 100, Duration.ofMinutes(1), security, apis);
     }
 
-    private ServedBroker(FakeBroker broker, int maxConnections, Duration idleTimeout, ListenerSecurity security, Function<Executor, ApiTable> apis)
+    private ServedBroker(
+            FakeBroker broker,
+            int maxConnections,
+            Duration idleTimeout,
+            ListenerSecurity security,
+            Function<Executor, ApiTable> apis)
             throws IOException {
         this.broker = broker;
         this.listener = new KafkaListener(

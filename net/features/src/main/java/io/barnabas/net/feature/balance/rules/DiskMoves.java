@@ -2,10 +2,10 @@ package io.barnabas.net.feature.balance.rules;
 
 import io.barnabas.metadata.rules.image.Move;
 import io.barnabas.metadata.rules.image.Move.Reason;
+import io.barnabas.net.admin.message.balance.BalanceReport.Obstacle.Kind;
 import io.barnabas.net.admin.message.balance.BalanceSettings.Mode;
 import io.barnabas.net.admin.message.balance.NodeLoad;
 import io.barnabas.net.feature.balance.rules.Placed.Freedom;
-import io.barnabas.net.admin.message.balance.BalanceReport.Obstacle.Kind;
 import io.barnabas.net.feature.balance.rules.Plan.Step;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -44,8 +44,7 @@ public record Plan(
      *
      * @param text whole sentences, with advice where there is some
      */
-    public record Obstacle(Move.Reason goal, Kind kind, String text) {
-    }
+    public record Obstacle(Move.Reason goal, Kind kind, String text) {}
 
     /** Whether a move is under way and not stalled. A stalled one may never end, so nothing may wait for it. */
     boolean advances(Move move) {

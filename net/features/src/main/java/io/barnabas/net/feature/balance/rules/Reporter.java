@@ -7,11 +7,11 @@ import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.PartitionIds;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.admin.message.balance.BalanceReport;
 import io.barnabas.net.admin.message.balance.BalanceReport.Item;
 import io.barnabas.net.admin.message.balance.BalanceReport.Moves;
 import io.barnabas.net.admin.message.balance.BalanceReport.Obstacle.Kind;
 import io.barnabas.net.admin.message.balance.BalanceReport.Progress;
-import io.barnabas.net.admin.message.balance.BalanceReport;
 import io.barnabas.net.admin.message.balance.NodeLoad;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -84,9 +84,7 @@ public final class Reporter {
     private List<BalanceReport.Obstacle> obstacles(Plan plan, Set<Integer> voters) {
         Optional<Plan.Obstacle> ofVotes = VoterRule.obstacle(input, voters)
                 .map(reason -> new Plan.Obstacle(
-                        Move.Reason.DECOMMISSION,
-                        Kind.WAITING,
-                        "A decommissioned node is still a voter: " + reason));
+                        Move.Reason.DECOMMISSION, Kind.WAITING, "A decommissioned node is still a voter: " + reason));
         return Stream.concat(plan.obstacles().stream(), ofVotes.stream())
                 .map(one -> new BalanceReport.Obstacle(goalOf(one.goal()), one.kind(), one.text()))
                 .toList();

@@ -1,9 +1,9 @@
 package io.barnabas.net.feature.balance.rules;
 
 import io.barnabas.metadata.rules.image.Move.Reason;
+import io.barnabas.net.admin.message.balance.BalanceReport.Obstacle.Kind;
 import io.barnabas.net.common.text.Words;
 import io.barnabas.net.feature.balance.rules.Placed.Freedom;
-import io.barnabas.net.admin.message.balance.BalanceReport.Obstacle.Kind;
 import java.util.Comparator;
 import java.util.List;
 

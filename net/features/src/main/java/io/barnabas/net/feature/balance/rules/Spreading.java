@@ -1,8 +1,8 @@
 package io.barnabas.net.feature.balance.rules;
 
 import io.barnabas.metadata.rules.image.Move.Reason;
-import io.barnabas.net.common.text.Words;
 import io.barnabas.net.admin.message.balance.BalanceReport.Obstacle.Kind;
+import io.barnabas.net.common.text.Words;
 import io.barnabas.net.feature.balance.rules.Transfer.Goal;
 import io.barnabas.net.feature.balance.rules.Transfer.Hindrance;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 package io.barnabas.net.feature.copy.link;
 
-import io.barnabas.net.broker.Broker;
-import io.barnabas.net.broker.events.Conditions;
 import io.barnabas.net.admin.message.Event;
-import io.barnabas.net.feature.copy.link.status.LinkSurvey;
 import io.barnabas.net.admin.message.link.LinkStatus;
 import io.barnabas.net.admin.message.link.LinkWords;
+import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.events.Conditions;
+import io.barnabas.net.feature.copy.link.status.LinkSurvey;
 import io.barnabas.tasks.Task;
 import java.time.Duration;
 import java.util.List;

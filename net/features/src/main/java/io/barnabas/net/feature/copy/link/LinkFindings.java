@@ -3,9 +3,9 @@ package io.barnabas.net.feature.copy.link;
 import io.barnabas.net.admin.health.rules.Finding;
 import io.barnabas.net.admin.health.rules.Finding.Kind;
 import io.barnabas.net.admin.health.rules.Severity;
-import io.barnabas.net.common.text.Words;
 import io.barnabas.net.admin.message.link.LinkStatus;
 import io.barnabas.net.admin.message.link.LinkWords;
+import io.barnabas.net.common.text.Words;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -2,9 +2,9 @@ package io.barnabas.net.feature.copy.link;
 
 import static io.barnabas.net.admin.field.ReportJson.label;
 
+import io.barnabas.net.admin.message.link.LinkStatus;
 import io.barnabas.net.broker.metrics.Family;
 import io.barnabas.net.broker.metrics.Metric;
-import io.barnabas.net.admin.message.link.LinkStatus;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import java.util.List;
 import java.util.stream.Collectors;

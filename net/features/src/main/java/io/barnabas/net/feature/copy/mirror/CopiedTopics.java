@@ -2,10 +2,10 @@ package io.barnabas.net.feature.copy.mirror;
 
 import static java.util.Objects.requireNonNull;
 
-import io.barnabas.net.common.config.Origin;
-import io.barnabas.net.common.config.TopicConfigs;
 import io.barnabas.net.common.compare.ClusterException;
 import io.barnabas.net.common.compare.ClusterReader;
+import io.barnabas.net.common.config.Origin;
+import io.barnabas.net.common.config.TopicConfigs;
 import io.barnabas.net.feature.copy.mirror.rules.CopySettings;
 import io.barnabas.net.feature.copy.mirror.rules.CopySettings.Value;
 import java.util.ArrayList;

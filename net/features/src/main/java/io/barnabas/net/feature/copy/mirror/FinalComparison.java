@@ -2,8 +2,6 @@ package io.barnabas.net.feature.copy.mirror;
 
 import static java.util.Objects.requireNonNull;
 
-import io.barnabas.net.common.config.Origin;
-import io.barnabas.net.common.text.Words;
 import io.barnabas.net.common.compare.ClusterReader;
 import io.barnabas.net.common.compare.ComparedCopy;
 import io.barnabas.net.common.compare.RecordReader;
@@ -14,6 +12,8 @@ import io.barnabas.net.common.compare.rules.Item;
 import io.barnabas.net.common.compare.rules.MovingStarts;
 import io.barnabas.net.common.compare.rules.RecordTally;
 import io.barnabas.net.common.compare.rules.RecordTally.Range;
+import io.barnabas.net.common.config.Origin;
+import io.barnabas.net.common.text.Words;
 import io.barnabas.net.feature.copy.mirror.rules.CopySettings;
 import java.util.Collection;
 import java.util.Comparator;

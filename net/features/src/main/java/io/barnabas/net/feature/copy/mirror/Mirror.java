@@ -1,7 +1,7 @@
 package io.barnabas.net.feature.copy.mirror;
 
-import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.common.kafkaclient.KafkaConnection;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.feature.copy.mirror.MirrorProblem.Kind;
 import java.io.IOException;
 import java.time.Duration;

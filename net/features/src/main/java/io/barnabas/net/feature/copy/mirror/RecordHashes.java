@@ -1,7 +1,7 @@
 package io.barnabas.net.feature.copy.mirror;
 
-import io.barnabas.net.feature.copy.batch.CopiedBatches;
 import io.barnabas.net.common.compare.rules.RecordTally;
+import io.barnabas.net.feature.copy.batch.CopiedBatches;
 import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.HashMap;

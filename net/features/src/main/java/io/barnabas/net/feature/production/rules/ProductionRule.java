@@ -2,10 +2,10 @@ package io.barnabas.net.feature.production.rules;
 
 import io.barnabas.net.admin.message.NodeSetup;
 import io.barnabas.net.admin.message.ProductionReport;
-import io.barnabas.net.common.text.Controls;
-import io.barnabas.net.common.text.Words;
 import io.barnabas.net.admin.message.ProductionReport.Check;
 import io.barnabas.net.admin.message.ProductionReport.Objection;
+import io.barnabas.net.common.text.Controls;
+import io.barnabas.net.common.text.Words;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

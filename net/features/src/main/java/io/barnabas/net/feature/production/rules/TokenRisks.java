@@ -2,12 +2,12 @@ package io.barnabas.net.feature.production.rules;
 
 import io.barnabas.metadata.rules.access.AccessRule;
 import io.barnabas.metadata.rules.access.Security;
-import io.barnabas.net.common.config.SecurityKeys;
+import io.barnabas.net.admin.message.ProductionReport.Objection;
 import io.barnabas.net.broker.security.login.rules.TokenRule;
+import io.barnabas.net.common.config.SecurityKeys;
 import io.barnabas.net.common.text.Controls;
 import io.barnabas.net.common.text.PrincipalText;
 import io.barnabas.net.common.text.Words;
-import io.barnabas.net.admin.message.ProductionReport.Objection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

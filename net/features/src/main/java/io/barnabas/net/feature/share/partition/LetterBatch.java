@@ -2,11 +2,11 @@ package io.barnabas.net.feature.share.partition;
 
 import io.barnabas.log.rules.RecordStream;
 import io.barnabas.log.rules.codec.UnreadableRecordsException;
+import io.barnabas.net.admin.message.share.GivenUp;
+import io.barnabas.net.admin.message.share.LetterNotes;
 import io.barnabas.net.broker.recordio.OutgoingBatch;
 import io.barnabas.net.broker.recordio.RecordReader;
 import io.barnabas.net.broker.recordio.StoredRecord;
-import io.barnabas.net.admin.message.share.GivenUp;
-import io.barnabas.net.admin.message.share.LetterNotes;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;

@@ -1,12 +1,12 @@
 package io.barnabas.net.feature.share.rules;
 
 import io.barnabas.net.admin.message.share.GivenUp;
+import io.barnabas.net.admin.message.share.GivenUp.Reason;
 import io.barnabas.net.admin.message.share.UnfinishedRecords;
 import io.barnabas.net.feature.share.rules.Delivery.Done;
 import io.barnabas.net.feature.share.rules.Delivery.Held;
 import io.barnabas.net.feature.share.rules.Delivery.Leaving;
 import io.barnabas.net.feature.share.rules.Delivery.Waiting;
-import io.barnabas.net.admin.message.share.GivenUp.Reason;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

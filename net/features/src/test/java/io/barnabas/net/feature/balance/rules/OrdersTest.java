@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.net.admin.message.balance.BalanceReport;
-import io.barnabas.net.admin.message.balance.BalanceRequest.Action;
 import io.barnabas.net.admin.message.balance.BalanceRequest;
+import io.barnabas.net.admin.message.balance.BalanceRequest.Action;
 import io.barnabas.net.feature.balance.rules.ModelCluster.Figures;
 import io.barnabas.net.feature.balance.rules.Orders.RefusedOrderException;
 import java.util.List;

@@ -71,7 +71,8 @@ class PlannerAtScaleTest {
         assertThat(deviation(plan.after(), open, BalanceReport.Load::replicas)).isLessThanOrEqualTo(0.1);
         assertThat(deviation(plan.after(), open, BalanceReport.Load::leaders)).isLessThanOrEqualTo(0.1);
         assertThat(deviation(plan.after(), open, BalanceReport.Load::bytes)).isLessThanOrEqualTo(0.1);
-        assertThat(deviation(plan.after(), open, BalanceReport.Load::bytesPerSecond)).isLessThanOrEqualTo(0.1);
+        assertThat(deviation(plan.after(), open, BalanceReport.Load::bytesPerSecond))
+                .isLessThanOrEqualTo(0.1);
         double ratio = (double) plan.bytes() / lowerBound(plan, open);
         System.out.printf(
                 Locale.ROOT,
@@ -124,7 +125,8 @@ class PlannerAtScaleTest {
         cluster.node(node, Optional.of("rack-" + node % 5), 10_000 * GB);
     }
 
-    private static double mean(Map<Integer, BalanceReport.Load> loads, List<Integer> open, ToLongFunction<BalanceReport.Load> measure) {
+    private static double mean(
+            Map<Integer, BalanceReport.Load> loads, List<Integer> open, ToLongFunction<BalanceReport.Load> measure) {
         return open.stream().map(loads::get).mapToLong(measure).average().orElseThrow();
     }
 

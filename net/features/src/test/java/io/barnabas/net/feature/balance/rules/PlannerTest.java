@@ -92,8 +92,7 @@ class PlannerTest {
         for (int node = 1; node <= 4; node++) {
             cluster.kill(node);
             assertThat(cluster.after(HEAL_AFTER_MS - 1).settle()).isEmpty();
-            assertThat(obstacles(Kind.WAITING).getFirst())
-                    .contains("Unless node " + node + " returns", "in 1 second");
+            assertThat(obstacles(Kind.WAITING).getFirst()).contains("Unless node " + node + " returns", "in 1 second");
             cluster.restart(node);
             assertThat(cluster.after(60_000).settle()).isEmpty();
         }
@@ -134,8 +133,7 @@ class PlannerTest {
         cluster.nodes(1, 2, 3).topic("a", 2, 3, () -> ONE_GB);
         cluster.kill(3);
         assertThat(cluster.after(1_000).settle()).isEmpty();
-        assertThat(obstacles(Kind.WAITING).getFirst())
-                .startsWith("No other node can take the replicas of node 3.");
+        assertThat(obstacles(Kind.WAITING).getFirst()).startsWith("No other node can take the replicas of node 3.");
         assertThat(cluster.after(HOUR_MS).settle()).isEmpty();
         assertThat(obstacles(Kind.BLOCKED))
                 .singleElement()
@@ -173,10 +171,7 @@ class PlannerTest {
                 .toList();
         hot.forEach(number -> cluster.figures.put(cluster.id("a", number), new Figures(GB, 10 * MB, 10 * MB)));
         assertThat(cluster.after(60_000).settle()).isEmpty();
-        assertThat(obstacles(Kind.NOTE))
-                .singleElement()
-                .asString()
-                .contains("Traffic is unbalanced", "59 minutes");
+        assertThat(obstacles(Kind.NOTE)).singleElement().asString().contains("Traffic is unbalanced", "59 minutes");
 
         assertThat(cluster.after(HOUR_MS).settle()).hasSize(2).allMatch(move -> move.reason() == Reason.TRAFFIC);
         assertThat(cluster.replicas("a", hot.getFirst())).isNotEqualTo(cluster.replicas("a", hot.getLast()));
@@ -196,10 +191,7 @@ class PlannerTest {
                     0));
             assertThat(cluster.after(HOUR_MS).settle()).isEmpty();
         }
-        assertThat(obstacles(Kind.NOTE))
-                .singleElement()
-                .asString()
-                .contains("of traffic", "smaller partitions");
+        assertThat(obstacles(Kind.NOTE)).singleElement().asString().contains("of traffic", "smaller partitions");
     }
 
     @Test

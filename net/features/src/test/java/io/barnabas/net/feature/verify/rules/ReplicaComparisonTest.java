@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.log.rules.DigestPage;
 import io.barnabas.metadata.rules.image.ReplicaName;
+import io.barnabas.net.admin.message.Verification;
 import io.barnabas.net.admin.message.Verification.Example;
 import io.barnabas.net.admin.message.Verification.Outcome;
-import io.barnabas.net.admin.message.Verification;
 import io.barnabas.seeds.Seeds;
 import java.io.IOException;
 import java.nio.file.Path;

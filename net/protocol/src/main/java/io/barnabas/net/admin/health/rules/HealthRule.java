@@ -1,8 +1,8 @@
 package io.barnabas.net.admin.health.rules;
 
+import io.barnabas.net.admin.health.rules.Finding.Kind;
 import io.barnabas.net.admin.report.StorageCondition;
 import io.barnabas.net.admin.report.StorageReport;
-import io.barnabas.net.admin.health.rules.Finding.Kind;
 import io.barnabas.net.common.config.Follows;
 import java.util.ArrayList;
 import java.util.Collection;

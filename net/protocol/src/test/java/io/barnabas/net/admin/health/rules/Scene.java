@@ -1,8 +1,8 @@
 package io.barnabas.net.admin.health.rules;
 
 import io.barnabas.log.rules.SpaceStage;
-import io.barnabas.net.admin.report.StorageReport;
 import io.barnabas.net.admin.health.rules.NodeReport.Leadership;
+import io.barnabas.net.admin.report.StorageReport;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

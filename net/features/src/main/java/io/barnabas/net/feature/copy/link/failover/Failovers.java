@@ -1,12 +1,12 @@
 package io.barnabas.net.feature.copy.link.failover;
 
-import io.barnabas.net.broker.Broker;
 import io.barnabas.net.admin.message.link.DrainOrder;
 import io.barnabas.net.admin.message.link.DrainProgress;
 import io.barnabas.net.admin.message.link.FailoverOrder;
 import io.barnabas.net.admin.message.link.FailoverReport;
 import io.barnabas.net.admin.message.link.LedMirror;
 import io.barnabas.net.admin.message.link.SyncReport;
+import io.barnabas.net.broker.Broker;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;

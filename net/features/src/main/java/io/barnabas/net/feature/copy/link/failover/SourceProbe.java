@@ -1,8 +1,8 @@
 package io.barnabas.net.feature.copy.link.failover;
 
 import io.barnabas.metadata.rules.image.Link;
-import io.barnabas.net.feature.copy.link.source.SourceClients;
 import io.barnabas.net.admin.message.link.LinkStatus;
+import io.barnabas.net.feature.copy.link.source.SourceClients;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;

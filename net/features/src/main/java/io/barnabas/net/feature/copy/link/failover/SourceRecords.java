@@ -2,15 +2,15 @@ package io.barnabas.net.feature.copy.link.failover;
 
 import static java.util.Objects.requireNonNull;
 
-import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.broker.RecordMemory;
 import io.barnabas.net.broker.recordio.PartitionReader.Batches;
 import io.barnabas.net.broker.recordio.RecordReader;
-import io.barnabas.net.common.kafkaclient.KafkaConnection;
 import io.barnabas.net.common.compare.RecordReader.Listener;
 import io.barnabas.net.common.compare.rules.Description;
 import io.barnabas.net.common.compare.rules.Item;
 import io.barnabas.net.common.compare.rules.RecordTally;
+import io.barnabas.net.common.kafkaclient.KafkaConnection;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.feature.copy.link.source.SourceClients;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.barnabas.net.feature.copy.link.failover;
 
-import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.admin.AdminException;
+import io.barnabas.net.common.text.Causes;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;

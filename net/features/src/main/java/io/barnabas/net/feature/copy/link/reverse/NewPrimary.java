@@ -3,11 +3,11 @@ package io.barnabas.net.feature.copy.link.reverse;
 import static java.util.Objects.requireNonNull;
 
 import io.barnabas.metadata.rules.image.LinkSource;
+import io.barnabas.net.admin.message.link.LinkProblem;
 import io.barnabas.net.broker.RecordMemory;
 import io.barnabas.net.common.config.TopicConfigs;
 import io.barnabas.net.common.kafkaclient.BoundedClients;
 import io.barnabas.net.common.kafkaclient.KafkaConnection;
-import io.barnabas.net.admin.message.link.LinkProblem;
 import io.barnabas.net.feature.copy.link.reverse.rules.Blocked;
 import io.barnabas.net.feature.copy.link.reverse.rules.Log;
 import io.barnabas.net.feature.copy.link.reverse.rules.ReverseMachine;

@@ -2,8 +2,8 @@ package io.barnabas.net.feature.copy.link.reverse;
 
 import io.barnabas.metadata.rules.CommandResult;
 import io.barnabas.metadata.rules.MetadataCommand;
-import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.broker.Broker;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.feature.copy.link.reverse.rules.Blocked;
 import java.io.IOException;
 import java.io.InterruptedIOException;

@@ -2,9 +2,9 @@ package io.barnabas.net.feature.copy.link.source;
 
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.LinkSource;
-import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.admin.message.link.LinkProblem;
 import io.barnabas.net.admin.message.link.LinkProblem.Kind;
+import io.barnabas.net.common.text.Causes;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.concurrent.TimeoutException;

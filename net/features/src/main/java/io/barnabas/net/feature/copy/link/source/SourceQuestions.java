@@ -1,12 +1,12 @@
 package io.barnabas.net.feature.copy.link.source;
 
 import io.barnabas.metadata.rules.image.Link;
-import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.admin.AdminApi;
 import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.AdminException;
-import io.barnabas.net.common.kafkaclient.KafkaConnection;
 import io.barnabas.net.admin.message.link.SourceState;
+import io.barnabas.net.common.kafkaclient.KafkaConnection;
+import io.barnabas.net.common.text.Causes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;

@@ -1,8 +1,8 @@
 package io.barnabas.net.feature.copy.link.sync;
 
+import io.barnabas.net.admin.message.link.LinkProblem;
 import io.barnabas.net.broker.PartitionEnds;
 import io.barnabas.net.common.compare.rules.Item;
-import io.barnabas.net.admin.message.link.LinkProblem;
 import io.barnabas.net.feature.copy.link.sync.rules.MirrorEnds;
 import io.barnabas.net.feature.copy.link.sync.rules.OffsetPlan.Sides;
 import io.barnabas.net.feature.copy.link.sync.rules.OffsetSnapshots;

@@ -1,7 +1,7 @@
 package io.barnabas.net.feature.copy.link.sync;
 
-import io.barnabas.net.common.text.Controls;
 import io.barnabas.net.admin.message.link.LinkProblem;
+import io.barnabas.net.common.text.Controls;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

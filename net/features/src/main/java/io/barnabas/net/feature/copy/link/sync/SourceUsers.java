@@ -1,10 +1,10 @@
 package io.barnabas.net.feature.copy.link.sync;
 
-import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.admin.field.Tags;
 import io.barnabas.net.admin.report.BroughtItems;
-import io.barnabas.net.common.kafkaclient.KafkaConnection;
 import io.barnabas.net.common.compare.ClusterException;
+import io.barnabas.net.common.kafkaclient.KafkaConnection;
+import io.barnabas.net.common.text.Causes;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,9 +1,9 @@
 package io.barnabas.net.feature.copy.link.failover.rules;
 
-import io.barnabas.net.common.text.Words;
 import io.barnabas.net.admin.message.link.LinkProblem;
 import io.barnabas.net.admin.message.link.LinkStatus;
 import io.barnabas.net.admin.message.link.LinkWords;
+import io.barnabas.net.common.text.Words;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,15 +1,15 @@
 package io.barnabas.net.feature.copy.link.failover.rules;
 
 import io.barnabas.net.admin.message.link.FailoverReport;
-import io.barnabas.net.admin.message.link.LedMirror;
-import io.barnabas.net.common.text.SkippedInput;
-import io.barnabas.net.common.text.Words;
 import io.barnabas.net.admin.message.link.FailoverReport.Obstacle;
 import io.barnabas.net.admin.message.link.FailoverReport.Outcome;
 import io.barnabas.net.admin.message.link.FailoverReport.Partition;
+import io.barnabas.net.admin.message.link.LedMirror;
 import io.barnabas.net.admin.message.link.LinkProblem;
 import io.barnabas.net.admin.message.link.LinkStatus;
 import io.barnabas.net.admin.message.link.LinkWords;
+import io.barnabas.net.common.text.SkippedInput;
+import io.barnabas.net.common.text.Words;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package io.barnabas.net.feature.copy.link.reverse.rules;
 
-import io.barnabas.net.admin.message.link.ReverseMessages.Stage;
 import io.barnabas.net.admin.message.link.LinkStatus;
+import io.barnabas.net.admin.message.link.ReverseMessages.Stage;
 
 /** Decides when a reverse is complete for a partition whose link has become active. */
 public final class Completion {

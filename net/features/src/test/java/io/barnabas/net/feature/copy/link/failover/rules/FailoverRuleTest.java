@@ -2,9 +2,9 @@ package io.barnabas.net.feature.copy.link.failover.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.net.admin.message.link.FailoverReport;
 import io.barnabas.net.admin.message.link.FailoverReport.Obstacle;
 import io.barnabas.net.admin.message.link.FailoverReport.Outcome;
-import io.barnabas.net.admin.message.link.FailoverReport;
 import io.barnabas.net.admin.message.link.LedMirror;
 import io.barnabas.net.admin.message.link.LinkProblem.Kind;
 import io.barnabas.net.admin.message.link.LinkStatus;

@@ -2,8 +2,8 @@ package io.barnabas.net.feature.copy.link.reverse.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.net.admin.message.link.ReverseMessages.Stage;
 import io.barnabas.net.admin.message.link.LinkStatus;
+import io.barnabas.net.admin.message.link.ReverseMessages.Stage;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
