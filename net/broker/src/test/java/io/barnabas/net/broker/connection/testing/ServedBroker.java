@@ -3,6 +3,7 @@ package io.barnabas.net.broker.connection.testing;
 import io.barnabas.log.RecordValidator;
 import io.barnabas.net.ConnectionLimit;
 import io.barnabas.net.OpenFiles;
+import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.api.config.NodeChecks;
 import io.barnabas.net.broker.api.record.TopicIntake;
@@ -83,10 +84,14 @@ public final class ServedBroker implements AutoCloseable {
         KafkaApis.Hooks hooks = new KafkaApis.Hooks(
                 (_, _, _) -> new TopicIntake.Append(RecordValidator.NONE),
                 _ -> CompletableFuture.completedFuture(null),
-                new NodeChecks(
-                        (_, _) -> CompletableFuture.failedFuture(new UnsupportedOperationException("no balancer")),
-                        NodeChecks.TlsCheck.WITHOUT_TLS));
-        return new ApiTable(KafkaApis.all(broker, new Extensions(broker), hooks, logins));
+                new NodeChecks((_, _) -> unsupported(), NodeChecks.TlsCheck.WITHOUT_TLS));
+        Extensions extensions = new Extensions(broker);
+        AdminApis.all().forEach(api -> extensions.admin().serve(api, (_, _) -> unsupported()));
+        return new ApiTable(KafkaApis.all(broker, extensions, hooks, logins));
+    }
+
+    private static <T> CompletableFuture<T> unsupported() {
+        return CompletableFuture.failedFuture(new UnsupportedOperationException("this broker has no features"));
     }
 
     /** The broker behind it. */
