@@ -61,7 +61,7 @@ record Document(String path) {
 
     Node parse() throws IOException {
         return PARSER.parse(new String(
-                Resources.read("docs/" + path).orElseThrow(() -> new IOException("there is no document " + path)),
+                Resources.document(path).orElseThrow(() -> new IOException("there is no document " + path)),
                 StandardCharsets.UTF_8));
     }
 

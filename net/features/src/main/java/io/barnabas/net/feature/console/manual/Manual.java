@@ -64,7 +64,7 @@ public final class Manual {
             return Resources.read(LOOK.get(name));
         }
         if (IMAGE.matcher(name).matches()) {
-            return Resources.read("docs/" + name);
+            return Resources.document(name);
         }
         for (Document document : contents.titles().keySet()) {
             if (document.address().equals(name)) {
