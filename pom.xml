@@ -35,12 +35,12 @@
     <revision>0.3.0</revision>
     <!-- The distribution's directory below cli/target; ./barnabas builds beside the one from which nodes may be running. -->
     <distribution>barnabas-${project.version}</distribution>
-    <!-- ./barnabas runs from the directory, and needs no archive of it. -->
-    <archive.skip>false</archive.skip>
+    <!-- Tests and ./barnabas run from the directory, and need no archive of it. -->
+    <archive.skip>true</archive.skip>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- A fixed time stamp makes two builds of one commit the same to the byte. -->
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
-    <maven.build.timestamp.format>yyyyMMdd-HHmmss</maven.build.timestamp.format>
+    <maven.build.timestamp.format>yyyyMMdd-HHmmss-SSS</maven.build.timestamp.format>
     <maven.compiler.release>25</maven.compiler.release>
     <!-- The first seed of the randomized tests, and a single seed to replay. Without them the seeds are fixed. -->
     <seed.first/>
@@ -617,7 +617,7 @@
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>
               <!-- javac starts with a heap of 8 MB, and would need many full collections to grow it. -->
-              <arg>-J-Xms512m</arg>
+              <arg>-J-Xms1g</arg>
               <!-- So would the spaces for classes and compiled code. -->
               <arg>-J-XX:MetaspaceSize=256m</arg>
               <arg>-J-XX:ReservedCodeCacheSize=512m</arg>
@@ -832,6 +832,69 @@
   </build>
 
   <profiles>
+    <!-- On JDK 25, Maven compiles in its own process. On an older JDK, all modules share one compiler process. -->
+    <profile>
+      <id>compile-server</id>
+      <activation>
+        <jdk>(,25)</jdk>
+        <file>
+          <exists>${maven.multiModuleProjectDirectory}/.mvn/CompileServer.java</exists>
+        </file>
+      </activation>
+      <properties>
+        <maven.compiler.fork>true</maven.compiler.fork>
+        <maven.compiler.executable>${maven.multiModuleProjectDirectory}/target/javac/${maven.build.timestamp}</maven.compiler.executable>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>compile-server</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <skip>false</skip>
+                  <executable>${maven.multiModuleProjectDirectory}/.mvn/javac</executable>
+                  <arguments>
+                    <argument>--prepare</argument>
+                    <argument>${maven.compiler.executable}</argument>
+                  </arguments>
+                  <toolchainJavaHomeEnvName>JAVA_HOME</toolchainJavaHomeEnvName>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- A build without tests is a build for other machines, so it makes the archive. -->
+    <profile>
+      <id>archive</id>
+      <activation>
+        <property>
+          <name>skipTests</name>
+        </property>
+      </activation>
+      <properties>
+        <archive.skip>false</archive.skip>
+      </properties>
+    </profile>
+    <profile>
+      <id>archive-without-compiled-tests</id>
+      <activation>
+        <property>
+          <name>maven.test.skip</name>
+        </property>
+      </activation>
+      <properties>
+        <archive.skip>false</archive.skip>
+      </properties>
+    </profile>
     <!-- A test that is asked for by its name runs, whatever its tier. -->
     <profile>
       <id>named-test</id>
