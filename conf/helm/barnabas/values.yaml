@@ -55,8 +55,8 @@ resources:
     cpu: 500m
   limits:
     memory: 3Gi
-# The heap size, such as 2g or 768m. If empty, it is a third of the memory limit (or of the request if there is no
-# limit), but at most 8 GB. The rest is for off-heap buffers and the page cache.
+# The heap size, such as 2g or 768m. If empty, it is a quarter of the memory limit (or of the request if there is no
+# limit), from 512 MB to 8 GB, or a third of less than 1 GB. The rest is for off-heap buffers and the page cache.
 heap: ""
 javaOptions: ""
 

@@ -6,7 +6,7 @@
 {{- $resources := .Values.resources | default dict }}
 {{- $hasLimit := ($resources.limits | default dict).memory }}
 {{- if not (or .Values.heap $hasLimit ($resources.requests | default dict).memory) }}
-{{- fail "set heap, or set the memory in resources; the heap defaults to a third of that memory" }}
+{{- fail "set heap, or set the memory in resources; the default heap depends on that memory" }}
 {{- end }}
 {{- $apart := dict "topologyKey" "kubernetes.io/hostname" "labelSelector" (dict "matchLabels" $selector) }}
 {{- $antiAffinity := dict "requiredDuringSchedulingIgnoredDuringExecution" (list $apart) }}

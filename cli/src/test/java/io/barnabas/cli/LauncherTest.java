@@ -152,6 +152,45 @@ class LauncherTest {
         assertThat(run(Map.of(), "--container")).contains(" -Xmx170m ", "limited to 512 MB");
     }
 
+    /** The chart's script, in a pod whose memory the control group does not show, as with a request and no limit. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            3072 | ''   | ''            | -Xmx768m -XX:+UseParallelGC
+            8192 | ''   | ''            | -Xmx2048m -XX:+UseG1GC
+            600  | ''   | ''            | -Xmx200m -XX:+UseParallelGC
+            0    | 2g   | ''            | -XX:+UseG1GC -Xmx2g
+            3072 | 900M | ''            | -XX:+UseParallelGC -Xmx900M
+            8192 | ''   | -XX:+UseZGC   | -Xmx2048m -XX:+UseZGC
+            """)
+    void theHelmChartLeavesTheRuleToTheLauncher(String memory, String heap, String javaOptions, String expected)
+            throws IOException {
+        machine(65_536, "listeners=INTERNAL://0.0.0.0:9092");
+        String script = Files.readString(Path.of("../conf/helm/barnabas/scripts/start"))
+                .replace("/run/barnabas/node.properties", "'a node.properties'");
+        ProcessBuilder builder = new ProcessBuilder("bash", "-c", script).directory(home.toFile());
+        builder.environment().put("PATH", home.resolve("bin") + ":" + System.getenv("PATH"));
+        builder.environment().put("BARNABAS_ROOT", home.toString());
+        builder.environment().putAll(Map.of("MEMORY_MB", memory, "HEAP", heap, "JAVA_OPTIONS", javaOptions));
+
+        try (InputStream output = builder.start().getInputStream()) {
+            assertThat(new String(output.readAllBytes(), StandardCharsets.UTF_8).split("\\s+"))
+                    .filteredOn(option -> option.matches("-Xmx.*|-XX:\\+Use.*GC"))
+                    .containsExactly(expected.split(" "));
+        }
+    }
+
+    @Test
+    void theMemoryOfTheVariableCountsUnlessTheControlGroupHasLess() throws IOException {
+        machine(65_536, "");
+        write("sys/fs/cgroup/memory.max", (8L << 30) + "\n");
+
+        assertThat(run(Map.of("BARNABAS_MEMORY_MB", "4096"), "--container")).contains(" -Xmx1024m ");
+        assertThat(run(Map.of("BARNABAS_MEMORY_MB", "16384"), "--container")).contains(" -Xmx2048m ");
+        assertThat(run(Map.of("BARNABAS_MEMORY_MB", "4Gi"), "--container"))
+                .contains("'4Gi' is not a valid BARNABAS_MEMORY_MB")
+                .doesNotContain("-Xmx");
+    }
+
     @Test
     void aHeapThatTheUserNamesWinsAndGetsItsCollector() throws IOException {
         machine(16_384, "");
