@@ -3,15 +3,20 @@
 # A part finds its name in `part` and the seed in `seed`. What it appends to the file `details` is repeated in the summary.
 # shellcheck disable=SC2154 # defined by that script
 
-# skip REASON: ends a part that cannot run on this machine. That is a failure if the part was asked for, by its name or by --all.
-skip() {
-  echo "cannot run $part: $1" | tee -a "$details" >&2
+# leave_out REASON: records that the part goes on without some of its checks. That is a failure unless --allow-skip names the part.
+leave_out() {
+  echo "skipped in $part: $1" | tee -a "$details" >&2
   touch "$results/$part.skipped"
-  exit 1
+}
+
+# skip REASON: leaves out the rest of the part.
+skip() {
+  leave_out "$1"
+  exit 0
 }
 
 refuse() {
-  printf '%s\nusage: .ci/run [--list] [--seed N] [--all | PART...]\n' "$*" >&2
+  printf '%s\nusage: .ci/run [--list] [--seed N] [--allow-skip PART]... [--all | PART...]\n' "$*" >&2
   exit 2
 }
 
@@ -35,7 +40,8 @@ run_part() {
   echo "$? $((SECONDS - begun))" >"$results/$part.result"
   set -e
   # A pass counts for --all only if nothing has narrowed the part or changed what it tests.
-  if grep -q '^0 ' "$results/$part.result" && [ -z "${ONLY:-}" ] && [ "$BARNABAS" = "$root/barnabas" ] && [ "$(checksum)" = "$files" ]; then
+  if grep -q '^0 ' "$results/$part.result" && [ ! -e "$results/$part.skipped" ] && [ -z "${ONLY:-}" ] &&
+    [ "$BARNABAS" = "$root/barnabas" ] && [ "$(checksum)" = "$files" ]; then
     touch "$results/$part.passed"
   fi
 }
@@ -54,7 +60,7 @@ end_tree() {
 
 # Prints the result of each part, and fails if one has failed.
 summarize() {
-  local part status seconds outcome failed=()
+  local part status seconds outcome hint failed=()
   for part in "${parts[@]}"; do
     if [ -s "$results/$part.details" ]; then
       step "details of $part"
@@ -64,28 +70,36 @@ summarize() {
   step summary
   for part in "${parts[@]}"; do
     read -r status seconds <"$results/$part.result"
-    if [ "$status" = 0 ]; then
+    hint=
+    if [ "$status" != 0 ]; then
+      outcome=FAILED
+    elif [ ! -e "$results/$part.skipped" ]; then
       outcome=passed
-    elif [ -e "$results/$part.skipped" ] && [ "$mode" = usual ]; then
+    elif [[ " ${allowed[*]} " == *" $part "* ]]; then
       outcome=SKIPPED
     else
-      outcome=FAILED
-      failed+=("$part")
+      outcome=FAILED hint=" (checks were skipped; to accept that, add --allow-skip $part)"
     fi
-    printf '%5d s  %-8s %s\n' "$seconds" "$outcome" "$part"
+    [ "$outcome" != FAILED ] || failed+=("$part")
+    printf '%5d s  %-8s %s\n' "$seconds" "$outcome" "$part$hint"
   done
   printf '%5d s  in this run\n' "$SECONDS"
   [ ${#failed[@]} = 0 ] || fail "parts have failed. To repeat them: .ci/run --seed $seed ${failed[*]}"
 }
 
-# Sets mode, seed, parts and list.
+# Sets mode, seed, parts, allowed and list.
 read_arguments() {
-  local all=''
-  seed='' parts=() list=''
+  local all='' name
+  seed='' parts=() allowed=() list=''
   while [ $# -gt 0 ]; do
     case $1 in
       --all) all=1 ;;
       --list) list=1 ;;
+      --allow-skip)
+        [ $# -gt 1 ] || refuse "--allow-skip needs the name of a part"
+        allowed+=("$2")
+        shift
+        ;;
       --seed)
         [[ ${2:-} =~ ^[0-9]{1,6}$ ]] || refuse "--seed needs a number from 0 to 999999, not '${2:-}'"
         seed=$((10#$2))
@@ -102,11 +116,14 @@ read_arguments() {
     [ -z "$all" ] || refuse "--all cannot be combined with names of parts"
     mode=named
   elif [ -n "$all" ]; then
-    [ -z "${ONLY:-}" ] || refuse "--all cannot be combined with ONLY"
     mode=all parts=("${usual[@]}" "${further[@]}")
   else
     mode=usual parts=("${usual[@]}")
   fi
+  [ -z "${ONLY:-}" ] || [ "$mode" = named ] || refuse "ONLY needs the name of a part"
+  for name in "${allowed[@]}"; do
+    [[ " ${parts[*]} " == *" $name "* ]] || refuse "--allow-skip names '$name', which is not a part of this run; --list prints them"
+  done
   seed=${seed:-$((16#$(checksum \( -name '*.java' -o -name pom.xml \)) % 1000000))}
 }
 

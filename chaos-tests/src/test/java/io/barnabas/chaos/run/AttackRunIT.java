@@ -1,6 +1,7 @@
 package io.barnabas.chaos.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.barnabas.chaos.attack.Attack;
 import io.barnabas.chaos.run.AttackRun.Harm;
@@ -40,5 +41,6 @@ class AttackRunIT {
         assertThat(outcome.harms()).allMatch(harm -> harm.isWithin(LIMIT));
         assertThat(outcome.harms()).extracting(Harm::attack).contains(AttackRun.PEACE);
         assertThat(outcome.recovered()).isTrue();
+        assumeTrue(outcome.harms().size() > Attack.all().size(), "the attacks on disks need root and loop devices");
     }
 }
