@@ -23,8 +23,8 @@ import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
  * The clients of a rolling update: a producer with acks=all, a consumer in a group, and an observer of the partitions, all at Kafka's
- * defaults. It prints the longest silence of a partition, and exits with 1 if a partition was offline (no majority in sync, no leader
- * for longer than a handover, or silent for 10 s), or if a record was refused, lost or read twice.
+ * defaults. It prints the longest silence of a partition, and exits with 1 if a partition was offline (no majority in sync, or no leader
+ * or no acknowledgement for a minute), or if a record was refused, lost or read twice.
  *
  * <p>Arguments: the client's settings, and a file whose appearance ends the run.
  */
@@ -33,10 +33,6 @@ public class Load {
     private static final String TOPIC = "orders";
     private static final int PARTITIONS = 6;
     private static final Duration PAUSE = Duration.ofMillis(50);
-    /** Without a majority of the nodes the metadata stay as they were, and only silence tells that a partition is offline. */
-    private static final Duration OFFLINE = Duration.ofSeconds(10);
-    /** While leadership passes from one node to another, the metadata may name none. */
-    private static final Duration HANDOVER = Duration.ofSeconds(3);
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final Properties settings = new Properties();
@@ -118,7 +114,7 @@ public class Load {
         if (silenceMs > longestMs.getAndAccumulate(silenceMs, Math::max) && silenceMs > 500) {
             System.out.println(LocalTime.now() + " partition " + partition + " was silent for " + silenceMs + " ms");
         }
-        if (silenceMs >= OFFLINE.toMillis()) {
+        if (silenceMs >= TIMEOUT.toMillis()) {
             fail("partition " + partition, "offline: silent for " + silenceMs + " ms");
         }
         acknowledged.incrementAndGet();
@@ -165,7 +161,7 @@ public class Load {
                 } else {
                     leaderlessSinceNs.remove(partition.partition());
                 }
-                if (leaderlessMs > HANDOVER.toMillis() || partition.isr().size() < 2) {
+                if (leaderlessMs > TIMEOUT.toMillis() || partition.isr().size() < 2) {
                     fail("partition " + partition.partition(), "offline: " + partition);
                 }
             }

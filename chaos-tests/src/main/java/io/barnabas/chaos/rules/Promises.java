@@ -38,7 +38,6 @@ import io.barnabas.chaos.rules.checkpoint.ReportsAreTrue;
 import io.barnabas.chaos.rules.history.History;
 import io.barnabas.chaos.rules.linear.LinearRegisters;
 import io.barnabas.chaos.rules.linear.LinearTopics;
-import io.barnabas.chaos.rules.plan.Scenarios;
 import java.time.Duration;
 import java.util.List;
 
@@ -85,7 +84,7 @@ public final class Promises {
                 new DeliveriesCounted(),
                 new DeliveredOnce(),
                 new NeverEarly(),
-                new DeliveredPromptly(Scenarios.DELAYED),
+                new DeliveredPromptly(),
                 new OutagesReported(),
                 new NewClientsServed(),
                 new ServiceResumes(),

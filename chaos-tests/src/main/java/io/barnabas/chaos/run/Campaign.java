@@ -130,7 +130,7 @@ final class Campaign {
                     if (ProbedFaults.isProbed(kind)) {
                         // Even if the run is late, the next fault must not delay the clients that this repair has to
                         // serve.
-                        waitUntil(System.nanoTime() + ServiceResumes.LIMIT.toNanos() + PROMPT_NS);
+                        waitUntil(System.nanoTime() + ServiceResumes.WINDOW.toNanos() + PROMPT_NS);
                     }
                 }
             }

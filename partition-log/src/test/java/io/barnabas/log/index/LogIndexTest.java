@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.barnabas.seeds.Seeds;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,19 +35,25 @@ class LogIndexTest {
     @Test
     void aLookupThatFindsNothingDoesNotPassTheDeletionsOfOtherPartitions() throws IOException {
         try (LogIndex index = Indexes.open(directory)) {
+            IndexSink empty = index.partition(new UUID(1, 0));
+            Duration withoutDeletions = cpuTimeOfLookups(empty);
             for (int other = 0; other < 10_000; other++) {
                 index.partition(new UUID(0, other)).trim(100);
             }
             index.partition(new UUID(0, 0)).clear();
-            IndexSink empty = index.partition(new UUID(1, 0));
-            long begunNs = System.nanoTime();
-            for (int lookup = 0; lookup < 5_000; lookup++) {
-                assertThat(empty.floor(Long.MAX_VALUE)).isEmpty();
-                assertThat(empty.beforeTime(0, Long.MAX_VALUE)).isEmpty();
-            }
-            // They take a tenth of a second, and a hundred times as long when they pass the deletions.
-            assertThat(Duration.ofNanos(System.nanoTime() - begunNs)).isLessThan(Duration.ofSeconds(5));
+
+            // Lookups that pass the deletions take a hundred times as long.
+            assertThat(cpuTimeOfLookups(empty)).isLessThan(withoutDeletions.multipliedBy(20));
         }
+    }
+
+    private static Duration cpuTimeOfLookups(IndexSink empty) throws IOException {
+        long begunNs = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+        for (int lookup = 0; lookup < 5_000; lookup++) {
+            assertThat(empty.floor(Long.MAX_VALUE)).isEmpty();
+            assertThat(empty.beforeTime(0, Long.MAX_VALUE)).isEmpty();
+        }
+        return Duration.ofNanos(ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - begunNs);
     }
 
     /** Neighbours in the order of keys, so that one partition's search could stray into another's. */

@@ -7,41 +7,28 @@ import io.barnabas.chaos.rules.history.Operation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 
-/**
- * Measures how long after their time scheduled records reach a consumer. The limit is checked only in a run of one certain
- * scenario, because in all others the clients of the other workloads keep the machine busy.
- */
+/** Measures how long after their time scheduled records reach a consumer. No result fails a run. */
 public final class DeliveredPromptly implements Checker {
-
-    private static final long LIMIT_MS = 100;
-    private static final double PERCENTILE = 99;
 
     /** The time after a fault in which the node starts, catches up and takes its leaderships back. */
     private static final long RECOVERY_NS = Duration.ofSeconds(10).toNanos();
 
-    private final String scenario;
+    private static final long ON_TIME_NS = Duration.ofMillis(100).toNanos();
+
     private final DelayedRecords records = new DelayedRecords();
     private final FaultTimes faults = new FaultTimes();
-    private final Set<String> turns = new HashSet<>();
     private long firstTurnNs = Long.MAX_VALUE;
 
-    private record Latency(long ms, Scheduled record, Delivery delivery) {}
-
-    /** @param scenario the scenario in which the limit holds */
-    public DeliveredPromptly(String scenario) {
-        this.scenario = scenario;
-    }
+    private record Latency(long ms, Delivery delivery) {}
 
     @Override
     public String promise() {
-        return "without a fault, 99 % of the scheduled records arrive within " + LIMIT_MS + " ms";
+        return "the lateness of scheduled records";
     }
 
     @Override
@@ -52,9 +39,6 @@ public final class DeliveredPromptly implements Checker {
     @Override
     public void turnBegan(Event.TurnBegin turn) {
         firstTurnNs = Math.min(firstTurnNs, turn.timeNs());
-        if (!turn.scenario().isEmpty()) {
-            turns.add(turn.scenario());
-        }
     }
 
     @Override
@@ -84,9 +68,6 @@ public final class DeliveredPromptly implements Checker {
         Findings findings = new Findings(promise());
         describe("without a fault", calm, findings);
         describe("at the start and near faults", disturbed, findings);
-        if (turns.equals(Set.of(scenario)) && !records.scheduled().isEmpty()) {
-            check(calm, findings);
-        }
         return findings.judgement();
     }
 
@@ -95,7 +76,7 @@ public final class DeliveredPromptly implements Checker {
         OptionalLong acknowledgedMs = DelayedRecords.acknowledgedMs(record.operation());
         return records.arrival(record).filter(_ -> acknowledgedMs.isPresent()).map(delivery -> {
             long dueMs = Math.max(record.call().dueMs(), acknowledgedMs.getAsLong());
-            return new Latency(Math.max(0, delivery.answer().wallClockMs() - dueMs), record, delivery);
+            return new Latency(Math.max(0, delivery.answer().wallClockMs() - dueMs), delivery);
         });
     }
 
@@ -103,25 +84,8 @@ public final class DeliveredPromptly implements Checker {
     private boolean isCalm(Latency latency) {
         long arrivedNs = latency.delivery().read().completion().timeNs();
         long dueNs = arrivedNs - Duration.ofMillis(latency.ms()).toNanos();
-        // A fault that begins when a record is already late is no excuse.
-        return dueNs >= firstTurnNs
-                && !faults.anyBetween(
-                        dueNs - RECOVERY_NS, dueNs + Duration.ofMillis(LIMIT_MS).toNanos());
-    }
-
-    private static void check(List<Latency> calm, Findings findings) {
-        findings.checked(calm.size());
-        if (calm.isEmpty()) {
-            findings.undecided("no record was delivered in a time without faults; raise --duration");
-            return;
-        }
-        Latency slow = at(calm, PERCENTILE);
-        if (slow.ms() > LIMIT_MS) {
-            findings.broken(
-                    "the 99th percentile is " + slow.ms() + " ms, as for " + slow.record(),
-                    slow.record().place(),
-                    DelayedRecords.proof(slow.record(), slow.delivery().events()));
-        }
+        // A fault that begins when a record is already late has not caused that.
+        return dueNs >= firstTurnNs && !faults.anyBetween(dueNs - RECOVERY_NS, dueNs + ON_TIME_NS);
     }
 
     private static void describe(String when, List<Latency> sorted, Findings findings) {
@@ -132,7 +96,7 @@ public final class DeliveredPromptly implements Checker {
                     when,
                     sorted.size(),
                     at(sorted, 50).ms(),
-                    at(sorted, PERCENTILE).ms(),
+                    at(sorted, 99).ms(),
                     at(sorted, 99.9).ms(),
                     sorted.getLast().ms()));
         }

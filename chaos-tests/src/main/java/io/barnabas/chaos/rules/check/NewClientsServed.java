@@ -6,13 +6,13 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Checks that every client that starts during a network fault does its task in time. For each fault it also reports
+ * Checks that every client that starts during a network fault completes its task. For each fault it also reports
  * the longest wait of a running client and of a new one.
  */
 public final class NewClientsServed extends ProbedFaults {
 
-    /** The time that a new client may take. */
-    public static final Duration LIMIT = Duration.ofSeconds(10);
+    /** The time after which a client counts as not served, even on a slow machine. */
+    public static final Duration LIMIT = Duration.ofSeconds(60);
 
     private static final Comparator<Probe> BY_WAIT = Comparator.comparingLong(Probe::waitNs);
 

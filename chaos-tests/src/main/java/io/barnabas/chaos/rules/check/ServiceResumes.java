@@ -7,12 +7,15 @@ import java.util.function.ToLongFunction;
 
 /**
  * Checks the clients that wait when a network fault is repaired, and those that begin a task soon afterwards. The time
- * counts from the repair, or from the beginning of the task if that is later.
+ * counts from the repair, or from the beginning of the task if that is later. For each repair it also reports the
+ * longest wait.
  */
 public final class ServiceResumes extends ProbedFaults {
 
-    /** The time that a client may wait after the repair. */
-    public static final Duration LIMIT = Duration.ofSeconds(3);
+    /** The time after a repair in which new tasks are checked, and in which an older task may still fail. */
+    public static final Duration WINDOW = Duration.ofSeconds(3);
+
+    private static final Duration LIMIT = NewClientsServed.LIMIT;
 
     @Override
     public String promise() {
@@ -27,13 +30,18 @@ public final class ServiceResumes extends ProbedFaults {
     }
 
     private void check(Period fault, Findings findings) {
-        List<Probe> probes = probes(fault.toNs(), fault.toNs() + LIMIT.toNanos());
+        long windowEndNs = fault.toNs() + WINDOW.toNanos();
+        List<Probe> probes = probes(fault.toNs(), windowEndNs);
         ToLongFunction<Probe> sinceNs = probe -> Math.max(probe.fromNs(), fault.toNs());
         ToLongFunction<Probe> waitNs = probe -> probe.toNs() - sinceNs.applyAsLong(probe);
         findings.checked(probes.size());
         probes.stream()
+                .mapToLong(waitNs)
+                .max()
+                .ifPresent(ns -> findings.measured(fault.name() + ": longest wait after the repair " + seconds(ns)));
+        probes.stream()
                 .filter(probe -> waitNs.applyAsLong(probe) > LIMIT.toNanos()
-                        || (probe.fromNs() > fault.toNs() && !probe.operation().isOk()))
+                        || (!probe.operation().isOk() && (probe.fromNs() > fault.toNs() || probe.toNs() > windowEndNs)))
                 .max(Comparator.comparingLong(waitNs))
                 .ifPresent(worst -> findings.broken(
                         fault.name() + ": after the repair, " + worst.outcome(sinceNs.applyAsLong(worst)),

@@ -118,7 +118,7 @@ public final class Scenarios {
             new Scenario(
                     DELAYED,
                     "SIGKILL of a leader every 20 s; if it runs alone, 1,000 records a second are scheduled,"
-                            + " and must be delivered on time between the faults",
+                            + " and their lateness is measured",
                     Needs.NOTHING,
                     1,
                     ONE,

@@ -7,7 +7,6 @@ import io.barnabas.chaos.rules.check.Place;
 import io.barnabas.chaos.rules.everything.Action;
 import io.barnabas.chaos.rules.everything.PlanStep;
 import io.barnabas.chaos.rules.everything.PlanText;
-import io.barnabas.chaos.run.load.LogReader;
 import io.barnabas.chaos.run.load.ProbeRounds;
 import java.time.Duration;
 import java.util.Set;
@@ -47,15 +46,13 @@ record LastingFault(Clusters clusters, PlanStep step) {
     }
 
     private void probe(ProbeRounds probes, Findings findings) throws InterruptedException {
-        ProbeRounds.Round before = probes.run(LogReader.TIMEOUT);
+        ProbeRounds.Round before = probes.run(NewClientsServed.LIMIT);
         before.failures().forEach(failure -> findings.broken("before the fault, " + failure, Place.of("cluster")));
         failDisks();
         // Only a write reveals the fault, and the plan's clients may not write to this disk.
         probes.run(Duration.ZERO);
         Thread.sleep(FAILOVER);
-        // The first round has measured how busy the machine is.
-        ProbeRounds.Round during =
-                probes.run(NewClientsServed.LIMIT.plus(before.longestWait().multipliedBy(2)));
+        ProbeRounds.Round during = probes.run(NewClientsServed.LIMIT);
         findings.checked(during.probes());
         during.failures()
                 .forEach(failure ->

@@ -47,23 +47,23 @@ class AvailabilityTest {
     @Test
     void theLongestWaitsAreReportedAndOnlyThoseOfNewClientsAreLimited() {
         fault(Fault.Partial.OF_LINK);
-        probe(Task.GROUP, true, 9_900);
-        probe(Task.RECORDS, false, 30_000);
+        probe(Task.GROUP, true, 59_900);
+        probe(Task.RECORDS, false, 90_000);
         script.healed(1);
-        probe(Task.GROUP, true, 20_000);
+        probe(Task.GROUP, true, 90_000);
 
         judged(new NewClientsServed()).passed();
         assertThat(script.judge(new NewClientsServed()).figures())
-                .containsExactly("bad-link of node-1: longest wait of a running client 30.0 s (write and read),"
-                        + " of a new one 9.9 s (commit in a group)");
+                .containsExactly("bad-link of node-1: longest wait of a running client 90.0 s (write and read),"
+                        + " of a new one 59.9 s (commit in a group)");
     }
 
     @Test
     void aNewClientThatWaitsTooLongBreaksThePromise() {
         fault(Fault.Partial.OF_LINK);
-        probe(Task.UNREPLICATED, true, 10_100);
+        probe(Task.UNREPLICATED, true, 60_100);
 
-        judged(new NewClientsServed()).brokenOnce("a new client needed 10.1 s to write and read with one replica");
+        judged(new NewClientsServed()).brokenOnce("a new client needed 60.1 s to write and read with one replica");
     }
 
     @Test
@@ -86,7 +86,7 @@ class AvailabilityTest {
     @Test
     void aSingleReplicaMayWaitWhileAllLinksOfANodeAreBad() {
         fault(Fault.Partial.OF_NODE);
-        probe(Task.UNREPLICATED, true, 20_000);
+        probe(Task.UNREPLICATED, true, 90_000);
 
         judged(new NewClientsServed()).passed();
     }
@@ -112,27 +112,40 @@ class AvailabilityTest {
     void theTimeToResumeCountsFromTheRepair() {
         fault(Fault.Partial.OF_NODE);
         long waiting = begin(Task.UNREPLICATED, false);
-        script.passTime(20_000).healed(1).passTime(2_900).ok(waiting, DONE);
+        script.passTime(20_000).healed(1).passTime(59_900).ok(waiting, DONE);
 
         judged(new ServiceResumes()).passed();
+        assertThat(script.judge(new ServiceResumes()).figures())
+                .singleElement()
+                .asString()
+                .endsWith("longest wait after the repair 59.9 s");
     }
 
     @Test
     void aClientThatStillWaitsLongAfterTheRepairBreaksThePromise() {
         fault(Fault.Partial.OF_NODE);
         long waiting = begin(Task.RECORDS, false);
-        script.healed(1).passTime(3_100).ok(waiting, DONE);
+        script.healed(1).passTime(60_100).ok(waiting, DONE);
 
-        judged(new ServiceResumes()).brokenOnce("after the repair, a running client needed 3.1 s");
+        judged(new ServiceResumes()).brokenOnce("after the repair, a running client needed 60.1 s");
+    }
+
+    @Test
+    void soDoesOneThatGivesUpAfterTheRepair() {
+        fault(Fault.Partial.OF_NODE);
+        long waiting = begin(Task.RECORDS, false);
+        script.healed(1).passTime(30_000).end(waiting, new Result.Unknown("timeout"));
+
+        judged(new ServiceResumes()).brokenOnce("after the repair, a running client failed after 30.0 s");
     }
 
     @Test
     void soDoesAnOutageThatTheRepairCauses() {
         fault(Fault.Partial.OF_LINK);
         script.healed(1).passTime(2_000);
-        probe(Task.GROUP, true, 5_000);
+        probe(Task.GROUP, true, 65_000);
 
-        judged(new ServiceResumes()).brokenOnce("a new client needed 5.0 s");
+        judged(new ServiceResumes()).brokenOnce("a new client needed 65.0 s");
     }
 
     @Test

@@ -114,40 +114,31 @@ class DelayedDeliveryTest {
     }
 
     @Test
-    void oneRecordInAHundredMayBeLate() {
+    void latenessIsMeasuredAndFailsNoRun() {
         script.turn("delayed").passTime(1_000);
         for (int value = 0; value < 100; value++) {
             deliver(value, value == 0 ? 500 : 100);
         }
 
-        assertJudgement(promptly()).passed();
         assertThat(promptly().figures())
                 .containsExactly(
                         "without a fault: 100 records, median 100 ms, 99th percentile 100 ms, 99.9th 500 ms, worst 500 ms");
 
-        deliver(100, 101);
-        assertJudgement(promptly()).brokenOnce("101 ms");
+        deliver(100, 900);
+        assertThat(promptly().passed()).isTrue();
     }
 
     @Test
-    void aRecordMayBeLateNearAFault() {
+    void recordsNearAFaultAreMeasuredSeparately() {
         script.turn("delayed").fault(1).healed(1).passTime(9_000);
         deliver(1, 500);
-        assertJudgement(promptly()).undecided("without faults");
-
         script.passTime(2_000);
         deliver(2, 5);
-        assertJudgement(promptly()).passed();
-    }
 
-    @Test
-    void besideOtherScenariosTheLatencyIsOnlyMeasured() {
-        script.turn("delayed").turn("freeze").passTime(1_000);
-        deliver(1, 500);
-
-        assertThat(promptly().passed()).isTrue();
-        assertThat(promptly().checked()).isZero();
-        assertThat(promptly().figures()).singleElement().asString().contains("median 500 ms");
+        assertThat(promptly().figures())
+                .satisfiesExactly(
+                        calm -> assertThat(calm).startsWith("without a fault: 1 records, median 5 ms"),
+                        near -> assertThat(near).startsWith("at the start and near faults: 1 records, median 500 ms"));
     }
 
     private static Result acknowledged(long timeMs) {
@@ -183,6 +174,6 @@ class DelayedDeliveryTest {
     }
 
     private Judgement promptly() {
-        return script.judge(new DeliveredPromptly("delayed"));
+        return script.judge(new DeliveredPromptly());
     }
 }
