@@ -5,6 +5,8 @@ root=$(CDPATH='' cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 # The directory of the script that runs.
 # shellcheck disable=SC2034 # used by that script
 here=$(CDPATH='' cd "$(dirname "$0")" && pwd)
+# shellcheck disable=SC2034 # used by the scripts that check the console
+console_sources=$root/net/features/src/main/resources/io/barnabas/net/feature/console
 export BARNABAS=${BARNABAS:-$root/barnabas}
 
 say() { printf -- '-- %s (%s)\n' "$*" "$(date +%T)"; }

@@ -40,7 +40,7 @@ class ToolRun {
     }
 
     /** Where a tool would end the process its thread ends instead: some take an exception from here for a failure. */
-    private static void leave(int code, String message) {
+    private static void leave(int code, String message) { // NOPMD: Exit.Procedure has both parameters
         ended(end, code);
         while (true) {
             LockSupport.park();

@@ -17,7 +17,7 @@ const hex = letter => letter.charCodeAt(0).toString(16).padStart(4, '0')
 const ascii = value => value.replace(/[^ -~]/g, letter => `\\u${hex(letter)}`)
 
 /** A value in sasl.jaas.config. A dollar sign could begin a variable of a config provider. */
-const jaas = value => `"${value.replace(/["\\]/g, '\\$&').replace(/[\x00-\x1f$]/g, letter => `\\${letter.charCodeAt(0).toString(8).padStart(3, '0')}`)}"`
+const jaas = value => `"${value.replace(/["\\]/g, '\\$&').replace(/[\x00-\x1f$]/g, letter => `\\${letter.charCodeAt(0).toString(8).padStart(3, '0')}`)}"` // eslint-disable-line no-control-regex
 
 const property = ([name, value]) => `${name}=${ascii(value.replaceAll('\\', '\\\\'))}`
 

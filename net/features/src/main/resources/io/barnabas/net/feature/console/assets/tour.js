@@ -1,6 +1,6 @@
 // The tour for a newcomer: make a topic, write and read, with steps that tick themselves off.
 import { html, useState } from './vendor/preact-htm.js'
-import { get, group as groupNamed, isInternal, kafka, offsets, requireDone, topicsNamed } from './api.js'
+import { get, group as groupNamed, isInternal, offsets, requireDone, topicsNamed } from './api.js'
 import { Answer, Copy, Failure, Field, useAnswer } from './parts.js'
 import { doubt, nearest, serversOf } from './tour-address.js'
 import { codeIn, languages } from './tour-code.js'
