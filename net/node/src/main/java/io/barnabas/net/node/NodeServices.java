@@ -134,7 +134,7 @@ public final class NodeServices {
         new SetAsideRequests(broker).register(extensions.admin());
 
         AccessControl access = options.access();
-        SchemaRegistry schemas = new SchemaRegistry(broker);
+        SchemaRegistry schemas = new SchemaRegistry(broker, broker.quorum(), broker.budget());
         RecordAccess records = new RecordAccess(access, schemas, options.quotas());
         BalanceFeature balance = new BalanceFeature(broker);
         BackupFeature backup = new BackupFeature(broker, options.storage());
@@ -156,7 +156,7 @@ public final class NodeServices {
                 new ConsoleFeature(broker, records, metrics, options.logins(), sessions));
         features.forEach(feature -> feature.register(extensions));
         this.hooks = new KafkaApis.Hooks(
-                intake(schemas), backup::beforeDeleting, new NodeChecks(balance::decommission, options.tls()));
+                intake(schemas), backup::beforeDeleting, new NodeChecks(balance.decommissioner(), options.tls()));
     }
 
     /** Copies take batches as they are. Other topics check them against their schedule's rules and their schemas. */

@@ -13,6 +13,7 @@ import io.barnabas.metadata.rules.Outcome;
 import io.barnabas.metadata.rules.Refusal;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.BrokerView;
 import io.barnabas.net.broker.KafkaErrors;
 import io.barnabas.net.common.text.Causes;
 import io.barnabas.tasks.InternalErrors;
@@ -93,12 +94,12 @@ public final class Proposals {
     }
 
     /** Returns the result of {@code change}, which may fail. */
-    public CompletableFuture<Answer> answer(Object what, CompletableFuture<CommandResult> change) {
+    public static CompletableFuture<Answer> answer(Object what, CompletableFuture<CommandResult> change) {
         return change.handle((result, error) -> error != null ? failed(what, error) : answer(result));
     }
 
     /** Returns an error when a request names another cluster than this one; a null id names none. */
-    public static Optional<Answer.Failed> otherCluster(Broker broker, String clusterId) {
+    public static Optional<Answer.Failed> otherCluster(BrokerView broker, String clusterId) {
         String own = broker.image().clusterId();
         return clusterId == null || clusterId.equals(own)
                 ? Optional.empty()

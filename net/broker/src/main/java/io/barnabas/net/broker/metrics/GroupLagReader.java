@@ -1,11 +1,12 @@
 package io.barnabas.net.broker.metrics;
 
+import io.barnabas.metadata.group.GroupCoordinator;
 import io.barnabas.metadata.rules.group.GroupRequest;
 import io.barnabas.metadata.rules.group.GroupResponse;
 import io.barnabas.metadata.rules.group.GroupSummary;
 import io.barnabas.metadata.rules.image.MetadataImage;
-import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.PartitionEnds;
+import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.common.rules.MarkerLag;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -37,18 +38,20 @@ public final class GroupLagReader {
     /** The number of groups about which the coordinator is asked together. Requests of clients wait behind them. */
     private static final int GROUPS_AT_ONCE = 64;
 
-    private final Broker broker;
+    private final ReplicaAccess broker;
+    private final GroupCoordinator coordinator;
     private final PartitionEnds ends;
     private final MarkerSearch markers;
     private final int maxGroups;
     private final int maxOffsets;
 
-    public GroupLagReader(Broker broker) {
-        this(broker, Family.MAX_SERIES, MAX_OFFSETS);
+    public GroupLagReader(ReplicaAccess broker, GroupCoordinator coordinator) {
+        this(broker, coordinator, Family.MAX_SERIES, MAX_OFFSETS);
     }
 
-    GroupLagReader(Broker broker, int maxGroups, int maxOffsets) {
+    GroupLagReader(ReplicaAccess broker, GroupCoordinator coordinator, int maxGroups, int maxOffsets) {
         this.broker = broker;
+        this.coordinator = coordinator;
         this.ends = new PartitionEnds(broker);
         this.markers = new MarkerSearch(broker);
         this.maxGroups = maxGroups;
@@ -128,7 +131,7 @@ public final class GroupLagReader {
 
         /** Returns false if it ends at a limit. */
         boolean readAll() throws InterruptedException, ExecutionException, TimeoutException {
-            List<GroupSummary> all = new ArrayList<>(await(broker.groups().list()));
+            List<GroupSummary> all = new ArrayList<>(await(coordinator.list()));
             all.sort(Comparator.comparing(GroupLagReader::isEmpty).thenComparing(GroupSummary::group));
             for (int from = 0; from < all.size(); from += GROUPS_AT_ONCE) {
                 List<GroupSummary> some = all.subList(from, Math.min(all.size(), from + GROUPS_AT_ONCE));
@@ -155,7 +158,7 @@ public final class GroupLagReader {
             }
             // Read on this thread, since the coordinator serves no client while it reads.
             MetadataImage image = broker.image();
-            return broker.groups().committedOffsets(asked.group().group()).stream()
+            return coordinator.committedOffsets(asked.group().group()).stream()
                     .filter(offset -> offset.isOfLivingTopic(image))
                     .map(offset -> position(offset.topic(), offset.partition(), offset.offset(), true))
                     .toList();
@@ -187,9 +190,9 @@ public final class GroupLagReader {
                 group,
                 isEmpty(group)
                         ? CompletableFuture.completedFuture(0)
-                        : broker.groups().submit(describe).thenApply(GroupLagReader::members),
+                        : coordinator.submit(describe).thenApply(GroupLagReader::members),
                 group.type() == GroupSummary.Type.SHARE
-                        ? broker.groups().submit(new GroupRequest.ReadShares(group.group()))
+                        ? coordinator.submit(new GroupRequest.ReadShares(group.group()))
                         : CompletableFuture.completedFuture(new GroupResponse.Done()));
     }
 

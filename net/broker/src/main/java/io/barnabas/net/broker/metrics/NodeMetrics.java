@@ -65,7 +65,7 @@ public final class NodeMetrics {
         this.connections = connections;
         this.broker = broker;
         this.sources = sources;
-        this.groups = new GroupLagReader(broker);
+        this.groups = new GroupLagReader(broker, broker.groups());
         this.health = new HealthMetrics(health);
         this.latencies = new LatencyMetrics(requests, broker.partitions().metrics());
         this.byPartition = byPartition;

@@ -57,15 +57,15 @@ class GroupMetricsTest {
     void aPassEndsAtTheLimitOfGroupsOrOffsetsAndSaysSo() throws InterruptedException {
         IntStream.range(100, 300).forEach(number -> commit("g" + number, 0));
 
-        Lags all = new GroupLagReader(broker, 200, 400).read();
+        Lags all = new GroupLagReader(broker, broker.groups(), 200, 400).read();
         assertThat(all.groups()).hasSize(200);
         assertThat(new GroupMetrics(all, true).incomplete()).isEmpty();
 
-        Lags fewGroups = new GroupLagReader(broker, 2, 400).read();
+        Lags fewGroups = new GroupLagReader(broker, broker.groups(), 2, 400).read();
         assertThat(fewGroups.groups()).extracting(GroupLagReader.Group::name).containsExactly("g100", "g101");
         assertThat(new GroupMetrics(fewGroups, true).incomplete()).hasSize(5);
 
-        Lags fewOffsets = new GroupLagReader(broker, 200, 140).read();
+        Lags fewOffsets = new GroupLagReader(broker, broker.groups(), 200, 140).read();
         assertThat(fewOffsets.groups()).hasSize(70);
         assertThat(new GroupMetrics(fewOffsets, false).incomplete())
                 .containsExactly(Metric.GROUP_MEMBERS, Metric.GROUP_LAG_SUM, Metric.GROUP_OFFSET_SUM);
@@ -82,7 +82,7 @@ class GroupMetricsTest {
         PrometheusTextFormatWriter.create().write(expected, MetricSnapshots.of(offsets.snapshot()));
 
         StringWriter text = new StringWriter();
-        new GroupMetrics(new GroupLagReader(broker).read(), true).write(text);
+        new GroupMetrics(new GroupLagReader(broker, broker.groups()).read(), true).write(text);
 
         assertThat(text.toString()).endsWith(expected.toString(StandardCharsets.UTF_8));
     }
@@ -91,7 +91,7 @@ class GroupMetricsTest {
     void aTopicWithAnUnknownEndHasNoSumOfLags() throws IOException, InterruptedException {
         commit("g", 1);
         Lags lags = new Lags(
-                new GroupLagReader(broker).read().groups(),
+                new GroupLagReader(broker, broker.groups()).read().groups(),
                 Map.of(new TopicPartition("orders", 0), 5L),
                 Map.of(),
                 true);

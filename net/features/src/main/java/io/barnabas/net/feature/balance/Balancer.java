@@ -1,5 +1,6 @@
 package io.barnabas.net.feature.balance;
 
+import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.QuorumStatus;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.image.BalanceState;
@@ -7,12 +8,14 @@ import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeOverrides;
 import io.barnabas.metadata.rules.image.RecoveryState;
+import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.admin.message.balance.BalanceReport;
 import io.barnabas.net.admin.message.balance.BalanceRequest;
 import io.barnabas.net.admin.message.balance.BalanceSettings;
 import io.barnabas.net.admin.message.balance.NodeLoad;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.PeerAccess;
+import io.barnabas.net.broker.TopicTraffic;
 import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.feature.balance.rules.BalanceInput;
 import io.barnabas.net.feature.balance.rules.NodeWatch;
@@ -20,6 +23,7 @@ import io.barnabas.net.feature.balance.rules.Orders.RefusedOrderException;
 import io.barnabas.tasks.Task;
 import io.barnabas.tasks.TaskRunner;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -49,8 +53,11 @@ public final class Balancer implements AutoCloseable {
     private static final long LONGEST_BUSY_PAUSE_MS = 5_000;
     private static final int SAMPLES_IN_WINDOW = 720;
     private static final int MOST_WAITING_REQUESTS = 32;
+    private static final Duration ORDER_TIMEOUT = Duration.ofSeconds(25);
 
-    private final Broker broker;
+    private final PeerAccess broker;
+    private final MetadataQuorum quorum;
+    private final TopicTraffic traffic;
     private final ScheduledExecutorService thread = TaskRunner.newThreads("balancer", 1);
     private final Semaphore waitingRequests = new Semaphore(MOST_WAITING_REQUESTS);
     private final NodeWatch nodeWatch = new NodeWatch(0);
@@ -72,18 +79,27 @@ public final class Balancer implements AutoCloseable {
     private volatile @Nullable BalanceReport report;
 
     /** Creates a balancer that does nothing by itself until it is started. */
-    public Balancer(Broker broker) {
+    public Balancer(PeerAccess broker, MetadataQuorum quorum, TopicTraffic traffic) {
         this.broker = broker;
-        this.voters = new Voters(broker.quorum());
-        this.rounds = new Rounds(broker, this::input);
+        this.quorum = quorum;
+        this.traffic = traffic;
+        this.voters = new Voters(quorum);
+        this.rounds = new Rounds(broker, quorum, this::input);
     }
 
-    public void start() {
-        broker.tasks()
-                .start(
-                        new Task("balancing", Duration.ofMillis(TICK_MS), this::tickOrWait)
-                                .hangsAfter(Duration.ofMinutes(10)),
-                        thread);
+    public void start(TaskRunner tasks) {
+        tasks.start(
+                new Task("balancing", Duration.ofMillis(TICK_MS), this::tickOrWait).hangsAfter(Duration.ofMinutes(10)),
+                thread);
+    }
+
+    /** Checks and begins the removal of a node. Fails with an {@link AdminException} if it cannot be removed. */
+    CompletableFuture<?> decommission(int node, boolean dryRun) {
+        BalanceRequest request = BalanceRequest.forNodes(BalanceRequest.Action.DECOMMISSION, List.of(node), dryRun);
+        return broker.quorumLeader()
+                .map(leader -> broker.peers().ask(leader, AdminApis.BALANCE_ORDER, request, ORDER_TIMEOUT))
+                .orElseGet(() -> CompletableFuture.failedFuture(
+                        AdminException.unavailable("the metadata quorum currently has no leader")));
     }
 
     private static long clockMs() {
@@ -120,13 +136,13 @@ public final class Balancer implements AutoCloseable {
     private void tick() throws ExecutionException, InterruptedException {
         long now = clockMs();
         boolean mayChangeVoters = voters.isIdle();
-        QuorumStatus status = broker.quorum().status();
+        QuorumStatus status = quorum.status();
         quorumClockMs += status.leader() >= 0 ? now - tickedMs : 0;
         tickedMs = now;
         BalanceInput input = input(Map.of());
         long windowMs = input.settings().trafficWindowMs();
         if (now - sampledMs > windowMs / SAMPLES_IN_WINDOW) {
-            broker.traffic().partitions().sample(now - sampledMs, windowMs);
+            traffic.partitions().sample(now - sampledMs, windowMs);
             sampledMs = now;
         }
         if (status.leader() != broker.nodeId()) {
@@ -211,7 +227,7 @@ public final class Balancer implements AutoCloseable {
 
     private BalanceReport answerNow(BalanceRequest request) {
         try {
-            QuorumStatus status = broker.quorum().status();
+            QuorumStatus status = quorum.status();
             if (status.leader() != broker.nodeId()) {
                 throw AdminException.unavailable("node " + broker.nodeId() + " no longer leads the metadata quorum");
             }

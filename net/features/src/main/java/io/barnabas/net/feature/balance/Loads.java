@@ -11,7 +11,9 @@ import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.message.Nothing;
 import io.barnabas.net.admin.message.balance.NodeLoad;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.BrokerView;
+import io.barnabas.net.broker.PartitionTraffic;
+import io.barnabas.net.broker.PeerAccess;
 import io.barnabas.net.common.config.NodeKeys;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -39,7 +41,7 @@ public final class Loads {
     private Loads() {}
 
     /** Asks all live nodes at the same time, and leaves out those that do not answer. Blocks the calling thread. */
-    static Map<Integer, NodeLoad> collect(Broker broker, MetadataImage image) {
+    static Map<Integer, NodeLoad> collect(PeerAccess broker, MetadataImage image) {
         Map<Integer, CompletableFuture<Optional<NodeLoad>>> asked = new TreeMap<>();
         for (NodeInfo node : image.nodes().values()) {
             if (!node.fenced()) {
@@ -61,8 +63,7 @@ public final class Loads {
     }
 
     /** Returns this node's load. It reads all replicas, and must not run on an event loop. */
-    static NodeLoad measure(Broker broker) {
-        PartitionHost host = broker.partitions();
+    static NodeLoad measure(BrokerView broker, PartitionHost host, PartitionTraffic rates) {
         // Read first, so that a copy which ends meanwhile is reported as under way or as arrived, and not as neither.
         List<NodeLoad.Copy> copies = host.moves().stream()
                 .map(move -> new NodeLoad.Copy(move.partitionId(), move.copiedBytes()))
@@ -99,7 +100,7 @@ public final class Loads {
             }
         }
         List<NodeLoad.Traffic> traffic = new ArrayList<>();
-        broker.traffic().partitions().forEachRate((id, in, out) -> traffic.add(new NodeLoad.Traffic(id, in, out)));
+        rates.forEachRate((id, in, out) -> traffic.add(new NodeLoad.Traffic(id, in, out)));
         return new NodeLoad(
                 volumes,
                 replicas,

@@ -1,5 +1,6 @@
 package io.barnabas.net.feature.balance;
 
+import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.MetadataUnavailableException;
 import io.barnabas.metadata.QuorumStatus;
 import io.barnabas.metadata.rules.CommandResult;
@@ -12,7 +13,7 @@ import io.barnabas.net.admin.message.balance.BalanceReport;
 import io.barnabas.net.admin.message.balance.BalanceReport.Obstacle.Kind;
 import io.barnabas.net.admin.message.balance.BalanceRequest;
 import io.barnabas.net.admin.message.balance.NodeLoad;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.PeerAccess;
 import io.barnabas.net.common.config.TopicConfigs;
 import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.common.text.Words;
@@ -54,15 +55,17 @@ final class Rounds {
     private static final short ALTER_LOG_DIRS_VERSION = 2;
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-    private final Broker broker;
+    private final PeerAccess broker;
+    private final MetadataQuorum quorum;
     private final Function<Map<Integer, NodeLoad>, BalanceInput> inputs;
     private final MoveWatch moveWatch = new MoveWatch();
     /** The goals that were blocked in the last round, which is logged only when it begins. */
     private Set<Move.Reason> blocked = Set.of();
 
     /** @param inputs makes the input of this moment with given loads */
-    Rounds(Broker broker, Function<Map<Integer, NodeLoad>, BalanceInput> inputs) {
+    Rounds(PeerAccess broker, MetadataQuorum quorum, Function<Map<Integer, NodeLoad>, BalanceInput> inputs) {
         this.broker = broker;
+        this.quorum = quorum;
         this.inputs = inputs;
     }
 
@@ -72,7 +75,7 @@ final class Rounds {
 
     /** Fails if the voters are unknown, since a node that is reported without a vote may be switched off. */
     private Set<Integer> voters() throws ExecutionException {
-        Set<Integer> voters = votersOf(broker.quorum().status());
+        Set<Integer> voters = votersOf(quorum.status());
         if (voters.isEmpty()) {
             throw new ExecutionException(
                     new MetadataUnavailableException("the voters of the metadata quorum are unknown", null));
@@ -210,6 +213,6 @@ final class Rounds {
     }
 
     CommandResult propose(MetadataCommand command) throws ExecutionException, InterruptedException {
-        return broker.quorum().propose(command).get();
+        return quorum.propose(command).get();
     }
 }

@@ -5,6 +5,7 @@ import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.extension.Extensions;
 import io.barnabas.net.broker.extension.Feature;
 import io.barnabas.net.broker.http.Sessions;
+import io.barnabas.net.broker.metrics.GroupLagReader;
 import io.barnabas.net.broker.metrics.NodeMetrics;
 import io.barnabas.net.broker.security.access.AccessControl;
 import io.barnabas.net.broker.security.login.Mechanisms;
@@ -41,7 +42,7 @@ public final class ConsoleFeature implements Feature {
         this.records = records;
         this.metrics = metrics;
         this.logins = logins;
-        this.history = new History(broker, control);
+        this.history = new History(broker, broker.traffic(), new GroupLagReader(broker, broker.groups()), control);
     }
 
     /** Returns the OpenAPI document of all HTTP routes, which the console serves among its files. */
@@ -59,14 +60,14 @@ public final class ConsoleFeature implements Feature {
         node.addPage(ManualPage.PATH, new ManualPage());
         node.addPage(KafkaPage.PATH, new KafkaPage(broker, control));
         node.addPage(History.PATH, history);
-        node.addPage(TopicsPage.PATH, new TopicsPage(broker, control, history));
+        node.addPage(TopicsPage.PATH, new TopicsPage(broker, broker.partitions(), control, history));
         node.addPage(ListenersPage.PATH, new ListenersPage(broker, logins));
         node.addPage(
                 RecordsPage.PATH,
                 records.quotas()
                         .counted(new RecordsPage(
                                 broker, control, records.schemas(), records.quotas(), records.largeRecords())));
-        node.addPage(NodePage.PATH, new NodePage(broker, metrics, control));
+        node.addPage(NodePage.PATH, new NodePage(broker, broker.quorum(), broker.partitions(), metrics, control));
         node.addPage(AclCheckPage.PATH, new AclCheckPage(control));
         node.addPage(SettingCheckPage.PATH, new SettingCheckPage(broker, control));
         node.addPage(ValuesPage.PATH, new ValuesPage());

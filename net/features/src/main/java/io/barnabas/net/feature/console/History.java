@@ -3,7 +3,8 @@ package io.barnabas.net.feature.console;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.image.PartitionIds;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.BrokerView;
+import io.barnabas.net.broker.TopicTraffic;
 import io.barnabas.net.broker.Traffic;
 import io.barnabas.net.broker.http.Page;
 import io.barnabas.net.broker.http.PageRequest;
@@ -40,7 +41,8 @@ public final class History implements Page {
     /** The entries of the histories of topics and of partitions; each takes 40 to 70 bytes. */
     private static final int MAX_TRAFFIC_ENTRIES = 100_000;
 
-    private final Broker broker;
+    private final BrokerView broker;
+    private final TopicTraffic traffic;
     private final AccessControl control;
     private final GroupLagReader groups;
     private final Deque<Moment> moments = new ArrayDeque<>();
@@ -60,10 +62,11 @@ public final class History implements Page {
      */
     record Recorded(TrafficHistory topics, TrafficHistory partitions, long ageMs) {}
 
-    public History(Broker broker, AccessControl control) {
+    public History(BrokerView broker, TopicTraffic traffic, GroupLagReader groups, AccessControl control) {
         this.broker = broker;
+        this.traffic = traffic;
         this.control = control;
-        this.groups = new GroupLagReader(broker);
+        this.groups = groups;
     }
 
     private static long clockMs() {
@@ -71,28 +74,28 @@ public final class History implements Page {
     }
 
     private synchronized void rememberTraffic() {
-        Map<UUID, Traffic> counted = broker.traffic().partitions().take();
+        Map<UUID, Traffic> counted = traffic.partitions().take();
         long nowMs = clockMs();
         topics = topics.plus(nowMs, byTopic(counted)).compacted();
         partitions = partitions.plus(nowMs, counted).compacted();
     }
 
     synchronized Recorded traffic() {
-        Map<UUID, Traffic> counted = broker.traffic().partitions().peek();
+        Map<UUID, Traffic> counted = traffic.partitions().peek();
         long nowMs = clockMs();
         return new Recorded(topics.plus(nowMs, byTopic(counted)), partitions.plus(nowMs, counted), nowMs - startedMs);
     }
 
     private static Map<UUID, Traffic> byTopic(Map<UUID, Traffic> partitions) {
         Map<UUID, Traffic> topics = new HashMap<>();
-        partitions.forEach((id, traffic) -> topics.merge(PartitionIds.of(id, 0), traffic, Traffic::plus));
+        partitions.forEach((id, counts) -> topics.merge(PartitionIds.of(id, 0), counts, Traffic::plus));
         return topics;
     }
 
     /** Blocks until the lags are read, so that a pass never overlaps the previous one. */
     public void remember() {
         rememberTraffic();
-        broker.traffic().forgetDeleted(broker.image());
+        traffic.forgetDeleted(broker.image());
         try {
             remember(groups.read());
         } catch (InterruptedException e) {

@@ -3,12 +3,14 @@ package io.barnabas.net.feature.console;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.directory.LogDirectoryStatus;
+import io.barnabas.log.replication.PartitionHost;
+import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.QuorumStatus;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.NodeOverrides;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.broker.http.Page;
 import io.barnabas.net.broker.http.PageRequest;
 import io.barnabas.net.broker.http.RefusedException;
@@ -35,7 +37,9 @@ public final class NodePage implements Page {
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    private final Broker broker;
+    private final ReplicaAccess broker;
+    private final MetadataQuorum quorum;
+    private final PartitionHost host;
     private final NodeMetrics metrics;
     private final AccessControl control;
 
@@ -60,8 +64,15 @@ public final class NodePage implements Page {
     /** @param offline why the directory is not used; null while it is online */
     record Disk(String path, @Nullable String offline, long totalBytes, long usableBytes, long replicas, long bytes) {}
 
-    public NodePage(Broker broker, NodeMetrics metrics, AccessControl control) {
+    public NodePage(
+            ReplicaAccess broker,
+            MetadataQuorum quorum,
+            PartitionHost host,
+            NodeMetrics metrics,
+            AccessControl control) {
         this.broker = broker;
+        this.quorum = quorum;
+        this.host = host;
         this.metrics = metrics;
         this.control = control;
     }
@@ -99,7 +110,7 @@ public final class NodePage implements Page {
     }
 
     private String quorumRole(int id) {
-        QuorumStatus status = broker.quorum().status();
+        QuorumStatus status = quorum.status();
         if (status.voters().isEmpty()) {
             return "unknown";
         }
@@ -111,13 +122,12 @@ public final class NodePage implements Page {
 
     private List<Disk> disks() {
         Map<Path, LongSummaryStatistics> sizes = new HashMap<>();
-        for (PartitionReplica replica : broker.partitions().replicas()) {
-            broker.partitions()
-                    .directoryOf(replica.partitionId())
+        for (PartitionReplica replica : host.replicas()) {
+            host.directoryOf(replica.partitionId())
                     .ifPresent(path -> sizes.computeIfAbsent(path, _ -> new LongSummaryStatistics())
                             .accept(replica.status().sizeInBytes()));
         }
-        return broker.partitions().directories().stream()
+        return host.directories().stream()
                 .map(directory -> disk(directory, sizes.getOrDefault(directory.path(), new LongSummaryStatistics())))
                 .toList();
     }

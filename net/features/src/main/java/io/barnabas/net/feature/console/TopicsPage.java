@@ -1,11 +1,13 @@
 package io.barnabas.net.feature.console;
 
+import io.barnabas.log.replication.PartitionHost;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.admin.field.ReportJson;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.PeerAccess;
+import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.broker.http.OtherNodes;
 import io.barnabas.net.broker.http.Page;
 import io.barnabas.net.broker.http.PageRequest;
@@ -47,14 +49,14 @@ public final class TopicsPage implements Page {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
     private static final int USUAL_COUNT = 100;
 
-    private final Broker broker;
+    private final PeerAccess broker;
     private final AccessControl control;
     private final UsageMeter meter;
 
-    public TopicsPage(Broker broker, AccessControl control, History history) {
+    public TopicsPage(ReplicaAccess broker, PartitionHost host, AccessControl control, History history) {
         this.broker = broker;
         this.control = control;
-        this.meter = new UsageMeter(broker, history);
+        this.meter = new UsageMeter(broker, host, history);
     }
 
     @Override

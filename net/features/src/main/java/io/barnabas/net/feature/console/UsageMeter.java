@@ -2,9 +2,10 @@ package io.barnabas.net.feature.console;
 
 import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.RemoteStatus;
+import io.barnabas.log.replication.PartitionHost;
 import io.barnabas.metadata.rules.image.PartitionIds;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.broker.Traffic;
 import io.barnabas.net.feature.console.NodeUsage.Share;
 import java.util.HashMap;
@@ -15,7 +16,7 @@ import java.util.OptionalInt;
 import java.util.UUID;
 
 /** Measures this node's {@link NodeUsage}, from memory. */
-record UsageMeter(Broker broker, History history) {
+record UsageMeter(ReplicaAccess broker, PartitionHost host, History history) {
 
     /**
      * The part of the cluster that a request asks for.
@@ -31,7 +32,7 @@ record UsageMeter(Broker broker, History history) {
         Map<UUID, String> names = new HashMap<>();
         wanted.topics().forEach(topic -> names.put(PartitionIds.of(topic.id(), 0), topic.name()));
         Map<String, Share> topics = new HashMap<>();
-        for (PartitionReplica replica : broker.partitions().replicas()) {
+        for (PartitionReplica replica : host.replicas()) {
             String name = names.get(PartitionIds.of(replica.partitionId(), 0));
             if (name != null) {
                 topics.merge(name, sizeOf(replica), Share::plus);

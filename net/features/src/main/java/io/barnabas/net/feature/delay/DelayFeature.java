@@ -25,7 +25,7 @@ public final class DelayFeature implements Feature {
     public DelayFeature(Broker broker, AccessControl control, Path directory) {
         this.broker = broker;
         this.control = control;
-        this.schedulers = new Schedulers(broker, conditions, directory);
+        this.schedulers = new Schedulers(broker, broker.quorum(), broker.tasks(), conditions, directory);
     }
 
     @Override

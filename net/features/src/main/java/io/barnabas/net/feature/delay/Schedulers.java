@@ -6,12 +6,13 @@ import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.ScheduleTopics;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.admin.report.ScheduleCondition;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.feature.delay.rules.Listing;
 import io.barnabas.net.feature.delay.rules.Place;
 import io.barnabas.tasks.RunningTask;
 import io.barnabas.tasks.Task;
+import io.barnabas.tasks.TaskRunner;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -39,7 +40,9 @@ public final class Schedulers implements AutoCloseable {
 
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
-    private final Broker broker;
+    private final ReplicaAccess broker;
+    private final MetadataQuorum quorum;
+    private final TaskRunner tasks;
     private final Map<String, ScheduleCondition> conditions;
     private final Path directory;
     private final ProducerIds producerIds;
@@ -55,12 +58,19 @@ public final class Schedulers implements AutoCloseable {
     private volatile boolean isClosed;
 
     /** @param directory holds the indexes, and nothing that is needed after a restart */
-    public Schedulers(Broker broker, Map<String, ScheduleCondition> conditions, Path directory) {
+    public Schedulers(
+            ReplicaAccess broker,
+            MetadataQuorum quorum,
+            TaskRunner tasks,
+            Map<String, ScheduleCondition> conditions,
+            Path directory) {
         this.conditions = conditions;
         this.broker = broker;
+        this.quorum = quorum;
+        this.tasks = tasks;
         this.directory = directory;
         this.unopened = new UnopenedSchedules(broker, conditions);
-        this.producerIds = new ProducerIds(broker.quorum(), broker.nodeId());
+        this.producerIds = new ProducerIds(quorum, broker.nodeId());
     }
 
     /** Begins to watch for schedule topics; called when the node serves. */
@@ -70,7 +80,7 @@ public final class Schedulers implements AutoCloseable {
         } catch (IOException e) {
             LOG.warn("the old indexes in {} cannot be deleted: {}", directory, Causes.message(e));
         }
-        MetadataQuorum.Subscription begun = broker.quorum().subscribe(this::changed);
+        MetadataQuorum.Subscription begun = quorum.subscribe(this::changed);
         synchronized (this) {
             subscription = begun;
         }
@@ -103,13 +113,9 @@ public final class Schedulers implements AutoCloseable {
         if (supervisor != null) {
             var _ = supervisor.runNow();
         } else if (!isClosed && scheduleTopics(image).findAny().isPresent()) {
-            supervisor = broker.tasks()
-                    .start(
-                            new Task(
-                                    "starting and stopping delayed delivery",
-                                    Duration.ofMillis(POLL_MS),
-                                    this::supervise),
-                            "schedulers");
+            supervisor = tasks.start(
+                    new Task("starting and stopping delayed delivery", Duration.ofMillis(POLL_MS), this::supervise),
+                    "schedulers");
         }
     }
 

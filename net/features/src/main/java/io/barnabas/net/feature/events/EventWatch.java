@@ -2,13 +2,15 @@ package io.barnabas.net.feature.events;
 
 import io.barnabas.log.directory.LogDirectoryStatus;
 import io.barnabas.log.metrics.LeaderChange;
+import io.barnabas.log.replication.PartitionHost;
 import io.barnabas.log.rules.SpaceStage;
 import io.barnabas.metadata.MetadataDisk;
+import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.QuorumStatus;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.net.admin.message.Event;
 import io.barnabas.net.admin.message.Event.Kind;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.BrokerView;
 import io.barnabas.net.broker.events.Conditions;
 import io.barnabas.net.broker.events.EventLog;
 import io.barnabas.net.common.text.Words;
@@ -21,7 +23,9 @@ final class EventWatch {
     private static final String STARTED = "Nodes started";
     private static final String SHUT_DOWN = "Nodes were shut down";
 
-    private final Broker broker;
+    private final BrokerView broker;
+    private final MetadataQuorum quorum;
+    private final PartitionHost host;
     private final EventLog log;
     private final String self;
     private final Conditions contact;
@@ -29,9 +33,11 @@ final class EventWatch {
     private MetadataImage image;
     private long ledTerm = -1;
 
-    EventWatch(Broker broker) {
+    EventWatch(BrokerView broker, MetadataQuorum quorum, PartitionHost host, EventLog log) {
         this.broker = broker;
-        this.log = broker.events();
+        this.quorum = quorum;
+        this.host = host;
+        this.log = log;
         this.self = "node " + broker.nodeId();
         this.contact = new Conditions(log, Kind.NODE);
         this.disks = new Conditions(log, Kind.DISK);
@@ -47,7 +53,7 @@ final class EventWatch {
     }
 
     void lookAtCluster() {
-        for (LeaderChange change : broker.partitions().metrics().takeLeaderChanges()) {
+        for (LeaderChange change : host.metrics().takeLeaderChanges()) {
             String cause = "node " + change.from()
                     + change.failure()
                             .map(failure -> " led them, and " + failure.description())
@@ -62,7 +68,7 @@ final class EventWatch {
             contact.troubled(
                     subject,
                     "lost contact with the metadata quorum",
-                    broker.quorum().disk() == MetadataDisk.WORKING
+                    quorum.disk() == MetadataDisk.WORKING
                             ? "a majority of the voters is down or unreachable"
                             : "its metadata disk hangs or is very slow, or it has stopped applying metadata");
         } else {
@@ -70,10 +76,10 @@ final class EventWatch {
         }
         MetadataImage before = image;
         image = broker.image();
-        QuorumStatus quorum = broker.quorum().status();
-        if (quorum.leader() == broker.nodeId()) {
-            if (quorum.term() != ledTerm) {
-                ledTerm = quorum.term();
+        QuorumStatus status = quorum.status();
+        if (status.leader() == broker.nodeId()) {
+            if (status.term() != ledTerm) {
+                ledTerm = status.term();
                 log.record(Event.of(
                         Kind.ELECTION,
                         subject + " became the leader of the metadata quorum",
@@ -94,7 +100,7 @@ final class EventWatch {
 
     /** May wait for a disk that hangs. */
     void lookAtDisks() {
-        for (LogDirectoryStatus disk : broker.partitions().directories()) {
+        for (LogDirectoryStatus disk : host.directories()) {
             String subject = "The disk of " + disk.path() + " on " + self;
             String room = disk.lacksFiles()
                     ? "it has too few free inodes, or a quota is exhausted"

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Serves the history of the cluster as JSON. */
-record EventsPage(EventsFeature feature, AccessControl control) implements Page {
+record EventsPage(EventStore store, AccessControl control) implements Page {
 
     static final String PATH = "/api/v1/events";
 
@@ -41,6 +41,6 @@ record EventsPage(EventsFeature feature, AccessControl control) implements Page 
         }
         Event.Query query = new Event.Query(request.number("since", 0), kinds, (int)
                 request.number("limit", EventLog.MOST_OF_A_KIND, 1, Integer.MAX_VALUE));
-        return Reply.json(ReportJson.write(feature.history(query, access)));
+        return Reply.json(ReportJson.write(store.history(query, access)));
     }
 }

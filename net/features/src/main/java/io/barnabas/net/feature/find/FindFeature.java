@@ -17,7 +17,13 @@ public record FindFeature(Broker broker, SchemaRegistry schemas, AccessControl c
         node.admin()
                 .serve(
                         AdminApis.FIND,
-                        new FindRequests(broker, schemas, broker.recordMemory().decompression(), quotas));
+                        new FindRequests(
+                                broker,
+                                broker.quorum(),
+                                broker.partitions(),
+                                schemas,
+                                broker.recordMemory().decompression(),
+                                quotas));
         node.addPage(FindPage.PATH, new FindPage(broker, control, schemas));
         node.addMetrics(() -> KeyFilterMetrics.of(broker.partitions().replicas()));
     }

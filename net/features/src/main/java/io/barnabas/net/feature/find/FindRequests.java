@@ -1,6 +1,8 @@
 package io.barnabas.net.feature.find;
 
 import io.barnabas.log.DecompressionBudget;
+import io.barnabas.log.replication.PartitionHost;
+import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.MetadataImage;
@@ -14,8 +16,9 @@ import io.barnabas.net.admin.message.find.FindQuestion.LeaderPart;
 import io.barnabas.net.admin.message.find.FindRequest;
 import io.barnabas.net.admin.message.find.Findings;
 import io.barnabas.net.admin.message.find.Findings.Reason;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.PeerAccess;
 import io.barnabas.net.broker.Peers.ForwardedUser;
+import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.broker.admin.AdminHandler;
 import io.barnabas.net.broker.connection.RequestContext;
 import io.barnabas.net.broker.security.quota.ClientQuotas;
@@ -49,17 +52,23 @@ public final class FindRequests implements AdminHandler<FindQuestion, Findings> 
     /** The time after a search's timeout in which a leader's answer may still arrive. */
     private static final Duration GRACE = Duration.ofSeconds(5);
 
-    private final Broker broker;
+    private final PeerAccess broker;
     private final CurrentMetadata metadata;
     private final SearchedKeys keys;
     private final LeaderSearches searches;
     private final Semaphore merges = new Semaphore(MAX_MERGES);
 
-    public FindRequests(Broker broker, SchemaRegistry schemas, DecompressionBudget decompression, ClientQuotas quotas) {
+    public FindRequests(
+            ReplicaAccess broker,
+            MetadataQuorum quorum,
+            PartitionHost host,
+            SchemaRegistry schemas,
+            DecompressionBudget decompression,
+            ClientQuotas quotas) {
         this.broker = broker;
-        this.metadata = new CurrentMetadata(broker.quorum());
+        this.metadata = new CurrentMetadata(quorum);
         this.keys = new SearchedKeys(schemas);
-        this.searches = new LeaderSearches(broker, metadata, decompression, quotas);
+        this.searches = new LeaderSearches(broker, host, metadata, decompression, quotas);
     }
 
     @Override

@@ -3,11 +3,12 @@ package io.barnabas.net.feature.find;
 import io.barnabas.log.DecompressionBudget;
 import io.barnabas.log.HangGuard;
 import io.barnabas.log.PartitionReplica;
+import io.barnabas.log.replication.PartitionHost;
 import io.barnabas.net.admin.message.find.FindQuestion.LeaderPart;
 import io.barnabas.net.admin.message.find.FindRequest;
 import io.barnabas.net.admin.message.find.Findings;
 import io.barnabas.net.admin.message.find.Findings.Reason;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.broker.security.quota.ClientQuotas;
 import io.barnabas.net.common.security.QuotaKey;
 import io.barnabas.net.feature.find.rules.RecordMatcher;
@@ -30,7 +31,8 @@ final class LeaderSearches {
     private static final int MAX_WAITING = 32;
     private static final long IDLE_S = 10;
 
-    private final Broker broker;
+    private final ReplicaAccess broker;
+    private final PartitionHost host;
     private final CurrentMetadata metadata;
     private final DecompressionBudget decompression;
     private final ClientQuotas quotas;
@@ -47,8 +49,14 @@ final class LeaderSearches {
             new ArrayBlockingQueue<>(MAX_WAITING),
             Thread.ofPlatform().daemon().name("find-", 0).factory());
 
-    LeaderSearches(Broker broker, CurrentMetadata metadata, DecompressionBudget decompression, ClientQuotas quotas) {
+    LeaderSearches(
+            ReplicaAccess broker,
+            PartitionHost host,
+            CurrentMetadata metadata,
+            DecompressionBudget decompression,
+            ClientQuotas quotas) {
         this.broker = broker;
+        this.host = host;
         this.metadata = metadata;
         this.decompression = decompression;
         this.quotas = quotas;
@@ -68,7 +76,7 @@ final class LeaderSearches {
         try {
             return CompletableFuture.supplyAsync(
                     () -> run(topicId, positions, request, part, scanner),
-                    guard.around(threads, broker.partitions()::hungDirectories));
+                    guard.around(threads, host::hungDirectories));
         } catch (RejectedExecutionException e) {
             return CompletableFuture.completedFuture(Findings.failed(
                     positions, Reason.BUSY, "too many searches are waiting on node " + broker.nodeId()));
@@ -99,9 +107,6 @@ final class LeaderSearches {
     }
 
     private boolean isDiskHung(PartitionReplica replica) {
-        return broker.partitions()
-                .directoryOf(replica.partitionId())
-                .filter(broker.partitions()::isHung)
-                .isPresent();
+        return host.directoryOf(replica.partitionId()).filter(host::isHung).isPresent();
     }
 }

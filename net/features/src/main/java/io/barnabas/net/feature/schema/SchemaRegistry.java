@@ -1,6 +1,7 @@
 package io.barnabas.net.feature.schema;
 
 import io.barnabas.log.AppendOutcome;
+import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.StateBudget;
 import io.barnabas.metadata.rules.MetadataFootprint.Growth;
 import io.barnabas.metadata.rules.access.Operation;
@@ -10,7 +11,7 @@ import io.barnabas.metadata.rules.image.ScheduleTopics;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.metadata.rules.image.TopicNames;
 import io.barnabas.metadata.rules.limit.StateLimit;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.broker.recordio.InternalTopic;
 import io.barnabas.net.broker.recordio.TopicView;
 import io.barnabas.net.broker.security.access.Access;
@@ -60,7 +61,8 @@ public final class SchemaRegistry {
     /** The largest body of a request. As a tree it takes many times that. */
     private static final int MAX_REQUEST_BYTES = 2 << 20;
 
-    private final Broker broker;
+    private final ReplicaAccess broker;
+    private final StateBudget budget;
     private final TopicView<RegistryImage> view;
     private final Parsers parsers = new ParserCache();
     private final ReentrantLock writing = new ReentrantLock(true);
@@ -91,10 +93,10 @@ public final class SchemaRegistry {
         record Elsewhere(NodeInfo leader) implements Outcome {}
     }
 
-    public SchemaRegistry(Broker broker) {
+    public SchemaRegistry(ReplicaAccess broker, MetadataQuorum quorum, StateBudget budget) {
         this.broker = broker;
-        this.view =
-                new TopicView<>(broker, broker.quorum(), TOPIC, RegistryImage.EMPTY, new ImageReducer(broker.budget()));
+        this.budget = budget;
+        this.view = new TopicView<>(broker, quorum, TOPIC, RegistryImage.EMPTY, new ImageReducer(budget));
         workers.allowCoreThreadTimeOut(true);
     }
 
@@ -267,11 +269,11 @@ public final class SchemaRegistry {
                     history() == 0 ? skipIdsAfterFailover(view.catchUp()) : view.catchUp();
             RegistryApi.Response response =
                     before.equals(read) && history == history() ? decided : decide(before.state(), request);
-            broker.budget().report(StateLimit.SCHEMAS, before.state().bytes());
+            budget.report(StateLimit.SCHEMAS, before.state().bytes());
             long growth = request.method().equals("DELETE")
                     ? 0
                     : response.after().bytes() - before.state().bytes();
-            Optional<String> refusal = broker.budget().refusal(new Growth(StateLimit.SCHEMAS, growth, false));
+            Optional<String> refusal = budget.refusal(new Growth(StateLimit.SCHEMAS, growth, false));
             if (refusal.isPresent()) {
                 throw RegistryError.TOO_LARGE.because(refusal.get());
             }

@@ -7,6 +7,7 @@ import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.report.DeadLetterCondition;
 import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.api.group.Coordination;
 import io.barnabas.net.broker.connection.Api;
 import io.barnabas.net.broker.connection.Gate;
 import io.barnabas.net.broker.extension.Extensions;
@@ -44,6 +45,7 @@ public final class ShareFeature implements Feature {
 
     private final Broker broker;
     private final RecordAccess records;
+    private final LetterTopics letterTopics;
     private final ShareSessions sessions;
     private final LetterSearch letterSearch;
     private final RedriveWriter redrives;
@@ -52,9 +54,10 @@ public final class ShareFeature implements Feature {
     public ShareFeature(Broker broker, RecordAccess records) {
         this.broker = broker;
         this.records = records;
-        this.sessions = new ShareSessions(broker);
-        this.letterSearch = new LetterSearch(broker, sessions);
-        this.redrives = new RedriveWriter(broker);
+        this.letterTopics = new LetterTopics(broker, broker.quorum());
+        this.sessions = new ShareSessions(broker, letterTopics);
+        this.letterSearch = new LetterSearch(broker, broker.quorum(), sessions);
+        this.redrives = new RedriveWriter(broker, broker.quorum(), broker.groups());
     }
 
     @Override
@@ -88,7 +91,7 @@ public final class ShareFeature implements Feature {
                 broker.tasks().start(new Task("settling interrupted redrives", PAUSE, redrives::settleAll), "redrives"),
                 broker.tasks()
                         .start(
-                                new Task("adapting dead letter topics", PAUSE, new LetterTopics(broker)::adapt)
+                                new Task("adapting dead letter topics", PAUSE, letterTopics::adapt)
                                         .onlyWhile(broker::leadsQuorum),
                                 "dead-letter-topics"));
     }
@@ -99,13 +102,14 @@ public final class ShareFeature implements Feature {
     }
 
     private List<Api<?, ?>> apis() {
+        Coordination coordination = new Coordination(broker.groups());
         return List.of(
                 api(
                         ApiKeys.SHARE_FETCH,
                         1,
                         2,
                         Gate.group(Operation.READ, request -> Objects.requireNonNullElse(request.groupId(), "")),
-                        new ShareFetchHandler(broker, sessions)),
+                        new ShareFetchHandler(broker, broker.traffic(), sessions)),
                 api(
                         ApiKeys.SHARE_ACKNOWLEDGE,
                         1,
@@ -117,37 +121,42 @@ public final class ShareFeature implements Feature {
                         0,
                         0,
                         Gate.progress(),
-                        new ReadShareGroupStateHandler(broker, sessions)),
+                        new ReadShareGroupStateHandler(broker, coordination, sessions)),
                 api(
                         ApiKeys.WRITE_SHARE_GROUP_STATE,
                         0,
                         1,
                         Gate.cluster(Operation.CLUSTER_ACTION),
-                        new WriteShareGroupStateHandler(broker)),
+                        new WriteShareGroupStateHandler(broker, coordination)),
                 longApi(
                         ApiKeys.DESCRIBE_SHARE_GROUP_OFFSETS,
                         0,
                         1,
                         Gate.open(),
-                        new DescribeShareGroupOffsetsHandler(broker)),
+                        new DescribeShareGroupOffsetsHandler(broker, coordination)),
                 longApi(
                         ApiKeys.ALTER_SHARE_GROUP_OFFSETS,
                         0,
                         0,
                         Gate.group(Operation.READ, AlterShareGroupOffsetsRequestData::groupId),
-                        new AlterShareGroupOffsetsHandler(broker)),
+                        new AlterShareGroupOffsetsHandler(broker, coordination)),
                 longApi(
                         ApiKeys.DELETE_SHARE_GROUP_OFFSETS,
                         0,
                         0,
                         Gate.group(Operation.DELETE, DeleteShareGroupOffsetsRequestData::groupId),
-                        new DeleteShareGroupOffsetsHandler(broker)),
+                        new DeleteShareGroupOffsetsHandler(broker, coordination)),
                 api(
                         ApiKeys.SHARE_GROUP_HEARTBEAT,
                         1,
                         1,
                         Gate.group(Operation.READ, ShareGroupHeartbeatRequestData::groupId),
-                        new ShareGroupHeartbeatHandler(broker)),
-                longApi(ApiKeys.SHARE_GROUP_DESCRIBE, 1, 1, Gate.open(), new ShareGroupDescribeHandler(broker)));
+                        new ShareGroupHeartbeatHandler(coordination)),
+                longApi(
+                        ApiKeys.SHARE_GROUP_DESCRIBE,
+                        1,
+                        1,
+                        Gate.open(),
+                        new ShareGroupDescribeHandler(broker, coordination)));
     }
 }

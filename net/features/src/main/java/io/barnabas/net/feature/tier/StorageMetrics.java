@@ -3,12 +3,12 @@ package io.barnabas.net.feature.tier;
 import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.RemoteStatus;
 import io.barnabas.log.RemoteStatus.Cause;
+import io.barnabas.log.replication.PartitionHost;
 import io.barnabas.net.admin.report.RemoteCondition;
 import io.barnabas.net.admin.report.StorageCondition;
 import io.barnabas.net.admin.report.StorageCondition.Method;
 import io.barnabas.net.admin.report.StorageCondition.Requests;
 import io.barnabas.net.admin.report.StorageReport.Totals;
-import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.metrics.Family;
 import io.barnabas.net.broker.metrics.Metric;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
@@ -37,11 +37,11 @@ final class StorageMetrics {
     }
 
     /** Returns the metrics; none when the cluster has no {@code storage.url}. */
-    static List<MetricSnapshot> of(Broker broker, Optional<StorageCondition> node, boolean byPartition) {
+    static List<MetricSnapshot> of(PartitionHost host, Optional<StorageCondition> node, boolean byPartition) {
         if (node.isEmpty()) {
             return List.of();
         }
-        StorageMetrics metrics = new StorageMetrics(broker.partitions().replicas());
+        StorageMetrics metrics = new StorageMetrics(host.replicas());
         metrics.node(node.get());
         metrics.troubles();
         metrics.eachTopic();

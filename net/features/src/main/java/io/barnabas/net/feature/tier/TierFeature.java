@@ -22,7 +22,7 @@ public record TierFeature(Broker broker, ClusterStorage storage, AccessControl c
         StorageConditions conditions = new StorageConditions(broker.quorum(), storage, broker.partitions());
         node.logDirs().add((response, version) -> conditions.now().ifPresent(now -> now.addTo(response, version)));
         node.addPage(StoragePage.PATH, new StoragePage(broker, conditions, control));
-        node.addMetrics(() -> StorageMetrics.of(broker, conditions.now(), byPartition));
+        node.addMetrics(() -> StorageMetrics.of(broker.partitions(), conditions.now(), byPartition));
         node.addFindings(_ -> OwnershipFindings.of(broker.image()));
         OwnershipOrders orders = new OwnershipOrders(storage);
         node.admin().serve(AdminApis.STORAGE_STATUS, AdminHandler.blocking(_ -> orders.status()));

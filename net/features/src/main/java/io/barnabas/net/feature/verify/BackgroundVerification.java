@@ -1,12 +1,13 @@
 package io.barnabas.net.feature.verify;
 
 import io.barnabas.log.PartitionReplica;
+import io.barnabas.log.replication.PartitionHost;
 import io.barnabas.log.rules.ScrubSchedule;
 import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.admin.message.Verification;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.BrokerView;
 import io.barnabas.net.common.rules.DifferingReplicas;
 import io.barnabas.net.feature.verify.rules.LastComparison;
 import io.barnabas.tasks.Task;
@@ -29,13 +30,15 @@ final class BackgroundVerification {
     private static final long MAX_PAUSE_MS = 30_000;
     private static final long MIN_PAUSE_MS = 50;
 
-    private final Broker broker;
+    private final BrokerView broker;
+    private final PartitionHost host;
     private final PartitionVerifier verifier;
     private final long intervalMs;
     private final Map<UUID, LastComparison> attempts = new HashMap<>();
 
-    BackgroundVerification(Broker broker, PartitionVerifier verifier, long intervalMs) {
+    BackgroundVerification(BrokerView broker, PartitionHost host, PartitionVerifier verifier, long intervalMs) {
         this.broker = broker;
+        this.host = host;
         this.verifier = verifier;
         this.intervalMs = intervalMs;
     }
@@ -51,8 +54,8 @@ final class BackgroundVerification {
     }
 
     private void pass() {
-        attempts.keySet().removeIf(id -> broker.partitions().replica(id).isEmpty());
-        List<ScrubSchedule.Candidate<PartitionReplica>> candidates = broker.partitions().replicas().stream()
+        attempts.keySet().removeIf(id -> host.replica(id).isEmpty());
+        List<ScrubSchedule.Candidate<PartitionReplica>> candidates = host.replicas().stream()
                 .filter(this::isComparedHere)
                 .map(replica -> new ScrubSchedule.Candidate<>(replica, intervalStartMs(replica.partitionId())))
                 .toList();
@@ -93,7 +96,7 @@ final class BackgroundVerification {
 
     private long storedTimeMs(UUID id) {
         try {
-            return broker.partitions().comparable(id).comparedAtMs();
+            return host.comparable(id).comparedAtMs();
         } catch (IOException e) {
             LOG.debug("the time of the last comparison of {} is unknown", id, e);
             return 0;
@@ -115,7 +118,7 @@ final class BackgroundVerification {
             }
             isComplete = true;
             if (broker.image().has(FeatureLevels.Feature.COMPARISON_TIMES)) {
-                broker.partitions().comparable(id).compared(broker.nowMs());
+                host.comparable(id).compared(broker.nowMs());
             }
         } catch (AdminException | IOException e) {
             LOG.info("{}: the comparison of the replicas was not recorded: {}", replica, e.getMessage());

@@ -1,6 +1,7 @@
 package io.barnabas.net.feature.verify;
 
 import io.barnabas.log.rules.DigestPage;
+import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
@@ -11,7 +12,7 @@ import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.admin.message.Verification;
 import io.barnabas.net.admin.message.VerifyMessages;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.PeerAccess;
 import io.barnabas.net.broker.api.Proposals;
 import io.barnabas.net.common.rules.DifferingReplicas;
 import io.barnabas.net.common.text.Causes;
@@ -42,10 +43,12 @@ final class PartitionVerifier {
     /** A node runs at most two comparisons at a time: one in the background, and one on request. */
     private static final long MEMORY_BYTES = Runtime.getRuntime().maxMemory() / 32;
 
-    private final Broker broker;
+    private final PeerAccess broker;
+    private final MetadataQuorum quorum;
 
-    PartitionVerifier(Broker broker) {
+    PartitionVerifier(PeerAccess broker, MetadataQuorum quorum) {
         this.broker = broker;
+        this.quorum = quorum;
     }
 
     /**
@@ -115,10 +118,7 @@ final class PartitionVerifier {
 
     /** The limit on stored settings does not apply, since it must not hide a difference. */
     void propose(MetadataCommand command) {
-        if (new Proposals(broker)
-                        .answer(command, broker.quorum().propose(command))
-                        .join()
-                instanceof Proposals.Answer.Failed failed) {
+        if (Proposals.answer(command, quorum.propose(command)).join() instanceof Proposals.Answer.Failed failed) {
             throw AdminException.unavailable(failed.message());
         }
     }
@@ -128,7 +128,8 @@ final class PartitionVerifier {
         return AdminException.unavailable("the node is stopping");
     }
 
-    private record Nodes(Broker broker, UUID partitionId, boolean isThrottled, Consumer<VerifyMessages.Status> listener)
+    private record Nodes(
+            PeerAccess broker, UUID partitionId, boolean isThrottled, Consumer<VerifyMessages.Status> listener)
             implements ReplicaComparison.Source {
         @Override
         public DigestPage read(int node, DigestPage.Query query) throws IOException {

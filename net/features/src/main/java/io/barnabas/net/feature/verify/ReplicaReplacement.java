@@ -1,13 +1,14 @@
 package io.barnabas.net.feature.verify;
 
 import io.barnabas.log.LedPartition;
+import io.barnabas.log.replication.PartitionHost;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.PartitionMembers;
 import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.admin.message.VerifyMessages;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.BrokerView;
 import io.barnabas.net.common.rules.DifferingReplicas;
 import io.barnabas.net.common.text.Causes;
 import java.util.UUID;
@@ -16,7 +17,7 @@ import java.util.UUID;
  * Replaces a replica that differs, as the repair of a failed replica does. The source first becomes the leader by an ordinary
  * transfer, so it has every committed offset, and the new replica copies from it.
  */
-record ReplicaReplacement(Broker broker, PartitionVerifier verifier) {
+record ReplicaReplacement(BrokerView broker, PartitionHost host, PartitionVerifier verifier) {
 
     /**
      * Takes the next step, on the partition's leader. The request is repeated for as long as it fails with a retriable error.
@@ -62,8 +63,7 @@ record ReplicaReplacement(Broker broker, PartitionVerifier verifier) {
         if (partition.reassignment().isPresent()) {
             throw AdminException.refused("the partition is being moved; wait for the move or cancel it");
         }
-        LedPartition led = broker.partitions()
-                .led(id)
+        LedPartition led = host.led(id)
                 .orElseThrow(
                         () -> AdminException.unavailable("node " + broker.nodeId() + " does not lead the partition"));
         PartitionMembers members = partition.members();
@@ -76,8 +76,7 @@ record ReplicaReplacement(Broker broker, PartitionVerifier verifier) {
 
     private void requireSourceLeads(UUID id, int source) {
         if (source != broker.nodeId()) {
-            String reason = broker.partitions()
-                    .handOver(id, source)
+            String reason = host.handOver(id, source)
                     .handle((_, error) -> error == null ? "" : ": " + Causes.message(error))
                     .join();
             throw AdminException.unavailable("node " + source + " does not lead the partition yet" + reason);

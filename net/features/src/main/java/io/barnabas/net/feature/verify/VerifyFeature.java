@@ -1,25 +1,19 @@
 package io.barnabas.net.feature.verify;
 
 import io.barnabas.log.ScrubConfig;
-import io.barnabas.log.directory.SetAsideLog;
-import io.barnabas.log.directory.SetAsideStore;
-import io.barnabas.log.rules.DigestPage;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.admin.health.rules.Finding;
 import io.barnabas.net.admin.health.rules.Severity;
-import io.barnabas.net.admin.message.VerifyMessages;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.admin.AdminHandler;
 import io.barnabas.net.broker.extension.Extensions;
 import io.barnabas.net.broker.extension.Feature;
 import io.barnabas.net.common.rules.DifferingReplicas;
-import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.common.text.Words;
 import io.barnabas.tasks.RunningTask;
-import java.io.IOException;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -34,17 +28,20 @@ public final class VerifyFeature implements Feature {
 
     public VerifyFeature(Broker broker) {
         this.broker = broker;
-        this.verifier = new PartitionVerifier(broker);
+        this.verifier = new PartitionVerifier(broker, broker.quorum());
         this.requested = new RequestedVerifications(verifier);
     }
 
     @Override
     public void register(Extensions node) {
-        node.admin().serve(AdminApis.REPLICA_DIGESTS, AdminHandler.blocking(this::read));
+        node.admin()
+                .serve(
+                        AdminApis.REPLICA_DIGESTS,
+                        AdminHandler.blocking(new LocalDigests(broker, broker.partitions())::read));
         node.admin()
                 .serve(
                         AdminApis.REPLACE_REPLICA,
-                        AdminHandler.blocking(new ReplicaReplacement(broker, verifier)::replace));
+                        AdminHandler.blocking(new ReplicaReplacement(broker, broker.partitions(), verifier)::replace));
         node.admin().serve(AdminApis.VERIFY_PARTITION, (context, request) -> {
             if (!context.access().allowsTopic(Operation.READ, request.topic())) {
                 throw AdminException.denied("you may not read topic '" + request.topic() + "'");
@@ -52,27 +49,6 @@ public final class VerifyFeature implements Feature {
             return AdminHandler.blocking(requested::poll).handle(context, request);
         });
         node.addFindings(_ -> findings(broker.image()));
-    }
-
-    private DigestPage read(VerifyMessages.Read request) {
-        try {
-            keepReplacedFiles(request.partitionId());
-            return broker.partitions().comparable(request.partitionId()).read(request.query(), request.isThrottled());
-        } catch (IOException e) {
-            throw AdminException.unavailable(Causes.message(e));
-        }
-    }
-
-    /** This comparison may resolve the difference before the erasure rule has seen the files that a repair has set aside. */
-    private void keepReplacedFiles(UUID partitionId) throws IOException {
-        if (DifferingReplicas.of(broker.image(), partitionId).isPresent()) {
-            SetAsideStore store = broker.partitions().setAside();
-            for (SetAsideLog log : store.list()) {
-                if (log.partitionId().equals(partitionId) && log.reason() == SetAsideLog.Reason.UNCONFIRMED) {
-                    store.setReason(log.id(), SetAsideLog.Reason.DIVERGED);
-                }
-            }
-        }
     }
 
     private static List<Finding> findings(MetadataImage image) {
@@ -100,7 +76,10 @@ public final class VerifyFeature implements Feature {
         ScrubConfig scrub = broker.partitions().scrubConfig();
         if (scrub.bytesPerSecond() > 0) {
             background = broker.tasks()
-                    .start(new BackgroundVerification(broker, verifier, scrub.intervalMs()).task(), "verify-replicas");
+                    .start(
+                            new BackgroundVerification(broker, broker.partitions(), verifier, scrub.intervalMs())
+                                    .task(),
+                            "verify-replicas");
         }
     }
 

@@ -65,6 +65,8 @@ class AdministrationPagesTest {
                 () -> broker.quorum().image().security().rules());
         nodes = new NodePage(
                 broker,
+                broker.quorum(),
+                broker.partitions(),
                 new NodeMetrics(
                         broker, new HealthCheck(broker), List.of(), latencies, Map.of(), new Certificates(), true),
                 control);

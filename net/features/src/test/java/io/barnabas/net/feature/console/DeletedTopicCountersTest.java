@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.access.AccessRules;
 import io.barnabas.net.broker.connection.testing.FakeBroker;
+import io.barnabas.net.broker.metrics.GroupLagReader;
 import io.barnabas.net.broker.security.access.AccessControl;
 import java.nio.file.Path;
 import java.util.UUID;
@@ -22,7 +23,12 @@ class DeletedTopicCountersTest {
             broker.traffic().of("deleted").written(1, 1);
             broker.quorum().apply(new MetadataCommand.DeleteTopic(deleted));
 
-            new History(broker, new AccessControl(AccessControl.Settings.NONE, () -> AccessRules.NONE)).remember();
+            new History(
+                            broker,
+                            broker.traffic(),
+                            new GroupLagReader(broker, broker.groups()),
+                            new AccessControl(AccessControl.Settings.NONE, () -> AccessRules.NONE))
+                    .remember();
 
             assertThat(broker.traffic().topics()).containsOnlyKeys("kept");
         }

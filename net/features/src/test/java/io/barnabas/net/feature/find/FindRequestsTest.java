@@ -130,7 +130,13 @@ class FindRequestsTest {
 
     private Findings ask(FindQuestion.LeaderPart part) throws Exception {
         DecompressionBudget budget = DecompressionBudget.alone();
-        FindRequests requests = new FindRequests(broker, new SchemaRegistry(broker), budget, ClientQuotas.NONE);
+        FindRequests requests = new FindRequests(
+                broker,
+                broker.quorum(),
+                broker.partitions(),
+                new SchemaRegistry(broker, broker.quorum(), broker.budget()),
+                budget,
+                ClientQuotas.NONE);
         FindRequest request =
                 new FindRequest("orders", "anna", KeyFormat.TEXT, new FindRequest.Options(1, 30_000, null, false));
         try (Caller caller = new Caller()) {

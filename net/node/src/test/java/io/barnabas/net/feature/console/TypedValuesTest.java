@@ -60,7 +60,11 @@ class TypedValuesTest {
         served = AllFeatures.serve(broker, ListenerSecurity.NONE);
         broker.createTopic("orders", 2);
         records = new RecordsPage(
-                broker, control, new SchemaRegistry(broker), new UserQuotas(ClientQuotas.NONE), new Semaphore(1));
+                broker,
+                control,
+                new SchemaRegistry(broker, broker.quorum(), broker.budget()),
+                new UserQuotas(ClientQuotas.NONE),
+                new Semaphore(1));
     }
 
     @AfterEach
@@ -192,7 +196,7 @@ class TypedValuesTest {
                 broker.recordMemory(),
                 new RecordScan.Wanted("", Optional.empty(), List.of(), true),
                 "orders",
-                new ReadableSchemas(new SchemaRegistry(broker), Access.OPEN, false));
+                new ReadableSchemas(new SchemaRegistry(broker, broker.quorum(), broker.budget()), Access.OPEN, false));
         Semaphore turns = new Semaphore(1);
         RecordsAnswer answer = new RecordsAnswer(
                 new UserQuotas(ClientQuotas.NONE)

@@ -19,11 +19,9 @@ import org.apache.kafka.common.protocol.Errors;
 public final class AddRaftVoterHandler implements ApiHandler<AddRaftVoterRequestData, AddRaftVoterResponseData> {
 
     private final Broker broker;
-    private final Proposals proposals;
 
     public AddRaftVoterHandler(Broker broker) {
         this.broker = broker;
-        this.proposals = new Proposals(broker);
     }
 
     @Override
@@ -35,8 +33,8 @@ public final class AddRaftVoterHandler implements ApiHandler<AddRaftVoterRequest
         return validationError
                 .<CompletionStage<AddRaftVoterResponseData>>map(
                         failed -> CompletableFuture.completedFuture(response(failed)))
-                .orElseGet(() -> proposals
-                        .answer("adding voter " + request.voterId(), new ManualVotes(broker).add(request.voterId()))
+                .orElseGet(() -> Proposals.answer(
+                                "adding voter " + request.voterId(), new ManualVotes(broker).add(request.voterId()))
                         .thenApply(AddRaftVoterHandler::response));
     }
 

@@ -25,11 +25,9 @@ public final class EndQuorumEpochHandler implements ApiHandler<EndQuorumEpochReq
     private static final int FIRST_VERSION_WITH_CANDIDATES = 1;
 
     private final Broker broker;
-    private final Proposals proposals;
 
     public EndQuorumEpochHandler(Broker broker) {
         this.broker = broker;
-        this.proposals = new Proposals(broker);
     }
 
     @Override
@@ -59,8 +57,7 @@ public final class EndQuorumEpochHandler implements ApiHandler<EndQuorumEpochReq
                         .findFirst()
                 : asked.preferredSuccessors().stream().findFirst();
         return successor
-                .<CompletionStage<EndQuorumEpochResponseData>>map(id -> proposals
-                        .answer(
+                .<CompletionStage<EndQuorumEpochResponseData>>map(id -> Proposals.answer(
                                 "transferring leadership to " + id,
                                 broker.quorum().transferLeadership(id))
                         .thenApply(answer -> response(errorOf(answer))))

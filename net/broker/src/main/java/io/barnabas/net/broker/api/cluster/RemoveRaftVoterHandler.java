@@ -17,11 +17,9 @@ public final class RemoveRaftVoterHandler
         implements ApiHandler<RemoveRaftVoterRequestData, RemoveRaftVoterResponseData> {
 
     private final Broker broker;
-    private final Proposals proposals;
 
     public RemoveRaftVoterHandler(Broker broker) {
         this.broker = broker;
-        this.proposals = new Proposals(broker);
     }
 
     @Override
@@ -30,8 +28,7 @@ public final class RemoveRaftVoterHandler
         return Proposals.otherCluster(broker, request.clusterId())
                 .<CompletionStage<RemoveRaftVoterResponseData>>map(
                         failed -> CompletableFuture.completedFuture(response(failed)))
-                .orElseGet(() -> proposals
-                        .answer(
+                .orElseGet(() -> Proposals.answer(
                                 "removing voter " + request.voterId(),
                                 new ManualVotes(broker).remove(request.voterId()))
                         .thenApply(RemoveRaftVoterHandler::response));

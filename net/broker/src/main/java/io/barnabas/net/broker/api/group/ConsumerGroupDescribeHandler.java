@@ -43,7 +43,7 @@ public final class ConsumerGroupDescribeHandler
 
     public ConsumerGroupDescribeHandler(Broker broker) {
         this.broker = broker;
-        this.coordination = new Coordination(broker);
+        this.coordination = new Coordination(broker.groups());
     }
 
     @Override

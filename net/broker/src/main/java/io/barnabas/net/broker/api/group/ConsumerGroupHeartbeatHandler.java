@@ -39,7 +39,7 @@ public final class ConsumerGroupHeartbeatHandler
 
     public ConsumerGroupHeartbeatHandler(Broker broker) {
         this.broker = broker;
-        this.coordination = new Coordination(broker);
+        this.coordination = new Coordination(broker.groups());
     }
 
     @Override

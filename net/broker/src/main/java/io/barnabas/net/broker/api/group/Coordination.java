@@ -1,10 +1,10 @@
 package io.barnabas.net.broker.api.group;
 
+import io.barnabas.metadata.group.GroupCoordinator;
 import io.barnabas.metadata.rules.group.GroupRequest;
 import io.barnabas.metadata.rules.group.GroupResponse;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.broker.Broker;
 import io.barnabas.net.common.kafkaclient.TopicIds;
 import io.barnabas.tasks.Callbacks;
 import java.util.List;
@@ -16,10 +16,10 @@ import org.apache.kafka.common.Uuid;
 /** Sends requests to this node's group coordinator, and cancels them when the client has disconnected. */
 public final class Coordination {
 
-    private final Broker broker;
+    private final GroupCoordinator groups;
 
-    public Coordination(Broker broker) {
-        this.broker = broker;
+    public Coordination(GroupCoordinator groups) {
+        this.groups = groups;
     }
 
     /** Sends a request, and makes the answer from the one type of response that the request has, or from the refusal. */
@@ -34,7 +34,7 @@ public final class Coordination {
 
     /** Sends a request, and makes the answer from any response. */
     public <A> CompletableFuture<A> ask(GroupRequest request, Function<GroupResponse, A> answer) {
-        CompletableFuture<GroupResponse> asked = broker.groups().submit(request);
+        CompletableFuture<GroupResponse> asked = groups.submit(request);
         CompletableFuture<A> answered = asked.thenApply(answer);
         Callbacks.whenComplete(answered, (done, error) -> {
             if (answered.isCancelled()) {

@@ -22,7 +22,7 @@ public final class DeleteGroupsHandler implements ApiHandler<DeleteGroupsRequest
     private final Coordination coordination;
 
     public DeleteGroupsHandler(Broker broker) {
-        this.coordination = new Coordination(broker);
+        this.coordination = new Coordination(broker.groups());
     }
 
     @Override

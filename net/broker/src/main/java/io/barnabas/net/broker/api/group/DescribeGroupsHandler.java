@@ -33,7 +33,7 @@ public final class DescribeGroupsHandler implements ApiHandler<DescribeGroupsReq
     private final Coordination coordination;
 
     public DescribeGroupsHandler(Broker broker) {
-        this.coordination = new Coordination(broker);
+        this.coordination = new Coordination(broker.groups());
     }
 
     @Override

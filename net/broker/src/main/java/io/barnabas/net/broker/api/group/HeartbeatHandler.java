@@ -18,7 +18,7 @@ public final class HeartbeatHandler implements ApiHandler<HeartbeatRequestData, 
     private final Coordination coordination;
 
     public HeartbeatHandler(Broker broker) {
-        this.coordination = new Coordination(broker);
+        this.coordination = new Coordination(broker.groups());
     }
 
     @Override

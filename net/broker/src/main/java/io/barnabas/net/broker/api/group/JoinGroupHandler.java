@@ -29,7 +29,7 @@ public final class JoinGroupHandler implements ApiHandler<JoinGroupRequestData, 
     private final Coordination coordination;
 
     public JoinGroupHandler(Broker broker) {
-        this.coordination = new Coordination(broker);
+        this.coordination = new Coordination(broker.groups());
     }
 
     @Override

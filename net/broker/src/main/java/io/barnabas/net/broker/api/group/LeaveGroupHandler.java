@@ -25,7 +25,7 @@ public final class LeaveGroupHandler implements ApiHandler<LeaveGroupRequestData
     private final Coordination coordination;
 
     public LeaveGroupHandler(Broker broker) {
-        this.coordination = new Coordination(broker);
+        this.coordination = new Coordination(broker.groups());
     }
 
     @Override

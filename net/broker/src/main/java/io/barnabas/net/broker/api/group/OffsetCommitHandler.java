@@ -40,7 +40,7 @@ public final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest
 
     public OffsetCommitHandler(Broker broker) {
         this.broker = broker;
-        this.coordination = new Coordination(broker);
+        this.coordination = new Coordination(broker.groups());
     }
 
     @Override

@@ -32,7 +32,7 @@ public final class OffsetDeleteHandler implements ApiHandler<OffsetDeleteRequest
 
     public OffsetDeleteHandler(Broker broker) {
         this.broker = broker;
-        this.coordination = new Coordination(broker);
+        this.coordination = new Coordination(broker.groups());
     }
 
     @Override

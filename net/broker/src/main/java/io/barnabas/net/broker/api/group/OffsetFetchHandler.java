@@ -46,7 +46,7 @@ public final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequestDa
 
     public OffsetFetchHandler(Broker broker) {
         this.broker = broker;
-        this.coordination = new Coordination(broker);
+        this.coordination = new Coordination(broker.groups());
     }
 
     @Override

@@ -49,7 +49,7 @@ public final class StreamsGroupDescribeHandler
 
     public StreamsGroupDescribeHandler(Broker broker) {
         this.broker = broker;
-        this.coordination = new Coordination(broker);
+        this.coordination = new Coordination(broker.groups());
     }
 
     @Override

@@ -51,7 +51,7 @@ public final class StreamsGroupHeartbeatHandler
     private final CreateTopicsHandler creation;
 
     public StreamsGroupHeartbeatHandler(Broker broker) {
-        this.coordination = new Coordination(broker);
+        this.coordination = new Coordination(broker.groups());
         this.creation = new CreateTopicsHandler(broker);
     }
 

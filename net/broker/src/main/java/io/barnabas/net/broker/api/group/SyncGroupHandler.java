@@ -24,7 +24,7 @@ public final class SyncGroupHandler implements ApiHandler<SyncGroupRequestData, 
     private final Coordination coordination;
 
     public SyncGroupHandler(Broker broker) {
-        this.coordination = new Coordination(broker);
+        this.coordination = new Coordination(broker.groups());
     }
 
     @Override

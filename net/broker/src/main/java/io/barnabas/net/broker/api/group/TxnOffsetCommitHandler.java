@@ -48,7 +48,7 @@ public final class TxnOffsetCommitHandler
 
     public TxnOffsetCommitHandler(Broker broker) {
         this.broker = broker;
-        this.coordination = new Coordination(broker);
+        this.coordination = new Coordination(broker.groups());
     }
 
     @Override

@@ -6,7 +6,7 @@ import io.barnabas.metadata.rules.group.GroupRequest.SharePosition;
 import io.barnabas.metadata.rules.group.GroupResponse;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.BrokerView;
 import io.barnabas.net.broker.KafkaErrors;
 import io.barnabas.net.broker.api.HashFloodSafe;
 import io.barnabas.net.broker.api.group.Coordination;
@@ -29,12 +29,12 @@ import org.apache.kafka.common.protocol.Errors;
 public final class AlterShareGroupOffsetsHandler
         implements ApiHandler<AlterShareGroupOffsetsRequestData, AlterShareGroupOffsetsResponseData> {
 
-    private final Broker broker;
+    private final BrokerView broker;
     private final Coordination coordination;
 
-    public AlterShareGroupOffsetsHandler(Broker broker) {
+    public AlterShareGroupOffsetsHandler(BrokerView broker, Coordination coordination) {
         this.broker = broker;
-        this.coordination = new Coordination(broker);
+        this.coordination = coordination;
     }
 
     @Override

@@ -4,7 +4,7 @@ import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.group.GroupRequest;
 import io.barnabas.metadata.rules.group.GroupResponse.SharesForgotten;
 import io.barnabas.metadata.rules.image.MetadataImage;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.BrokerView;
 import io.barnabas.net.broker.KafkaErrors;
 import io.barnabas.net.broker.api.group.Coordination;
 import io.barnabas.net.broker.connection.ApiHandler;
@@ -25,12 +25,12 @@ import org.apache.kafka.common.protocol.Errors;
 public final class DeleteShareGroupOffsetsHandler
         implements ApiHandler<DeleteShareGroupOffsetsRequestData, DeleteShareGroupOffsetsResponseData> {
 
-    private final Broker broker;
+    private final BrokerView broker;
     private final Coordination coordination;
 
-    public DeleteShareGroupOffsetsHandler(Broker broker) {
+    public DeleteShareGroupOffsetsHandler(BrokerView broker, Coordination coordination) {
         this.broker = broker;
-        this.coordination = new Coordination(broker);
+        this.coordination = coordination;
     }
 
     @Override

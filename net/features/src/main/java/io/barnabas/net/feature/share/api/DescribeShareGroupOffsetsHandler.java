@@ -6,9 +6,10 @@ import io.barnabas.metadata.rules.group.GroupRequest;
 import io.barnabas.metadata.rules.group.GroupResponse;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.BrokerView;
 import io.barnabas.net.broker.KafkaErrors;
 import io.barnabas.net.broker.PartitionEnds;
+import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.broker.api.group.Coordination;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
@@ -39,13 +40,13 @@ public final class DescribeShareGroupOffsetsHandler
 
     private static final long UNKNOWN = -1;
 
-    private final Broker broker;
+    private final BrokerView broker;
     private final Coordination coordination;
     private final PartitionEnds ends;
 
-    public DescribeShareGroupOffsetsHandler(Broker broker) {
+    public DescribeShareGroupOffsetsHandler(ReplicaAccess broker, Coordination coordination) {
         this.broker = broker;
-        this.coordination = new Coordination(broker);
+        this.coordination = coordination;
         this.ends = new PartitionEnds(broker);
     }
 

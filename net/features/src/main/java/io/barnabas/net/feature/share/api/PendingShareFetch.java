@@ -2,7 +2,8 @@ package io.barnabas.net.feature.share.api;
 
 import io.barnabas.log.PartitionReplica.Leadership;
 import io.barnabas.log.PartitionReplica.Registration;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.BrokerView;
+import io.barnabas.net.broker.TopicTraffic;
 import io.barnabas.net.broker.connection.RequestContext;
 import io.barnabas.net.broker.connection.SliceRecords;
 import io.barnabas.net.feature.share.partition.ShareSession;
@@ -44,7 +45,8 @@ final class PendingShareFetch {
     private static final Logger LOG = LoggerFactory.getLogger(PendingShareFetch.class);
     private static final byte STRICTLY = 1;
 
-    private final Broker broker;
+    private final BrokerView broker;
+    private final TopicTraffic traffic;
     private final SharedLeaders leaders;
     private final RequestContext context;
     private final ShareFetchRequestData request;
@@ -61,13 +63,15 @@ final class PendingShareFetch {
     private @Nullable ScheduledFuture<?> timer;
 
     PendingShareFetch(
-            Broker broker,
+            BrokerView broker,
+            TopicTraffic traffic,
             SharedLeaders leaders,
             RequestContext context,
             ShareFetchRequestData request,
             ShareSession session,
             List<Wanted> wanted) {
         this.broker = broker;
+        this.traffic = traffic;
         this.leaders = leaders;
         this.context = context;
         this.request = request;
@@ -123,11 +127,8 @@ final class PendingShareFetch {
                                     .mapToLong(run -> run.lastOffset() - run.firstOffset() + 1)
                                     .sum();
                             records += acquired;
-                            broker.traffic()
-                                    .read(
-                                            here.partition().replica(),
-                                            found.records().sizeInBytes(),
-                                            acquired);
+                            traffic.read(
+                                    here.partition().replica(), found.records().sizeInBytes(), acquired);
                             partition(one)
                                     .setRecords(found.records())
                                     .setAcquiredRecords(found.acquired().stream()

@@ -7,8 +7,8 @@ import io.barnabas.metadata.rules.group.GroupResponse.ShareTaken;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.admin.report.ShareStates;
-import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.KafkaErrors;
+import io.barnabas.net.broker.PeerAccess;
 import io.barnabas.net.broker.api.group.Coordination;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.PeerRequests;
@@ -43,14 +43,14 @@ public final class ReadShareGroupStateHandler
     private static final short VERSION = 0;
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-    private final Broker broker;
+    private final PeerAccess broker;
     private final ShareSessions sessions;
     private final Coordination coordination;
 
-    public ReadShareGroupStateHandler(Broker broker, ShareSessions sessions) {
+    public ReadShareGroupStateHandler(PeerAccess broker, Coordination coordination, ShareSessions sessions) {
         this.broker = broker;
         this.sessions = sessions;
-        this.coordination = new Coordination(broker);
+        this.coordination = coordination;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.barnabas.net.feature.share.api;
 
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.ReplicaAccess;
+import io.barnabas.net.broker.TopicTraffic;
 import io.barnabas.net.broker.api.HashFloodSafe;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
@@ -33,12 +34,14 @@ import org.apache.kafka.common.protocol.Errors;
  */
 public final class ShareFetchHandler implements ApiHandler<ShareFetchRequestData, ShareFetchResponseData> {
 
-    private final Broker broker;
+    private final ReplicaAccess broker;
+    private final TopicTraffic traffic;
     private final ShareSessions sessions;
     private final SharedLeaders leaders;
 
-    public ShareFetchHandler(Broker broker, ShareSessions sessions) {
+    public ShareFetchHandler(ReplicaAccess broker, TopicTraffic traffic, ShareSessions sessions) {
         this.broker = broker;
+        this.traffic = traffic;
         this.sessions = sessions;
         this.leaders = new SharedLeaders(broker);
     }
@@ -105,7 +108,7 @@ public final class ShareFetchHandler implements ApiHandler<ShareFetchRequestData
         boolean reads = !ends && request.maxBytes() > 0 && request.maxRecords() > 0;
         CompletableFuture<Void> written = CompletableFuture.allOf(outcomes.toArray(CompletableFuture[]::new));
         CompletableFuture<SortedMap<Wanted, PartitionData>> fetched = new PendingShareFetch(
-                        broker, leaders, context, request, session, reads ? session.inTurn() : List.of())
+                        broker, traffic, leaders, context, request, session, reads ? session.inTurn() : List.of())
                 .start(written);
         CompletableFuture<ShareFetchResponseData> answer = written.thenCombine(fetched, (done, partitions) -> {
             outcomes.forEach(outcome -> PendingShareFetch.tell(partitions, outcome.join()));

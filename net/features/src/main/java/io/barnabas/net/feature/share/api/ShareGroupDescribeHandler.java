@@ -6,7 +6,7 @@ import io.barnabas.metadata.rules.group.GroupRequest;
 import io.barnabas.metadata.rules.group.GroupResponse.ShareDescription;
 import io.barnabas.metadata.rules.group.GroupResponse.ShareMember;
 import io.barnabas.metadata.rules.image.MetadataImage;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.BrokerView;
 import io.barnabas.net.broker.KafkaErrors;
 import io.barnabas.net.broker.api.AuthorizedOperations;
 import io.barnabas.net.broker.api.group.Coordination;
@@ -33,12 +33,12 @@ public final class ShareGroupDescribeHandler
     /** Kafka's name for its only assignor of share groups. */
     private static final String ASSIGNOR = "simple";
 
-    private final Broker broker;
+    private final BrokerView broker;
     private final Coordination coordination;
 
-    public ShareGroupDescribeHandler(Broker broker) {
+    public ShareGroupDescribeHandler(BrokerView broker, Coordination coordination) {
         this.broker = broker;
-        this.coordination = new Coordination(broker);
+        this.coordination = coordination;
     }
 
     @Override

@@ -3,7 +3,6 @@ package io.barnabas.net.feature.share.api;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.group.GroupRequest;
 import io.barnabas.metadata.rules.group.GroupResponse.ShareHeartbeatDone;
-import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.KafkaErrors;
 import io.barnabas.net.broker.api.group.Coordination;
 import io.barnabas.net.broker.api.group.JoinGroupHandler;
@@ -33,8 +32,8 @@ public final class ShareGroupHeartbeatHandler
 
     private final Coordination coordination;
 
-    public ShareGroupHeartbeatHandler(Broker broker) {
-        this.coordination = new Coordination(broker);
+    public ShareGroupHeartbeatHandler(Coordination coordination) {
+        this.coordination = coordination;
     }
 
     @Override

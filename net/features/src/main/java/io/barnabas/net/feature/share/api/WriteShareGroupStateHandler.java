@@ -6,7 +6,7 @@ import io.barnabas.metadata.rules.group.GroupRequest;
 import io.barnabas.metadata.rules.group.GroupResponse;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.admin.report.ShareStates;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.BrokerView;
 import io.barnabas.net.broker.KafkaErrors;
 import io.barnabas.net.broker.api.group.Coordination;
 import io.barnabas.net.broker.connection.ApiHandler;
@@ -30,12 +30,12 @@ import org.apache.kafka.common.protocol.Errors;
 public final class WriteShareGroupStateHandler
         implements ApiHandler<WriteShareGroupStateRequestData, WriteShareGroupStateResponseData> {
 
-    private final Broker broker;
+    private final BrokerView broker;
     private final Coordination coordination;
 
-    public WriteShareGroupStateHandler(Broker broker) {
+    public WriteShareGroupStateHandler(BrokerView broker, Coordination coordination) {
         this.broker = broker;
-        this.coordination = new Coordination(broker);
+        this.coordination = coordination;
     }
 
     @Override

@@ -5,7 +5,7 @@ import io.barnabas.log.rules.codec.UnreadableRecordsException;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.admin.message.share.GivenUp;
 import io.barnabas.net.admin.report.DeadLetterCondition;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.broker.recordio.MemoryLease;
 import io.barnabas.net.broker.recordio.OutgoingBatch;
 import io.barnabas.net.broker.recordio.PartitionReader;
@@ -35,13 +35,15 @@ final class DeadLetters {
     private static final Logger LOG = LoggerFactory.getLogger(DeadLetters.class);
     private static final int MAX_RECORDS = 500;
 
-    private final Broker broker;
+    private final ReplicaAccess broker;
+    private final LetterTopics topics;
     private final RecordWriter writer;
 
     private final Set<DeadLetterCondition> unwritten = ConcurrentHashMap.newKeySet();
 
-    DeadLetters(Broker broker) {
+    DeadLetters(ReplicaAccess broker, LetterTopics topics) {
         this.broker = broker;
+        this.topics = topics;
         this.writer = new RecordWriter(broker);
     }
 
@@ -68,8 +70,7 @@ final class DeadLetters {
     CompletableFuture<Result> write(
             SharePlace place, PartitionReplica source, GivenUp records, String topic, boolean copies) {
         Executor thread = Thread.ofVirtual().name("dead-letters")::start;
-        return new LetterTopics(broker)
-                .require(topic, source.topic())
+        return topics.require(topic, source.topic())
                 .thenApplyAsync(
                         found -> {
                             try (MemoryLease lease =

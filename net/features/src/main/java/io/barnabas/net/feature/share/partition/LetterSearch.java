@@ -1,12 +1,13 @@
 package io.barnabas.net.feature.share.partition;
 
+import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.rules.CommandResult;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.group.GroupRecord.ShareProgress;
 import io.barnabas.metadata.rules.image.LetterHold;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.net.admin.AdminException;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.ReplicaAccess;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -21,15 +22,17 @@ import java.util.stream.Collectors;
  */
 public final class LetterSearch {
 
-    private final Broker broker;
+    private final ReplicaAccess broker;
+    private final MetadataQuorum quorum;
     private final SharedPartitions partitions;
     private final ShareSessions sessions;
 
     /** The start offsets of the partitions in which the last search has found letters. */
     private Map<SharePlace, Long> startOffsets = Map.of();
 
-    public LetterSearch(Broker broker, ShareSessions sessions) {
+    public LetterSearch(ReplicaAccess broker, MetadataQuorum quorum, ShareSessions sessions) {
         this.broker = broker;
+        this.quorum = quorum;
         this.sessions = sessions;
         this.partitions = sessions.partitions();
     }
@@ -39,7 +42,7 @@ public final class LetterSearch {
         Map<SharePlace, Long> found = new HashMap<>();
         for (String group : LetterTopics.byGroup(image).keySet()) {
             int limit = ShareSettings.of(broker, group).limits().maxDeliveries();
-            for (ShareProgress progress : broker.quorum().groupRecords().progress(group)) {
+            for (ShareProgress progress : quorum.groupRecords().progress(group)) {
                 if (progress.runs().stream().anyMatch(run -> !run.done() && run.deliveries() >= limit)) {
                     image.topic(progress.topic())
                             .ifPresent(topic -> found.put(
@@ -80,8 +83,7 @@ public final class LetterSearch {
                 .map(LetterHold::key)
                 .toList();
         if (!added.isEmpty() || !released.isEmpty()) {
-            if (broker.quorum()
-                            .propose(new MetadataCommand.AlterConfigs(LetterHold.RESOURCE, added, released))
+            if (quorum.propose(new MetadataCommand.AlterConfigs(LetterHold.RESOURCE, added, released))
                             .join()
                     instanceof CommandResult.Refused refused) {
                 throw AdminException.refused(

@@ -1,5 +1,6 @@
 package io.barnabas.net.feature.share.partition;
 
+import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.rules.CommandResult;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.group.GroupRecord;
@@ -8,7 +9,7 @@ import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeOverrides;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.PeerAccess;
 import io.barnabas.net.broker.recordio.InternalTopic;
 import io.barnabas.net.common.config.DeadLetterTopic;
 import io.barnabas.net.common.config.GroupConfigs;
@@ -22,7 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Creates dead letter topics, and raises their durability to that of their safest source. */
-public record LetterTopics(Broker broker) {
+public record LetterTopics(PeerAccess broker, MetadataQuorum quorum) {
 
     private static final Logger LOG = LoggerFactory.getLogger(LetterTopics.class);
 
@@ -54,7 +55,7 @@ public record LetterTopics(Broker broker) {
     /** Adapts the topics to sources that were added or changed. For the quorum's leader. */
     public void adapt() {
         byGroup(broker.image())
-                .forEach((group, name) -> broker.quorum().groupRecords().progress(group).stream()
+                .forEach((group, name) -> quorum.groupRecords().progress(group).stream()
                         .map(GroupRecord.ShareProgress::topic)
                         .distinct()
                         .flatMap(source -> broker.image().topic(source).stream())
@@ -84,7 +85,7 @@ public record LetterTopics(Broker broker) {
     }
 
     private void propose(TopicInfo topic, MetadataCommand change) {
-        if (broker.quorum().propose(change).join() instanceof CommandResult.Refused refused) {
+        if (quorum.propose(change).join() instanceof CommandResult.Refused refused) {
             LOG.warn(
                     "dead letter topic {} cannot be made as durable as its source: {}",
                     topic.name(),

@@ -1,6 +1,8 @@
 package io.barnabas.net.feature.share.partition;
 
+import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.ProducerIds;
+import io.barnabas.metadata.group.GroupCoordinator;
 import io.barnabas.metadata.rules.CommandResult;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.access.Operation;
@@ -12,8 +14,8 @@ import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.admin.message.share.RedriveBatch;
 import io.barnabas.net.admin.message.share.RedriveProgress;
-import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.Peers.ForwardedUser;
+import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.broker.admin.AdminHandler;
 import io.barnabas.net.broker.connection.RequestContext;
 import io.barnabas.net.broker.recordio.FencedWrite;
@@ -50,14 +52,18 @@ public final class RedriveWriter implements AdminHandler<RedriveBatch, RedriveBa
     private static final Logger LOG = LoggerFactory.getLogger(RedriveWriter.class);
     private static final long TIMEOUT_S = 10;
 
-    private final Broker broker;
+    private final ReplicaAccess broker;
+    private final MetadataQuorum quorum;
+    private final GroupCoordinator groups;
     private final ProducerIds producerIds;
     private final List<ReentrantLock> locks =
             Stream.generate(() -> new ReentrantLock(true)).limit(64).toList();
 
-    public RedriveWriter(Broker broker) {
+    public RedriveWriter(ReplicaAccess broker, MetadataQuorum quorum, GroupCoordinator groups) {
         this.broker = broker;
-        this.producerIds = new ProducerIds(broker.quorum(), broker.nodeId());
+        this.quorum = quorum;
+        this.groups = groups;
+        this.producerIds = new ProducerIds(quorum, broker.nodeId());
     }
 
     @Override
@@ -126,7 +132,7 @@ public final class RedriveWriter implements AdminHandler<RedriveBatch, RedriveBa
     }
 
     private void propose(MetadataCommand command) {
-        if (broker.quorum().propose(command).join() instanceof CommandResult.Refused refused) {
+        if (quorum.propose(command).join() instanceof CommandResult.Refused refused) {
             throw AdminException.refused(refused.message());
         }
     }
@@ -247,7 +253,7 @@ public final class RedriveWriter implements AdminHandler<RedriveBatch, RedriveBa
 
         private GroupResponse ask(GroupRequest request) {
             requireCoordinator();
-            GroupResponse response = broker.groups().submit(request).join();
+            GroupResponse response = groups.submit(request).join();
             if (response instanceof GroupResponse.Failed failed) {
                 throw AdminException.unavailable(unusable(failed.message()));
             }

@@ -1,7 +1,8 @@
 package io.barnabas.net.feature.share.partition;
 
 import io.barnabas.net.admin.report.DeadLetterCondition;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.BrokerView;
+import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.common.config.GroupConfigs;
 import io.barnabas.net.feature.share.partition.ShareSession.Wanted;
 import io.barnabas.tasks.Callbacks;
@@ -24,13 +25,13 @@ public final class ShareSessions {
 
     private record Key(String group, String member) {}
 
-    private final Broker broker;
+    private final BrokerView broker;
     private final SharedPartitions partitions;
     private final Map<Key, ShareSession> sessions = new HashMap<>();
 
-    public ShareSessions(Broker broker) {
+    public ShareSessions(ReplicaAccess broker, LetterTopics letterTopics) {
         this.broker = broker;
-        this.partitions = new SharedPartitions(broker);
+        this.partitions = new SharedPartitions(broker, letterTopics);
     }
 
     /** The dead letters that cannot be written, of the partitions that this node leads. */

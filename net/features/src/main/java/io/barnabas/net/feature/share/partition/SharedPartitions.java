@@ -2,7 +2,8 @@ package io.barnabas.net.feature.share.partition;
 
 import io.barnabas.log.PartitionReplica;
 import io.barnabas.net.admin.report.DeadLetterCondition;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.BrokerView;
+import io.barnabas.net.broker.ReplicaAccess;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -12,15 +13,15 @@ import org.apache.kafka.common.protocol.Errors;
 /** The partitions led by this node that share groups read. */
 final class SharedPartitions {
 
-    private final Broker broker;
+    private final BrokerView broker;
     private final ProgressClient progress;
     private final DeadLetters deadLetters;
     private final Map<SharePlace, SharedPartition> partitions = new ConcurrentHashMap<>();
 
-    SharedPartitions(Broker broker) {
+    SharedPartitions(ReplicaAccess broker, LetterTopics letterTopics) {
         this.broker = broker;
         this.progress = new ProgressClient(broker);
-        this.deadLetters = new DeadLetters(broker);
+        this.deadLetters = new DeadLetters(broker, letterTopics);
     }
 
     Set<DeadLetterCondition> unwrittenDeadLetters() {

@@ -54,7 +54,7 @@ class ConfigHandlersTest {
             new ControlledCluster(2, Map.of("log.segment.bytes", "2097152", "log.roll.ms", "604800000"));
     private final DescribeConfigsHandler description = new DescribeConfigsHandler(cluster);
     private final NodeChecks checks =
-            new NodeChecks(new BalanceFeature(cluster)::decommission, NodeChecks.TlsCheck.WITHOUT_TLS);
+            new NodeChecks(new BalanceFeature(cluster).decommissioner(), NodeChecks.TlsCheck.WITHOUT_TLS);
     private final AlterConfigsHandler replacement = new AlterConfigsHandler(cluster, checks);
     private final IncrementalAlterConfigsHandler change = new IncrementalAlterConfigsHandler(cluster, checks);
     private final Caller caller = new Caller();

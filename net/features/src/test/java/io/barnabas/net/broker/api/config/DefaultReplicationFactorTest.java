@@ -125,7 +125,8 @@ class DefaultReplicationFactorTest {
         nodes.configs().add(new AlterableConfig().setName(FACTOR).setValue(factor));
         IncrementalAlterConfigsRequestData request = new IncrementalAlterConfigsRequestData();
         request.resources().add(nodes);
-        NodeChecks checks = new NodeChecks(new BalanceFeature(cluster)::decommission, NodeChecks.TlsCheck.WITHOUT_TLS);
+        NodeChecks checks =
+                new NodeChecks(new BalanceFeature(cluster).decommissioner(), NodeChecks.TlsCheck.WITHOUT_TLS);
         return caller.call(new IncrementalAlterConfigsHandler(cluster, checks), 1, request)
                 .responses()
                 .getFirst();
