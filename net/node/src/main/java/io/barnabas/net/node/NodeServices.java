@@ -4,7 +4,7 @@ import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.admin.AdminHandler;
 import io.barnabas.net.broker.api.config.NodeChecks;
-import io.barnabas.net.broker.api.record.TopicIntake;
+import io.barnabas.net.broker.api.record.AppendPolicy;
 import io.barnabas.net.broker.api.topic.SetAsideRequests;
 import io.barnabas.net.broker.connection.ApiTable;
 import io.barnabas.net.broker.connection.RequestLatencies;
@@ -29,10 +29,10 @@ import io.barnabas.net.feature.backup.BackupFeature;
 import io.barnabas.net.feature.balance.BalanceFeature;
 import io.barnabas.net.feature.console.ConsoleFeature;
 import io.barnabas.net.feature.console.RecordAccess;
-import io.barnabas.net.feature.copy.CopyIntake;
+import io.barnabas.net.feature.copy.CopyAppendPolicy;
 import io.barnabas.net.feature.copy.link.LinkFeature;
 import io.barnabas.net.feature.delay.DelayFeature;
-import io.barnabas.net.feature.delay.intake.ScheduleIntake;
+import io.barnabas.net.feature.delay.validation.ScheduleValidator;
 import io.barnabas.net.feature.events.EventsFeature;
 import io.barnabas.net.feature.find.FindFeature;
 import io.barnabas.net.feature.production.ProductionFeature;
@@ -156,16 +156,16 @@ public final class NodeServices {
                 new ConsoleFeature(broker, records, metrics, options.logins(), sessions));
         features.forEach(feature -> feature.register(extensions));
         this.hooks = new KafkaApis.Hooks(
-                intake(schemas), backup::beforeDeleting, new NodeChecks(balance.decommissioner(), options.tls()));
+                appendPolicy(schemas), backup::beforeDeleting, new NodeChecks(balance.decommissioner(), options.tls()));
     }
 
     /** Copies take batches as they are. Other topics check them against their schedule's rules and their schemas. */
-    private TopicIntake intake(SchemaRegistry schemas) {
+    private AppendPolicy appendPolicy(SchemaRegistry schemas) {
         SchemaValidation validation =
                 new SchemaValidation(schemas, () -> broker.image().clusterId());
-        return new CopyIntake(
+        return new CopyAppendPolicy(
                 broker.quorum(),
-                (topic, _, _) -> new TopicIntake.Append(ScheduleIntake.validator(broker, validation, topic)));
+                (topic, _, _) -> new AppendPolicy.Append(ScheduleValidator.validator(broker, validation, topic)));
     }
 
     void addFindings(FindingSource source) {

@@ -36,12 +36,12 @@ import io.barnabas.net.broker.api.group.StreamsGroupHeartbeatHandler;
 import io.barnabas.net.broker.api.group.StreamsGroupTopologyDescriptionUpdateHandler;
 import io.barnabas.net.broker.api.group.SyncGroupHandler;
 import io.barnabas.net.broker.api.group.TxnOffsetCommitHandler;
+import io.barnabas.net.broker.api.record.AppendPolicy;
 import io.barnabas.net.broker.api.record.DeleteRecordsHandler;
 import io.barnabas.net.broker.api.record.FetchHandler;
 import io.barnabas.net.broker.api.record.ListOffsetsHandler;
 import io.barnabas.net.broker.api.record.OffsetForLeaderEpochHandler;
 import io.barnabas.net.broker.api.record.ProduceHandler;
-import io.barnabas.net.broker.api.record.TopicIntake;
 import io.barnabas.net.broker.api.security.AlterClientQuotasHandler;
 import io.barnabas.net.broker.api.security.AlterUserScramCredentialsHandler;
 import io.barnabas.net.broker.api.security.CreateAclsHandler;
@@ -106,7 +106,9 @@ public final class KafkaApis {
 
     /** The decisions that features make for the broker's own handlers. */
     public record Hooks(
-            TopicIntake intake, Function<TopicInfo, CompletableFuture<Void>> beforeDeleting, NodeChecks settings) {}
+            AppendPolicy appendPolicy,
+            Function<TopicInfo, CompletableFuture<Void>> beforeDeleting,
+            NodeChecks settings) {}
 
     public static List<Api<?, ?>> all(Broker broker, Extensions features, Hooks hooks, Executor logins) {
         MetadataHandler metadata = new MetadataHandler(broker);
@@ -116,7 +118,7 @@ public final class KafkaApis {
                         3,
                         13,
                         Gate.transaction(Operation.WRITE, ProduceRequestData::transactionalId),
-                        new ProduceHandler(broker, hooks.intake())),
+                        new ProduceHandler(broker, hooks.appendPolicy())),
                 api(ApiKeys.FETCH, 4, 18, Gate.open(), new FetchHandler(broker)),
                 api(ApiKeys.LIST_OFFSETS, 1, 11, Gate.open(), new ListOffsetsHandler(broker)),
                 longApi(ApiKeys.DELETE_RECORDS, 0, 2, Gate.open(), new DeleteRecordsHandler(broker)),

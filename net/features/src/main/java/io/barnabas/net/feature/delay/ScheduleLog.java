@@ -12,9 +12,9 @@ import io.barnabas.net.broker.clock.ClusterClock;
 import io.barnabas.net.broker.recordio.PartitionReader;
 import io.barnabas.net.broker.recordio.RecordReader;
 import io.barnabas.net.broker.recordio.StoredRecord;
-import io.barnabas.net.feature.delay.intake.ClusterTimestamp;
 import io.barnabas.net.feature.delay.rules.Note;
 import io.barnabas.net.feature.delay.rules.Schedule;
+import io.barnabas.net.feature.delay.validation.ClusterTimestamp;
 import io.barnabas.tasks.ExpectedFailure;
 import java.io.IOException;
 import java.util.List;
@@ -42,7 +42,7 @@ final class ScheduleLog {
     ScheduleLog(PartitionReplica replica, RecordMemory memory, ClusterClock clock, Schedule schedule) {
         this.clock = clock;
         this.replica = replica;
-        // The intake has limited the size of the records, and all of them must be applied.
+        // Validation has limited the size of the records, and all of them must be applied.
         this.reader = new RecordReader(PartitionReader.of(replica), memory, CHUNK_BYTES, Integer.MAX_VALUE);
         this.schedule = schedule;
         this.startOffset = replica.offsets().logStartOffset();

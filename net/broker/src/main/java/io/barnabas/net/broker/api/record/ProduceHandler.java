@@ -61,13 +61,13 @@ public final class ProduceHandler implements ApiHandler<ProduceRequestData, Prod
     private static final long NO_APPEND_TIME = -1;
 
     private final Broker broker;
-    private final TopicIntake intake;
+    private final AppendPolicy appendPolicy;
     private final Partitions partitions;
     private final TransactionVerifier transactions;
     private final TurnedAwayBatches turnedAway = new TurnedAwayBatches(System::nanoTime);
 
-    public ProduceHandler(Broker broker, TopicIntake intake) {
-        this.intake = intake;
+    public ProduceHandler(Broker broker, AppendPolicy appendPolicy) {
+        this.appendPolicy = appendPolicy;
         this.broker = broker;
         this.partitions = new Partitions(broker);
         this.transactions = new TransactionVerifier(broker.transactions());
@@ -191,21 +191,21 @@ public final class ProduceHandler implements ApiHandler<ProduceRequestData, Prod
         }
     }
 
-    /** Asks the intake how the topic takes the bytes. */
+    /** Asks the policy how the topic takes the bytes. */
     private void admit(Incoming in, Partitions.Lookup.Led led) {
-        switch (intake.decide(led.topic(), led.replica(), in.bytes())) {
-            case TopicIntake.Refuse refusal -> refuse(in, refusal.error(), refusal.message());
-            case TopicIntake.Append _, TopicIntake.Copy _
+        switch (appendPolicy.decide(led.topic(), led.replica(), in.bytes())) {
+            case AppendPolicy.Refuse refusal -> refuse(in, refusal.error(), refusal.message());
+            case AppendPolicy.Append _, AppendPolicy.Copy _
             when lacksTransactionalId(in) ->
                 refuse(in, Errors.INVALID_TXN_STATE, "a transactional batch without a transactional id");
-            case TopicIntake.Append(RecordValidator validator) ->
+            case AppendPolicy.Append(RecordValidator validator) ->
                 append(
                         in,
                         led,
                         in.header().map(BatchHeader::recordCount).orElse(0),
                         (producer, held) -> led.replica()
                                 .append(in.bytes(), in.acks(), producer, validator, held.another()::giveBack));
-            case TopicIntake.Copy(List<ByteBuffer> batches) ->
+            case AppendPolicy.Copy(List<ByteBuffer> batches) ->
                 append(
                         in,
                         led,

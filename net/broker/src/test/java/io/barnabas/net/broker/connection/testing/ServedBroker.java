@@ -6,7 +6,7 @@ import io.barnabas.net.OpenFiles;
 import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.api.config.NodeChecks;
-import io.barnabas.net.broker.api.record.TopicIntake;
+import io.barnabas.net.broker.api.record.AppendPolicy;
 import io.barnabas.net.broker.connection.ApiTable;
 import io.barnabas.net.broker.connection.KafkaEventLoops;
 import io.barnabas.net.broker.connection.KafkaListener;
@@ -82,7 +82,7 @@ public final class ServedBroker implements AutoCloseable {
     /** Returns the broker's own APIs, without those of the features. */
     public static ApiTable apis(Broker broker, Executor logins) {
         KafkaApis.Hooks hooks = new KafkaApis.Hooks(
-                (_, _, _) -> new TopicIntake.Append(RecordValidator.NONE),
+                (_, _, _) -> new AppendPolicy.Append(RecordValidator.NONE),
                 _ -> CompletableFuture.completedFuture(null),
                 new NodeChecks((_, _) -> unsupported(), NodeChecks.TlsCheck.WITHOUT_TLS));
         Extensions extensions = new Extensions(broker);

@@ -1,4 +1,4 @@
-package io.barnabas.net.feature.delay.intake;
+package io.barnabas.net.feature.delay.validation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,7 +15,7 @@ import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Test;
 import org.pcollections.TreePVector;
 
-class IntakeRuleTest {
+class ScheduleRecordRuleTest {
 
     private static final long NOW = 1_800_000_000_000L;
     private static final TopicInfo ORDERS =
@@ -40,7 +40,7 @@ class IntakeRuleTest {
     }
 
     private String refusal(int level, String header, String value) {
-        return IntakeRule.ofSchedule(MetadataImage.EMPTY.withFeatureLevel(level), ORDERS, Map.of(), time)
+        return ScheduleRecordRule.ofSchedule(MetadataImage.EMPTY.withFeatureLevel(level), ORDERS, Map.of(), time)
                 .refusal(List.of(new RecordHeader(header, Utils.utf8(value))), true, 100, 1)
                 .orElse("");
     }

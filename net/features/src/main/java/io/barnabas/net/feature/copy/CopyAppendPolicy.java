@@ -5,7 +5,7 @@ import io.barnabas.log.rules.BatchHeader;
 import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.rules.MirrorTopicRules;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.broker.api.record.TopicIntake;
+import io.barnabas.net.broker.api.record.AppendPolicy;
 import io.barnabas.net.common.config.DrainMark;
 import io.barnabas.net.common.config.Follows;
 import io.barnabas.net.common.config.RestoreMark;
@@ -16,7 +16,7 @@ import java.util.List;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Takes the batches of topics that are copies, and refuses those of topics that a link has closed. */
-public record CopyIntake(MetadataQuorum quorum, TopicIntake otherTopics) implements TopicIntake {
+public record CopyAppendPolicy(MetadataQuorum quorum, AppendPolicy otherTopics) implements AppendPolicy {
 
     @Override
     public Decision decide(TopicInfo topic, PartitionReplica leader, ByteBuffer records) {

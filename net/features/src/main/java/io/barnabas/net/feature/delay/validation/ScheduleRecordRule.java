@@ -1,4 +1,4 @@
-package io.barnabas.net.feature.delay.intake;
+package io.barnabas.net.feature.delay.validation;
 
 import io.barnabas.log.rules.BatchHeader;
 import io.barnabas.log.rules.LogConfig;
@@ -20,7 +20,7 @@ import org.apache.kafka.common.header.Header;
 
 /** Decides about one record of a producer. */
 @FunctionalInterface
-interface IntakeRule {
+interface ScheduleRecordRule {
 
     /** The room for the header that a record gets when it is delivered. */
     int ORIGIN_BYTES = 256;
@@ -38,7 +38,7 @@ interface IntakeRule {
     Optional<String> refusal(List<Header> headers, boolean hasKey, int bytes, int headerCount);
 
     /** Returns the rule of a topic with {@code delay.enable}, which would hand a scheduled record to consumers at once. */
-    static IntakeRule ofTarget(MetadataImage image, TopicInfo target) {
+    static ScheduleRecordRule ofTarget(MetadataImage image, TopicInfo target) {
         return (headers, _, _, _) -> headers.isEmpty()
                 ? Optional.empty()
                 : Optional.of("it has the header " + headers.getFirst().key() + ", and topic '" + target.name()
@@ -54,7 +54,7 @@ interface IntakeRule {
      * Returns the rule of an ordinary topic with the name of a schedule topic, which would never deliver a scheduled record. A
      * producer may have such a topic created automatically while the target is missing or lacks {@code delay.enable}.
      */
-    static IntakeRule ofNamesake(TopicInfo topic) {
+    static ScheduleRecordRule ofNamesake(TopicInfo topic) {
         return (headers, _, _, _) -> headers.isEmpty()
                 ? Optional.empty()
                 : Optional.of("it has the header " + headers.getFirst().key() + ", but '" + topic.name()
@@ -69,7 +69,8 @@ interface IntakeRule {
      *
      * @param node the node's settings
      */
-    static IntakeRule ofSchedule(MetadataImage image, TopicInfo target, Map<String, String> node, ClusterTime time) {
+    static ScheduleRecordRule ofSchedule(
+            MetadataImage image, TopicInfo target, Map<String, String> node, ClusterTime time) {
         long nowMs = time.latestMs();
         LogConfig config = TopicConfigs.resolve(target.configs(), node);
         long maxDelayMs = TopicConfigs.DELAY_MAX_MS.in(target.configs());

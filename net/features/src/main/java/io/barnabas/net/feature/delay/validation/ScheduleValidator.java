@@ -1,4 +1,4 @@
-package io.barnabas.net.feature.delay.intake;
+package io.barnabas.net.feature.delay.validation;
 
 import io.barnabas.log.AppendOutcome;
 import io.barnabas.log.AppendRefusal;
@@ -16,17 +16,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Validates one batch for a schedule topic or for its target, by an {@link IntakeRule} and by the target's schemas. */
-public final class ScheduleIntake implements RecordValidator {
+/** Validates one batch for a schedule topic or for its target, by a {@link ScheduleRecordRule} and by the target's schemas. */
+public final class ScheduleValidator implements RecordValidator {
 
     private static final int MAX_FAULTS = 100;
 
-    private final IntakeRule rule;
+    private final ScheduleRecordRule rule;
     private final HeaderCollector collector = new HeaderCollector();
     private final Optional<RecordValidator> schemas;
     private final List<BatchCheck.RecordFault> faults = new ArrayList<>();
 
-    private ScheduleIntake(IntakeRule rule, SchemaValidation validation, TopicInfo target) {
+    private ScheduleValidator(ScheduleRecordRule rule, SchemaValidation validation, TopicInfo target) {
         this.rule = rule;
         this.schemas = validation.validator(target, collector);
     }
@@ -37,18 +37,18 @@ public final class ScheduleIntake implements RecordValidator {
         if (ScheduleTopics.isSchedule(topic)) {
             Optional<TopicInfo> target = ScheduleTopics.targetOf(image, topic);
             return new ClusterTimestamp(broker.clock(), time -> {
-                IntakeRule rule = target.map(one -> IntakeRule.ofSchedule(
+                ScheduleRecordRule rule = target.map(one -> ScheduleRecordRule.ofSchedule(
                                 image, one, broker.nodeSettings().inForce(), time))
                         .orElse((_, _, _, _) ->
                                 Optional.of("the topic of schedule topic '" + topic.name() + "' does not exist"));
-                return new ScheduleIntake(rule, schemas, target.orElse(topic));
+                return new ScheduleValidator(rule, schemas, target.orElse(topic));
             });
         }
         if (ScheduleTopics.isEnabled(topic)) {
-            return new ScheduleIntake(IntakeRule.ofTarget(image, topic), schemas, topic);
+            return new ScheduleValidator(ScheduleRecordRule.ofTarget(image, topic), schemas, topic);
         }
         if (ScheduleTopics.isReserved(image, topic.name())) {
-            return new ScheduleIntake(IntakeRule.ofNamesake(topic), schemas, topic);
+            return new ScheduleValidator(ScheduleRecordRule.ofNamesake(topic), schemas, topic);
         }
         return schemas.validator(topic);
     }

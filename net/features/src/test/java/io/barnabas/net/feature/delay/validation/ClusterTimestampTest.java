@@ -1,4 +1,4 @@
-package io.barnabas.net.feature.delay.intake;
+package io.barnabas.net.feature.delay.validation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.barnabas.net.feature.delay.intake;
+package io.barnabas.net.feature.delay.validation;
 
 import io.barnabas.log.rules.Pieces;
 import io.barnabas.net.common.schedule.ScheduleHeaders;

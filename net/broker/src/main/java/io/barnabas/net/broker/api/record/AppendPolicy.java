@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Decides how a partition's leader takes a producer's bytes. Mirrors, drains, schedules and schemas act only through this. */
 @FunctionalInterface
-public interface TopicIntake {
+public interface AppendPolicy {
 
     /** Runs on an event loop for every batch, and must not block. */
     Decision decide(TopicInfo topic, PartitionReplica leader, ByteBuffer records);

@@ -1,4 +1,4 @@
-package io.barnabas.net.feature.delay.intake;
+package io.barnabas.net.feature.delay.validation;
 
 import io.barnabas.log.AppendOutcome;
 import io.barnabas.log.AppendRefusal;
