@@ -15,10 +15,10 @@ import io.barnabas.net.broker.health.CertificateSurvey;
 import io.barnabas.net.broker.health.FindingSource;
 import io.barnabas.net.broker.health.HealthCheck;
 import io.barnabas.net.broker.health.TaskSurvey;
+import io.barnabas.net.broker.http.ConsoleSessions;
 import io.barnabas.net.broker.http.HttpLogins;
 import io.barnabas.net.broker.http.Page;
 import io.barnabas.net.broker.http.Router;
-import io.barnabas.net.broker.http.Sessions;
 import io.barnabas.net.broker.metrics.NodeMetrics;
 import io.barnabas.net.broker.objectstore.ClusterStorage;
 import io.barnabas.net.broker.security.access.AccessControl;
@@ -65,7 +65,7 @@ public final class NodeServices {
     private final NodeMetrics metrics;
     private final KafkaApis.Hooks hooks;
     private final List<Feature> features;
-    private final Sessions sessions;
+    private final ConsoleSessions sessions;
     private final EventsFeature events;
 
     /**
@@ -138,7 +138,7 @@ public final class NodeServices {
         RecordAccess records = new RecordAccess(access, schemas, options.quotas());
         BalanceFeature balance = new BalanceFeature(broker);
         BackupFeature backup = new BackupFeature(broker, options.storage());
-        this.sessions = new Sessions(broker);
+        this.sessions = new ConsoleSessions(broker);
         this.events = new EventsFeature(broker, access, options.directory().resolve("events.jsonl"));
         this.features = List.of(
                 events,

@@ -78,12 +78,12 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private final EventLog events;
     private final ResponseOrderer<Outgoing> orderer = new ResponseOrderer<>();
     /** The responses that handlers have not completed yet. */
-    private final Map<CompletableFuture<?>, Request> waiting = new IdentityHashMap<>();
+    private final Map<CompletableFuture<?>, DecodedRequest> waiting = new IdentityHashMap<>();
 
     private @Nullable RevocationWatch watch;
 
     private final Throttle throttle;
-    private final Turns turns;
+    private final RequestSequencer turns;
     private final Set<ApiKeys> asked = EnumSet.noneOf(ApiKeys.class);
 
     private ClientInformation software = ClientInformation.EMPTY;
@@ -101,7 +101,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private boolean ended;
 
     /** A response that is not encoded yet. */
-    private record Outgoing(Request request, long arrivedNs, ApiMessage body) {}
+    private record Outgoing(DecodedRequest request, long arrivedNs, ApiMessage body) {}
 
     /**
      * Creates the state of a connection.
@@ -127,7 +127,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         this.latencies = apis.latencies();
         this.events = apis.events();
         this.throttle = new Throttle(config.security().quotas(), login);
-        this.turns = new Turns(longWork, throttle::answered);
+        this.turns = new RequestSequencer(longWork, throttle::answered);
     }
 
     /** Returns the longest request that an authenticated client may send. */
@@ -171,7 +171,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
             return;
         }
         long arrivedNs = System.nanoTime();
-        Request request;
+        DecodedRequest request;
         try {
             request = login.takesBareTokens() ? decoder.token(frame) : decoder.decode(frame);
         } catch (RequestDecoder.BadRequestException e) {
@@ -187,7 +187,10 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
 
     private void dispatch(
-            ChannelHandlerContext channel, Request request, long arrivedNs, ResponseOrderer.Slot<Outgoing> slot) {
+            ChannelHandlerContext channel,
+            DecodedRequest request,
+            long arrivedNs,
+            ResponseOrderer.Slot<Outgoing> slot) {
         if (request.message() instanceof ApiVersionsRequestData hello
                 && hello.clientSoftwareName().length()
                                 + hello.clientSoftwareVersion().length()
@@ -271,11 +274,12 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
 
     @SuppressWarnings("unchecked") // the table pairs each handler with the messages of its API
-    private CompletionStage<? extends ApiMessage> handle(Request request, RequestContext context) {
+    private CompletionStage<? extends ApiMessage> handle(DecodedRequest request, RequestContext context) {
         ApiKeys key = request.api().key();
         Errors refusal = request.api().refusal(context.access(), request.message());
         if (refusal != Errors.NONE) {
-            return CompletableFuture.completedFuture(Refusal.of(key, request.version(), request.message(), refusal));
+            return CompletableFuture.completedFuture(
+                    ErrorResponses.of(key, request.version(), request.message(), refusal));
         }
         ApiHandler<ApiMessage, ApiMessage> handler =
                 (ApiHandler<ApiMessage, ApiMessage>) request.api().handler();
@@ -292,7 +296,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private void answered(
             ChannelHandlerContext channel,
             ResponseOrderer.Slot<Outgoing> slot,
-            Request request,
+            DecodedRequest request,
             long arrivedNs,
             @Nullable ApiMessage body) {
         if (ended) {
@@ -325,7 +329,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         regulate(channel);
     }
 
-    private void recordLatency(Request request, long arrivedNs) {
+    private void recordLatency(DecodedRequest request, long arrivedNs) {
         latencies.of(request.api().key()).total().recordSince(arrivedNs);
     }
 
@@ -344,7 +348,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
             SliceRecords.releaseAll(outgoing.body());
             return;
         }
-        Request request = outgoing.request();
+        DecodedRequest request = outgoing.request();
         if (request.bare()) {
             writeToken(channel, (SaslAuthenticateResponseData) outgoing.body());
             return;
@@ -396,7 +400,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
                 : channel.newPromise().addListener(memory.unsent(channel.channel(), bytes));
     }
 
-    private void fail(ChannelHandlerContext channel, Request request, Throwable error) {
+    private void fail(ChannelHandlerContext channel, DecodedRequest request, Throwable error) {
         if (ended) {
             return;
         }

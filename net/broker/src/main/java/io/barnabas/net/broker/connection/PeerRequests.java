@@ -171,9 +171,9 @@ public final class PeerRequests implements Peers {
             Access access = user.isEmpty() ? Access.OPEN : control.of(identity, remote);
             Errors refusal = api.refusal(access, request);
             if (refusal != Errors.NONE) {
-                return CompletableFuture.completedFuture(
-                        MessageUtil.toByteBufferAccessor(Refusal.of(api.key(), version, request, refusal), version)
-                                .buffer());
+                return CompletableFuture.completedFuture(MessageUtil.toByteBufferAccessor(
+                                ErrorResponses.of(api.key(), version, request, refusal), version)
+                        .buffer());
             }
             RequestContext context = new RequestContext(
                     version,

@@ -61,7 +61,7 @@ final class RequestDecoder {
     }
 
     /** Decodes a request. Its record batches are slices of the frame's bytes until they are stored. */
-    Request decode(ArrivedFrame frame) throws BadRequestException {
+    DecodedRequest decode(ArrivedFrame frame) throws BadRequestException {
         byte[] bytes = frame.bytes();
         ByteBuffer buffer = ByteBuffer.wrap(bytes);
         if (bytes.length < KEY_AND_VERSION_BYTES) {
@@ -83,8 +83,8 @@ final class RequestDecoder {
     }
 
     /** Reads a frame that is a bare SASL token and no request, as if it had come in a SaslAuthenticate request. */
-    Request token(ArrivedFrame frame) {
-        return new Request(
+    DecodedRequest token(ArrivedFrame frame) {
+        return new DecodedRequest(
                 apis.find(ApiKeys.SASL_AUTHENTICATE.id).orElseThrow(),
                 (short) 0,
                 0,
@@ -95,7 +95,7 @@ final class RequestDecoder {
                 true);
     }
 
-    private Request decode(Api<?, ?> api, short version, ArrivedFrame frame, ByteBuffer buffer)
+    private DecodedRequest decode(Api<?, ?> api, short version, ArrivedFrame frame, ByteBuffer buffer)
             throws BadRequestException {
         boolean unknownApiVersions = api.key() == ApiKeys.API_VERSIONS && !api.serves(version);
         boolean isListOffsetsV0 = ListOffsetsV0.is(api.key().id, version);
@@ -123,7 +123,7 @@ final class RequestDecoder {
         if (readable.used() > USUAL) {
             frame.memory().add(readable.used());
         }
-        return new Request(
+        return new DecodedRequest(
                 api,
                 version,
                 header.correlationId(),

@@ -66,7 +66,7 @@ final class Throttle {
      * @param body the response, in which the throttle time is set; null when there is none
      * @return for how many milliseconds the client is throttled
      */
-    int answered(Request request, @Nullable ApiMessage body) {
+    int answered(DecodedRequest request, @Nullable ApiMessage body) {
         long work = workedNs.getAndSet(0);
         if (!quotas.areSet() || !login.isKnown()) {
             return 0;
@@ -90,7 +90,7 @@ final class Throttle {
         return told;
     }
 
-    private long use(Request request, QuotaKey key, double amount) {
+    private long use(DecodedRequest request, QuotaKey key, double amount) {
         return quotas.use(key, login.principal(), request.clientId(), amount);
     }
 

@@ -1,6 +1,6 @@
 /**
  * The Kafka protocol on Netty. A request passes {@code FrameReader -> RequestDecoder -> ApiTable -> ApiHandler ->
- * ResponseOrderer -> ResponseEncoder}. It stays on the client's event loop unless it takes long; {@link Turns} then keeps
+ * ResponseOrderer -> ResponseEncoder}. It stays on the client's event loop unless it takes long; {@link RequestSequencer} then keeps
  * the order of requests.
  */
 @NullMarked

@@ -1,7 +1,7 @@
 package io.barnabas.net.broker.events;
 
 import io.barnabas.net.admin.message.Event;
-import io.barnabas.net.broker.events.rules.Timeline;
+import io.barnabas.net.broker.events.rules.EventMerger;
 import io.barnabas.net.broker.gossip.rules.SharedEntries;
 import java.util.HexFormat;
 import java.util.List;
@@ -22,7 +22,7 @@ public final class EventLog {
     private long recorded;
 
     /** The events of the last moment, which are joined before they take room in the history. */
-    private Timeline recent = new Timeline();
+    private EventMerger recent = new EventMerger();
 
     public EventLog(int nodeId, LongSupplier clockMs) {
         this.idPrefix =
@@ -41,7 +41,7 @@ public final class EventLog {
     /** Adds the recorded events to the {@link #entries}. */
     public synchronized void publish() {
         recent.events().forEach(entries::add);
-        recent = new Timeline();
+        recent = new EventMerger();
     }
 
     /** Returns the kinds that have no room left, and no event from before a time. */

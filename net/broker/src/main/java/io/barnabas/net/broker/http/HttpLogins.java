@@ -40,7 +40,7 @@ public final class HttpLogins {
 
     private final Mechanisms passwords;
     private final HttpSignIn settings;
-    private final Sessions sessions;
+    private final ConsoleSessions sessions;
     private final Cookies cookies;
     private final LongSupplier clockMs;
     private final Optional<Tokens> tokens;
@@ -55,14 +55,14 @@ public final class HttpLogins {
     /** @param password the {@link #passwordHash} of the user at the time of the check */
     private record Checked(Login login, String password, long atNs) {}
 
-    public HttpLogins(BrokerView broker, Mechanisms passwords, HttpSignIn settings, Sessions sessions) {
+    public HttpLogins(BrokerView broker, Mechanisms passwords, HttpSignIn settings, ConsoleSessions sessions) {
         this.passwords = passwords;
         this.settings = settings;
         this.sessions = sessions;
         this.clockMs = broker.clock()::loginMs;
         this.cookies = new Cookies(broker);
-        this.providerHash =
-                Sessions.hash(settings.tokens().map(Tokens.Settings::sessionKey).orElse("") + " "
+        this.providerHash = ConsoleSessions.hash(
+                settings.tokens().map(Tokens.Settings::sessionKey).orElse("") + " "
                         + settings.client().map(HttpSignIn.Client::id).orElse(""));
         this.tokens = settings.tokens().map(issuer -> new Tokens(issuer, clockMs));
         this.signOn = settings.client()
@@ -162,7 +162,7 @@ public final class HttpLogins {
 
     /** Returns a hash that changes when the user gets a new password, or is removed. */
     private String passwordHash(String name) {
-        return Sessions.hash(new TreeMap<>(passwords.proofs(name)).toString());
+        return ConsoleSessions.hash(new TreeMap<>(passwords.proofs(name)).toString());
     }
 
     /** Unlike a Kafka connection, an HTTP login ends with its password: no application has to keep it through a rotation. */

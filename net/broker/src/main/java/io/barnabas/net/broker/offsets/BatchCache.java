@@ -14,7 +14,7 @@ final class BatchCache {
     private static final int OVERHEAD_BYTES = 220;
 
     private final long maxBytes;
-    private final NavigableMap<Position, Batch> byStart = new TreeMap<>();
+    private final NavigableMap<Position, OffsetsBatch> byStart = new TreeMap<>();
     private final SequencedSet<Position> byAge = new LinkedHashSet<>();
     private long bytes;
 
@@ -23,7 +23,7 @@ final class BatchCache {
     }
 
     /** Adds a batch. The newest one is kept whatever its size. */
-    void add(Batch batch) {
+    void add(OffsetsBatch batch) {
         remove(batch.from());
         byStart.put(batch.from(), batch);
         byAge.addLast(batch.from());
@@ -34,7 +34,7 @@ final class BatchCache {
     }
 
     private void remove(Position start) {
-        Batch removed = byStart.remove(start);
+        OffsetsBatch removed = byStart.remove(start);
         if (removed != null) {
             byAge.remove(start);
             bytes -= OVERHEAD_BYTES + removed.sizeInBytes();
@@ -42,7 +42,7 @@ final class BatchCache {
     }
 
     /** Returns the batch that starts last at or before a position, if its range has the position. */
-    Optional<Batch> find(Position position) {
+    Optional<OffsetsBatch> find(Position position) {
         return Optional.ofNullable(byStart.floorEntry(position))
                 .map(Map.Entry::getValue)
                 .filter(batch -> batch.from().partition() == position.partition() && position.offset() < batch.to());

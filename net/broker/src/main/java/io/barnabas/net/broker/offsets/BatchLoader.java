@@ -74,13 +74,13 @@ final class BatchLoader {
     }
 
     /** Returns the cached batches from a position on, until they have at least {@code bytes}. Missing ones are loaded for later. */
-    synchronized List<Batch> batches(Position from, int bytes) {
+    synchronized List<OffsetsBatch> batches(Position from, int bytes) {
         readPartitions.set(from.partition());
-        List<Batch> batches = new ArrayList<>();
+        List<OffsetsBatch> batches = new ArrayList<>();
         Position next = from;
         int size = 0;
         do {
-            Optional<Batch> batch = find(next);
+            Optional<OffsetsBatch> batch = find(next);
             if (batch.isEmpty()) {
                 request(next);
                 break;
@@ -92,7 +92,7 @@ final class BatchLoader {
         return batches;
     }
 
-    private Optional<Batch> find(Position position) {
+    private Optional<OffsetsBatch> find(Position position) {
         return recent.find(position).or(() -> scanned.find(position));
     }
 
@@ -221,7 +221,7 @@ final class BatchLoader {
     }
 
     /** Encodes the entries of the partitions that have readers. The tail may have left entries out, so a batch ends at each gap. */
-    private List<Batch> encode(List<Entry> entries) {
+    private List<OffsetsBatch> encode(List<Entry> entries) {
         BitSet wanted = readPartitions();
         List<List<Entry>> runs = new ArrayList<>();
         Map<Integer, List<Entry>> lastRuns = new HashMap<>();
@@ -236,9 +236,9 @@ final class BatchLoader {
                 run.add(entry);
             }
         }
-        List<Batch> batches = new ArrayList<>();
+        List<OffsetsBatch> batches = new ArrayList<>();
         for (List<Entry> run : runs) {
-            batches.addAll(Batch.of(
+            batches.addAll(OffsetsBatch.of(
                     new Position(run.getFirst().partition(), run.getFirst().offset()), run));
         }
         return batches;
@@ -246,8 +246,9 @@ final class BatchLoader {
 
     private void scan(List<Position> positions, List<TimeSearch> asked) {
         long pageBytes = limits.memoryBytes() / 4 / Math.max(1, positions.size());
-        List<Page> pages =
-                positions.stream().map(from -> new Page(from, pageBytes)).toList();
+        List<EntrySelector> pages = positions.stream()
+                .map(from -> new EntrySelector(from, pageBytes))
+                .toList();
         Map<Integer, List<Consumer<Entry>>> readers = new HashMap<>();
         pages.forEach(page -> readers.computeIfAbsent(page.from().partition(), any -> new ArrayList<>())
                 .add(page));
@@ -259,9 +260,9 @@ final class BatchLoader {
             }
         });
         asked.forEach(TimeSearch::finish);
-        List<Batch> batches = new ArrayList<>();
+        List<OffsetsBatch> batches = new ArrayList<>();
         List<Position> withoutEntries = new ArrayList<>();
-        for (Page page : pages) {
+        for (EntrySelector page : pages) {
             if (!batches.addAll(page.batches())
                     && page.from().offset() < ends.get(page.from().partition()).offset()) {
                 withoutEntries.add(page.from());
@@ -274,7 +275,7 @@ final class BatchLoader {
     }
 
     /** Adds batches, and wakes their readers. */
-    private synchronized void cache(BatchCache cache, List<Batch> batches) {
+    private synchronized void cache(BatchCache cache, List<OffsetsBatch> batches) {
         if (batches.isEmpty()) {
             return;
         }

@@ -168,12 +168,12 @@ public final class OffsetsView implements AutoCloseable {
      */
     public Read read(int partition, long offset, int maxBytes, boolean atLeastOne) {
         int limit = Math.min(maxBytes, MAX_READ_BYTES);
-        List<Batch> batches = loader().batches(new Position(partition, offset), limit);
-        int size = batches.stream().mapToInt(Batch::sizeInBytes).sum();
+        List<OffsetsBatch> batches = loader().batches(new Position(partition, offset), limit);
+        int size = batches.stream().mapToInt(OffsetsBatch::sizeInBytes).sum();
         boolean keepsFirst = batches.size() == 1 && (atLeastOne || size <= maxBytes);
-        List<Batch> sent = size <= limit || keepsFirst ? batches : batches.subList(0, batches.size() - 1);
-        ByteBuffer bytes =
-                ByteBuffer.allocate(sent.stream().mapToInt(Batch::sizeInBytes).sum());
+        List<OffsetsBatch> sent = size <= limit || keepsFirst ? batches : batches.subList(0, batches.size() - 1);
+        ByteBuffer bytes = ByteBuffer.allocate(
+                sent.stream().mapToInt(OffsetsBatch::sizeInBytes).sum());
         sent.forEach(batch -> bytes.put(batch.bytes().duplicate()));
         GroupLog.End end = log.end(partition);
         return new Read(

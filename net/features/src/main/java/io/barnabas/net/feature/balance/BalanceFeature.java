@@ -31,7 +31,7 @@ public final class BalanceFeature implements Feature {
         node.addPage(BalancePage.PATH, new BalancePage(broker));
         node.addMetrics(() -> broker.leadsQuorum()
                 ? BalanceMetrics.ofLeader(
-                        SettingsInForce.of(broker).mode(),
+                        BalanceSettingsReader.of(broker).mode(),
                         balancer.lastReport(),
                         broker.image().balance().history())
                 : BalanceMetrics.zeros());

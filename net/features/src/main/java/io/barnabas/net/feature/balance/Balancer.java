@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs on every node, where it measures traffic and watches the nodes. On the leader of the metadata quorum it also changes
- * the voters, runs {@link Rounds}, and answers requests. All state belongs to its one thread, which may block.
+ * the voters, runs {@link BalanceRounds}, and answers requests. All state belongs to its one thread, which may block.
  */
 public final class Balancer implements AutoCloseable {
 
@@ -62,7 +62,7 @@ public final class Balancer implements AutoCloseable {
     private final Semaphore waitingRequests = new Semaphore(MOST_WAITING_REQUESTS);
     private final NodeWatch nodeWatch = new NodeWatch(0);
     private final Voters voters;
-    private final Rounds rounds;
+    private final BalanceRounds rounds;
 
     /** The time during which this node has known a leader of the quorum. Without one, no node could have come back. */
     private long quorumClockMs;
@@ -84,7 +84,7 @@ public final class Balancer implements AutoCloseable {
         this.quorum = quorum;
         this.traffic = traffic;
         this.voters = new Voters(quorum);
-        this.rounds = new Rounds(broker, quorum, this::input);
+        this.rounds = new BalanceRounds(broker, quorum, this::input);
     }
 
     public void start(TaskRunner tasks) {
@@ -116,7 +116,7 @@ public final class Balancer implements AutoCloseable {
         nodeWatch.look(image, quorumClockMs);
         return new BalanceInput(
                 image,
-                SettingsInForce.of(broker),
+                BalanceSettingsReader.of(broker),
                 image.balance().isRequested(),
                 broker.nowMs(),
                 loads,
@@ -153,7 +153,7 @@ public final class Balancer implements AutoCloseable {
                 return;
             }
             if (mayChangeVoters) {
-                voters.look(input, Rounds.votersOf(status));
+                voters.look(input, BalanceRounds.votersOf(status));
             }
             if (isRoundDue(input, now)) {
                 round();

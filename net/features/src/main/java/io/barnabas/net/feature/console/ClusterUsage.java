@@ -2,7 +2,7 @@ package io.barnabas.net.feature.console;
 
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.broker.Traffic;
-import io.barnabas.net.feature.console.NodeUsage.Share;
+import io.barnabas.net.feature.console.NodeTopicUsage.Share;
 import io.barnabas.net.feature.console.UsageMeter.Selection;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
  * @param nodes the usage of the nodes that have answered
  * @param silent the other nodes
  */
-record ClusterUsage(SortedMap<Integer, NodeUsage> nodes, Collection<Integer> silent) {
+record ClusterUsage(SortedMap<Integer, NodeTopicUsage> nodes, Collection<Integer> silent) {
 
     /** Returns the fields of the JSON that the API serves. */
     Map<String, Object> fields(Selection wanted, long nowMs) {
@@ -58,19 +58,19 @@ record ClusterUsage(SortedMap<Integer, NodeUsage> nodes, Collection<Integer> sil
                         .mapToInt(partition -> partition.wanted().size())
                         .min()
                         .orElse(0));
-        addSum(fields, NodeUsage::topics, topic.name(), topic.partitions().size());
+        addSum(fields, NodeTopicUsage::topics, topic.name(), topic.partitions().size());
         return fields;
     }
 
     private Map<String, Object> partition(int number) {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("partition", number);
-        addSum(fields, NodeUsage::partitions, number, 1);
+        addSum(fields, NodeTopicUsage::partitions, number, 1);
         return fields;
     }
 
     private <K> void addSum(
-            Map<String, Object> fields, Function<NodeUsage, Map<K, Share>> shares, K key, int partitions) {
+            Map<String, Object> fields, Function<NodeTopicUsage, Map<K, Share>> shares, K key, int partitions) {
         Share sum = nodes.values().stream()
                 .map(node -> shares.apply(node).getOrDefault(key, Share.NONE))
                 .reduce(Share.NONE, Share::plus);
@@ -90,7 +90,7 @@ record ClusterUsage(SortedMap<Integer, NodeUsage> nodes, Collection<Integer> sil
                 .max()
                 .orElse(0);
         List<Traffic> sums = new ArrayList<>(Collections.nCopies(steps, Traffic.NONE));
-        for (NodeUsage node : nodes.values()) {
+        for (NodeTopicUsage node : nodes.values()) {
             int step = steps - node.history().size();
             for (Traffic rates : node.history()) {
                 sums.set(step, sums.get(step).plus(rates));

@@ -4,7 +4,7 @@ import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.extension.Extensions;
 import io.barnabas.net.broker.extension.Feature;
-import io.barnabas.net.broker.http.Sessions;
+import io.barnabas.net.broker.http.ConsoleSessions;
 import io.barnabas.net.broker.metrics.GroupLagReader;
 import io.barnabas.net.broker.metrics.NodeMetrics;
 import io.barnabas.net.broker.security.access.AccessControl;
@@ -28,21 +28,25 @@ public final class ConsoleFeature implements Feature {
     private final RecordAccess records;
     private final NodeMetrics metrics;
     private final Optional<Mechanisms> logins;
-    private final Sessions sessions;
-    private final History history;
+    private final ConsoleSessions sessions;
+    private final ChartHistory history;
     private final ScheduledExecutorService recorder = TaskRunner.newThreads("history", 1);
     private volatile @Nullable RunningTask sharing;
 
     /** @param logins the mechanisms by which HTTP requests are authenticated; empty when none are */
     public ConsoleFeature(
-            Broker broker, RecordAccess records, NodeMetrics metrics, Optional<Mechanisms> logins, Sessions sessions) {
+            Broker broker,
+            RecordAccess records,
+            NodeMetrics metrics,
+            Optional<Mechanisms> logins,
+            ConsoleSessions sessions) {
         this.sessions = sessions;
         this.broker = broker;
         this.control = records.control();
         this.records = records;
         this.metrics = metrics;
         this.logins = logins;
-        this.history = new History(broker, broker.traffic(), new GroupLagReader(broker, broker.groups()), control);
+        this.history = new ChartHistory(broker, broker.traffic(), new GroupLagReader(broker, broker.groups()), control);
     }
 
     /** Returns the OpenAPI document of all HTTP routes, which the console serves among its files. */
@@ -59,7 +63,7 @@ public final class ConsoleFeature implements Feature {
         node.addPage("/", new AssetsPage());
         node.addPage(ManualPage.PATH, new ManualPage());
         node.addPage(KafkaPage.PATH, new KafkaPage(broker, control));
-        node.addPage(History.PATH, history);
+        node.addPage(ChartHistory.PATH, history);
         node.addPage(TopicsPage.PATH, new TopicsPage(broker, broker.partitions(), control, history));
         node.addPage(ListenersPage.PATH, new ListenersPage(broker, logins));
         node.addPage(
@@ -81,7 +85,10 @@ public final class ConsoleFeature implements Feature {
         }
         broker.tasks()
                 .start(
-                        new Task("recording traffic and lags", Duration.ofSeconds(History.STEP_S), history::remember)
+                        new Task(
+                                        "recording traffic and lags",
+                                        Duration.ofSeconds(ChartHistory.STEP_S),
+                                        history::remember)
                                 .atFixedRate(),
                         recorder);
     }

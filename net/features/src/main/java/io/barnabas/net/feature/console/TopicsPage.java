@@ -43,7 +43,7 @@ public final class TopicsPage implements Page {
 
     private static final Logger LOG = LoggerFactory.getLogger(TopicsPage.class);
 
-    /** The parameter by which a node asks another for its {@link NodeUsage}. */
+    /** The parameter by which a node asks another for its {@link NodeTopicUsage}. */
     private static final String SHARE = "share";
 
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
@@ -53,7 +53,7 @@ public final class TopicsPage implements Page {
     private final AccessControl control;
     private final UsageMeter meter;
 
-    public TopicsPage(ReplicaAccess broker, PartitionHost host, AccessControl control, History history) {
+    public TopicsPage(ReplicaAccess broker, PartitionHost host, AccessControl control, ChartHistory history) {
         this.broker = broker;
         this.control = control;
         this.meter = new UsageMeter(broker, host, history);
@@ -114,12 +114,12 @@ public final class TopicsPage implements Page {
                                 .orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS));
             }
         }
-        SortedMap<Integer, NodeUsage> nodes = new TreeMap<>(Map.of(broker.nodeId(), meter.measure(wanted)));
+        SortedMap<Integer, NodeTopicUsage> nodes = new TreeMap<>(Map.of(broker.nodeId(), meter.measure(wanted)));
         for (Map.Entry<Integer, CompletableFuture<PageAnswer>> node : asked.entrySet()) {
             try {
                 PageAnswer answer = node.getValue().get();
                 if (answer.getStatus() == 200) {
-                    nodes.put(node.getKey(), ReportJson.read(answer.getBody().toStringUtf8(), NodeUsage.class));
+                    nodes.put(node.getKey(), ReportJson.read(answer.getBody().toStringUtf8(), NodeTopicUsage.class));
                 }
             } catch (ExecutionException | IOException e) {
                 LOG.debug("node {} does not report its topics", node.getKey(), e);

@@ -7,7 +7,7 @@ import io.barnabas.metadata.rules.image.PartitionIds;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.broker.Traffic;
-import io.barnabas.net.feature.console.NodeUsage.Share;
+import io.barnabas.net.feature.console.NodeTopicUsage.Share;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.UUID;
 
-/** Measures this node's {@link NodeUsage}, from memory. */
-record UsageMeter(ReplicaAccess broker, PartitionHost host, History history) {
+/** Measures this node's {@link NodeTopicUsage}, from memory. */
+record UsageMeter(ReplicaAccess broker, PartitionHost host, ChartHistory history) {
 
     /**
      * The part of the cluster that a request asks for.
@@ -27,8 +27,8 @@ record UsageMeter(ReplicaAccess broker, PartitionHost host, History history) {
      */
     record Selection(List<TopicInfo> topics, int first, int count, OptionalInt charted) {}
 
-    NodeUsage measure(Selection wanted) {
-        History.Recorded recorded = history.traffic();
+    NodeTopicUsage measure(Selection wanted) {
+        ChartHistory.Recorded recorded = history.traffic();
         Map<UUID, String> names = new HashMap<>();
         wanted.topics().forEach(topic -> names.put(PartitionIds.of(topic.id(), 0), topic.name()));
         Map<String, Share> topics = new HashMap<>();
@@ -51,7 +51,7 @@ record UsageMeter(ReplicaAccess broker, PartitionHost host, History history) {
                                 wanted.topics().getFirst().id(),
                                 wanted.charted().getAsInt())::equals)
                 : recorded.topics().rates(names::containsKey);
-        return new NodeUsage(recorded.ageMs(), topics, partitions(wanted, recorded.partitions()), rates);
+        return new NodeTopicUsage(recorded.ageMs(), topics, partitions(wanted, recorded.partitions()), rates);
     }
 
     private Map<Integer, Share> partitions(Selection wanted, TrafficHistory traffic) {

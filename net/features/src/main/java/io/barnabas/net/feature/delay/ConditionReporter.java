@@ -5,7 +5,7 @@ import static io.barnabas.net.broker.clock.ClusterClock.elapsedMs;
 import io.barnabas.net.admin.report.ScheduleCondition;
 import io.barnabas.net.broker.BrokerView;
 import io.barnabas.net.broker.clock.rules.ClusterTime;
-import io.barnabas.net.feature.delay.rules.Schedule;
+import io.barnabas.net.feature.delay.rules.ScheduleState;
 import java.util.Map;
 
 /** Publishes the {@link ScheduleCondition} of one scheduler, for the health check and the metrics. For the scheduler's thread. */
@@ -15,9 +15,9 @@ final class ConditionReporter {
 
     private final BrokerView broker;
     private final Map<String, ScheduleCondition> conditions;
-    private final Term term;
+    private final ScheduleTerm term;
     private final String name;
-    private final Target target;
+    private final TargetTopic target;
     private final long begunMs = elapsedMs();
     private long publishedMs = begunMs - INTERVAL_MS;
     private boolean isLoaded;
@@ -29,7 +29,8 @@ final class ConditionReporter {
 
     private long unreadSinceMs;
 
-    ConditionReporter(BrokerView broker, Map<String, ScheduleCondition> conditions, Term term, Target target) {
+    ConditionReporter(
+            BrokerView broker, Map<String, ScheduleCondition> conditions, ScheduleTerm term, TargetTopic target) {
         this.broker = broker;
         this.conditions = conditions;
         this.term = term;
@@ -56,7 +57,7 @@ final class ConditionReporter {
     }
 
     /** Publishes the condition, unless the last one is recent. */
-    void publish(ScheduleLog log, Schedule schedule) {
+    void publish(ScheduleLog log, ScheduleState schedule) {
         long elapsedMs = elapsedMs();
         if (log.position() >= unreadOffset) {
             unreadOffset = term.replica().offsets().highWatermark();

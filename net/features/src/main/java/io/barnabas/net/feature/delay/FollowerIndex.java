@@ -37,7 +37,7 @@ final class FollowerIndex {
     private static final Duration RETRY = Duration.ofMinutes(5);
 
     private final Scheduler.Shared shared;
-    private final Term term;
+    private final ScheduleTerm term;
     private final Thread thread;
     private final CountDownLatch stopped = new CountDownLatch(1);
     private volatile boolean isHandedOver;
@@ -47,26 +47,26 @@ final class FollowerIndex {
 
     private long idlePolls;
 
-    FollowerIndex(Scheduler.Shared shared, Term term) {
+    FollowerIndex(Scheduler.Shared shared, ScheduleTerm term) {
         this.shared = shared;
         this.term = term;
         this.thread = Thread.ofVirtual().name("index-" + term.replica().topic()).unstarted(this::run);
     }
 
-    static boolean isWorthwhile(BrokerView broker, Term term) {
+    static boolean isWorthwhile(BrokerView broker, ScheduleTerm term) {
         PartitionReplica.Offsets offsets = term.replica().offsets();
         return offsets.highWatermark() - offsets.logStartOffset() >= MIN_RECORDS && !isTiered(broker, term);
     }
 
     /** Only the leader knows where a log begins that is also in the remote storage. */
-    private static boolean isTiered(BrokerView broker, Term term) {
+    private static boolean isTiered(BrokerView broker, ScheduleTerm term) {
         MetadataImage image = broker.image();
         return image.topic(term.scheduleId())
                 .filter(topic -> StorageLayout.dependsOnStore(image, topic))
                 .isPresent();
     }
 
-    Term term() {
+    ScheduleTerm term() {
         return term;
     }
 

@@ -4,7 +4,7 @@ import io.barnabas.log.rules.BatchHeader;
 import io.barnabas.log.rules.RecordStream;
 import io.barnabas.log.rules.codec.UnreadableRecordsException;
 import io.barnabas.net.broker.recordio.RecordReader;
-import io.barnabas.net.feature.delay.rules.Origin;
+import io.barnabas.net.feature.delay.rules.RecordOrigin;
 import io.barnabas.net.feature.delay.rules.TargetLogs;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
@@ -16,13 +16,13 @@ final class OriginScan implements RecordReader.Visitor {
     private static final int MAX_LENGTH = 64;
 
     private final Predicate<BatchHeader> wanted;
-    private final ObjLongConsumer<Origin> found;
+    private final ObjLongConsumer<RecordOrigin> found;
     private final StringBuilder text = new StringBuilder();
     private long next;
     private long completeFrom;
     private long bytes;
 
-    OriginScan(long from, Predicate<BatchHeader> wanted, ObjLongConsumer<Origin> found) {
+    OriginScan(long from, Predicate<BatchHeader> wanted, ObjLongConsumer<RecordOrigin> found) {
         this.next = from;
         this.completeFrom = from;
         this.wanted = wanted;
@@ -57,10 +57,10 @@ final class OriginScan implements RecordReader.Visitor {
         for (int left = record.headers(); left > 0; left--) {
             text.setLength(0);
             record.headerKey(this::append);
-            boolean isOrigin = Origin.HEADER.contentEquals(text);
+            boolean isOrigin = RecordOrigin.HEADER.contentEquals(text);
             text.setLength(0);
             if (record.headerValue(this::append) >= 0 && isOrigin) {
-                Origin.parse(text.toString()).ifPresent(origin -> found.accept(origin, record.offset()));
+                RecordOrigin.parse(text.toString()).ifPresent(origin -> found.accept(origin, record.offset()));
                 break;
             }
         }

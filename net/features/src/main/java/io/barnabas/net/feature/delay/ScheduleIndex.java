@@ -2,21 +2,21 @@ package io.barnabas.net.feature.delay;
 
 import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.feature.delay.rules.MemoryAccount;
-import io.barnabas.net.feature.delay.rules.Schedule;
+import io.barnabas.net.feature.delay.rules.ScheduleState;
 
-/** A {@link Schedule} with its files and its memory, and the log from which it is filled. For one thread at a time. */
-record ScheduleIndex(SpillingStore store, MemoryAccount account, Schedule schedule, ScheduleLog log)
+/** A {@link ScheduleState} with its files and its memory, and the log from which it is filled. For one thread at a time. */
+record ScheduleIndex(SpillingStore store, MemoryAccount account, ScheduleState schedule, ScheduleLog log)
         implements AutoCloseable {
 
     /** @param takesOver whether delivered records are kept for a takeover */
-    static ScheduleIndex empty(Scheduler.Shared shared, Term term, boolean takesOver) {
+    static ScheduleIndex empty(Scheduler.Shared shared, ScheduleTerm term, boolean takesOver) {
         ReplicaAccess broker = shared.broker();
         SpillingStore store = new SpillingStore(
                 shared.directory().resolve(term.scheduleId().toString()),
                 shared.memory(),
                 broker.recordMemory().scheduleIndexes());
         MemoryAccount account = new MemoryAccount(broker.recordMemory().scheduled());
-        Schedule schedule = new Schedule(store, term.partitions(), takesOver, account);
+        ScheduleState schedule = new ScheduleState(store, term.partitions(), takesOver, account);
         return new ScheduleIndex(
                 store,
                 account,

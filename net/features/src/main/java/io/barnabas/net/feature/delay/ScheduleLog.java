@@ -13,7 +13,7 @@ import io.barnabas.net.broker.recordio.PartitionReader;
 import io.barnabas.net.broker.recordio.RecordReader;
 import io.barnabas.net.broker.recordio.StoredRecord;
 import io.barnabas.net.feature.delay.rules.Note;
-import io.barnabas.net.feature.delay.rules.Schedule;
+import io.barnabas.net.feature.delay.rules.ScheduleState;
 import io.barnabas.net.feature.delay.validation.ClusterTimestamp;
 import io.barnabas.tasks.ExpectedFailure;
 import java.io.IOException;
@@ -26,7 +26,7 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.jspecify.annotations.Nullable;
 
-/** The log of a schedule topic: applies the committed records to a {@link Schedule}, and appends the notes of its leader. */
+/** The log of a schedule topic: applies the committed records to a {@link ScheduleState}, and appends the notes of its leader. */
 final class ScheduleLog {
 
     private static final int CHUNK_BYTES = 128 << 10;
@@ -34,12 +34,12 @@ final class ScheduleLog {
     private final PartitionReplica replica;
     private final RecordReader reader;
     private final ClusterClock clock;
-    private final Schedule schedule;
+    private final ScheduleState schedule;
     private final long startOffset;
     private long position;
     private @Nullable BatchHeader lastBatch;
 
-    ScheduleLog(PartitionReplica replica, RecordMemory memory, ClusterClock clock, Schedule schedule) {
+    ScheduleLog(PartitionReplica replica, RecordMemory memory, ClusterClock clock, ScheduleState schedule) {
         this.clock = clock;
         this.replica = replica;
         // Validation has limited the size of the records, and all of them must be applied.
@@ -132,7 +132,7 @@ final class ScheduleLog {
     }
 
     /** Appends notes as one batch, in this term or not at all. */
-    CompletableFuture<AppendOutcome> append(Term term, List<Note> notes) {
+    CompletableFuture<AppendOutcome> append(ScheduleTerm term, List<Note> notes) {
         Header[] headers = {new RecordHeader(Note.HEADER, null)};
         long nowMs = clock.nowMs();
         SimpleRecord[] records = notes.stream()

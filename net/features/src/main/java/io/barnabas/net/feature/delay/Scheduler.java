@@ -14,11 +14,11 @@ import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.common.config.TopicConfigs;
 import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.feature.delay.rules.Delivery;
+import io.barnabas.net.feature.delay.rules.DeliveryRounds;
 import io.barnabas.net.feature.delay.rules.Dispatcher;
 import io.barnabas.net.feature.delay.rules.Listing;
 import io.barnabas.net.feature.delay.rules.Note;
-import io.barnabas.net.feature.delay.rules.Rounds;
-import io.barnabas.net.feature.delay.rules.Schedule;
+import io.barnabas.net.feature.delay.rules.ScheduleState;
 import io.barnabas.net.feature.delay.rules.Scheduled;
 import io.barnabas.net.feature.delay.rules.Takeover;
 import io.barnabas.net.feature.delay.rules.Trimmer;
@@ -43,7 +43,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Delivers the records of one schedule topic for one {@link Term}. One virtual thread owns the index and the rules; whatever
+ * Delivers the records of one schedule topic for one {@link ScheduleTerm}. One virtual thread owns the index and the rules; whatever
  * waits for another node runs on a thread of its own, and posts its result back.
  */
 final class Scheduler {
@@ -66,12 +66,12 @@ final class Scheduler {
             RocksStore.Memory memory) {}
 
     /** @param offset the offset below which the log must be applied, so that the answer has what was acknowledged before */
-    private record Question(long offset, Function<Schedule, Listing> query, CompletableFuture<Listing> answer) {}
+    private record Question(long offset, Function<ScheduleState, Listing> query, CompletableFuture<Listing> answer) {}
 
     private final Shared shared;
-    private final Term term;
+    private final ScheduleTerm term;
     private final String name;
-    private final Target target;
+    private final TargetTopic target;
     private final Thread thread;
     private final Semaphore wake = new Semaphore(0);
     private final Queue<Runnable> results = new ConcurrentLinkedQueue<>();
@@ -86,11 +86,11 @@ final class Scheduler {
     private long carriedTo = -1;
 
     /** @param followed what this node has read before it was elected */
-    Scheduler(Shared shared, Term term, Optional<FollowerIndex> followed) {
+    Scheduler(Shared shared, ScheduleTerm term, Optional<FollowerIndex> followed) {
         this.shared = shared;
         this.term = term;
         this.name = term.replica().topic();
-        this.target = new Target(shared.broker(), term.targetId(), this::isActive);
+        this.target = new TargetTopic(shared.broker(), term.targetId(), this::isActive);
         this.reporter = new ConditionReporter(shared.broker(), shared.conditions(), term, target);
         this.thread = Thread.ofVirtual().name("scheduler-" + name).unstarted(() -> run(followed));
     }
@@ -118,7 +118,7 @@ final class Scheduler {
         return !isStopped && term.isCurrent(shared.broker());
     }
 
-    CompletableFuture<Listing> ask(Function<Schedule, Listing> query) {
+    CompletableFuture<Listing> ask(Function<ScheduleState, Listing> query) {
         PartitionReplica.Offsets offsets = term.replica().offsets();
         Question question = new Question(
                 offsets.lastStableOffset(),
@@ -174,7 +174,7 @@ final class Scheduler {
     /** Loads the schedule and delivers until the term ends; returns false when a takeover is needed first. */
     private boolean serve(ScheduleIndex index, boolean takesOver) throws IOException, InterruptedException {
         try (index) {
-            Schedule schedule = index.schedule();
+            ScheduleState schedule = index.schedule();
             ScheduleLog log = index.log();
             long fromOffset = log.position();
             catchUp(log, schedule);
@@ -193,7 +193,7 @@ final class Scheduler {
             isLoaded = true;
             reporter.loaded();
             Dispatcher dispatcher = new Dispatcher(schedule, Trimmer.Limits.DEFAULT, this::queuesIntents);
-            Rounds rounds = new Rounds(dispatcher);
+            DeliveryRounds rounds = new DeliveryRounds(dispatcher);
             while (true) {
                 pause(Math.min(step(log, schedule, dispatcher, rounds), rounds.waitMs(elapsedMs())));
             }
@@ -225,7 +225,7 @@ final class Scheduler {
         }
     }
 
-    private void catchUp(ScheduleLog log, Schedule schedule) throws InterruptedException {
+    private void catchUp(ScheduleLog log, ScheduleState schedule) throws InterruptedException {
         for (long end = term.replica().offsets().logEndOffset();
                 log.position() < end || !shared.broker().clock().now().isCompared(); ) {
             pause(read(log) ? 0 : RETRY_MS);
@@ -246,7 +246,7 @@ final class Scheduler {
         }
     }
 
-    private void takeOver(ScheduleLog log, Schedule schedule) throws IOException, InterruptedException {
+    private void takeOver(ScheduleLog log, ScheduleState schedule) throws IOException, InterruptedException {
         Takeover takeover = new Takeover(schedule, term.lineage());
         for (int partition : takeover.search(target, nowMs())) {
             LOG.warn(
@@ -273,7 +273,7 @@ final class Scheduler {
     }
 
     /** Does all that can be done now, and returns the time to wait. */
-    private long step(ScheduleLog log, Schedule schedule, Dispatcher dispatcher, Rounds rounds) {
+    private long step(ScheduleLog log, ScheduleState schedule, Dispatcher dispatcher, DeliveryRounds rounds) {
         for (Runnable result; (result = results.poll()) != null; ) {
             result.run();
         }
@@ -314,7 +314,7 @@ final class Scheduler {
     }
 
     /** Has the scheduler's thread, which owns the index, load records for the thread of a delivery. */
-    private List<Scheduled> load(Schedule schedule, List<Long> ids) throws IOException {
+    private List<Scheduled> load(ScheduleState schedule, List<Long> ids) throws IOException {
         BlockingQueue<List<Scheduled>> answer = new ArrayBlockingQueue<>(1);
         post(() -> answer.add(schedule.records(ids)));
         try {

@@ -8,8 +8,8 @@ import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.admin.report.ScheduleCondition;
 import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.common.text.Causes;
+import io.barnabas.net.feature.delay.rules.DeliveryPosition;
 import io.barnabas.net.feature.delay.rules.Listing;
-import io.barnabas.net.feature.delay.rules.Place;
 import io.barnabas.tasks.RunningTask;
 import io.barnabas.tasks.Task;
 import io.barnabas.tasks.TaskRunner;
@@ -92,7 +92,8 @@ public final class Schedulers implements AutoCloseable {
      *
      * @param key null for the records of all keys
      */
-    public CompletableFuture<Listing> list(UUID scheduleTopicId, byte @Nullable [] key, Place after, int limit) {
+    public CompletableFuture<Listing> list(
+            UUID scheduleTopicId, byte @Nullable [] key, DeliveryPosition after, int limit) {
         Scheduler scheduler = running.get(scheduleTopicId);
         return scheduler == null
                 ? CompletableFuture.failedFuture(new IOException(
@@ -123,7 +124,7 @@ public final class Schedulers implements AutoCloseable {
         running.values().stream().filter(scheduler -> !scheduler.isActive()).forEach(Scheduler::stop);
         running.values().removeIf(scheduler -> !scheduler.thread().isAlive());
         following.forEach((id, follower) -> {
-            if (Term.ofReplica(broker, id)
+            if (ScheduleTerm.ofReplica(broker, id)
                     .filter(follower.term()::sharesIndexWith)
                     .isEmpty()) {
                 follower.stop();
@@ -133,13 +134,13 @@ public final class Schedulers implements AutoCloseable {
         MetadataImage image = broker.image();
         scheduleTopics(image)
                 .filter(topic -> !isClosed && !running.containsKey(topic.id()))
-                .flatMap(topic -> Term.ofReplica(broker, topic.id()).stream())
+                .flatMap(topic -> ScheduleTerm.ofReplica(broker, topic.id()).stream())
                 .forEach(this::begin);
         unopened.report(image, scheduleTopics(image));
         releaseIfIdle();
     }
 
-    private void begin(Term term) {
+    private void begin(ScheduleTerm term) {
         FollowerIndex follower = following.get(term.scheduleId());
         if (follower != null && (follower.isStopped() || !follower.term().sharesIndexWith(term))) {
             // It still uses the directory of the index.

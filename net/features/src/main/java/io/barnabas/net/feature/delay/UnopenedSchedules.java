@@ -43,15 +43,15 @@ final class UnopenedSchedules {
     private static Optional<String> obstacle(MetadataImage image, TopicInfo schedule) {
         TopicInfo target = ScheduleTopics.targetOf(image, schedule).orElse(null);
         if (target == null) {
-            return Term.isCopy(schedule)
+            return ScheduleTerm.isCopy(schedule)
                     ? Optional.empty()
                     : Optional.of(
                             "the topic does not exist; to discard its waiting records, delete " + schedule.name());
         }
-        if (Term.isCopy(schedule) == Term.isCopy(target)) {
+        if (ScheduleTerm.isCopy(schedule) == ScheduleTerm.isCopy(target)) {
             return Optional.empty();
         }
-        String copy = (Term.isCopy(schedule) ? schedule : target).name();
+        String copy = (ScheduleTerm.isCopy(schedule) ? schedule : target).name();
         return Optional.of(
                 copy + " is still a copy of another topic; if copying has ended, open it with 'barnabas config"
                         + " unset topic:" + copy + " follows'");

@@ -12,8 +12,8 @@ import io.barnabas.net.broker.admin.AdminHandler;
 import io.barnabas.net.broker.connection.RequestContext;
 import io.barnabas.net.common.record.BytesText;
 import io.barnabas.net.common.text.Causes;
+import io.barnabas.net.feature.delay.rules.DeliveryPosition;
 import io.barnabas.net.feature.delay.rules.Listing;
-import io.barnabas.net.feature.delay.rules.Place;
 import io.barnabas.net.feature.delay.rules.Scheduled;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -50,7 +50,9 @@ final class WaitingRecordsHandler implements AdminHandler<ScheduleMessages.Reque
                 .list(
                         topic.get().id(),
                         query.key() == null ? null : BytesText.bytes(query.key()),
-                        after == null ? Place.FIRST : new Place(after.attemptMs(), after.offset()),
+                        after == null
+                                ? DeliveryPosition.FIRST
+                                : new DeliveryPosition(after.attemptMs(), after.offset()),
                         Math.clamp(query.limit(), 0, MAX_RECORDS))
                 .handleAsync(
                         (listing, failure) -> {

@@ -1,7 +1,7 @@
 /**
  * Delivers scheduled records. {@link Schedulers} runs a {@code Scheduler} for each schedule topic that the
  * node leads. That reads the {@code ScheduleLog} into an index in RocksDB, appends the notes that the rules ask for, and has the
- * {@code Target} write the records that are due.
+ * {@code TargetTopic} write the records that are due.
  */
 @NullMarked
 package io.barnabas.net.feature.delay;

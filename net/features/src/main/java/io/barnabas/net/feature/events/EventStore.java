@@ -5,7 +5,7 @@ import io.barnabas.net.admin.message.Event;
 import io.barnabas.net.broker.BrokerView;
 import io.barnabas.net.broker.events.EventAccess;
 import io.barnabas.net.broker.events.EventLog;
-import io.barnabas.net.broker.events.rules.Timeline;
+import io.barnabas.net.broker.events.rules.EventMerger;
 import io.barnabas.net.broker.security.access.Access;
 import io.barnabas.net.common.text.Causes;
 import java.io.IOException;
@@ -53,7 +53,7 @@ final class EventStore {
     Event.History history(Event.Query query, Access access) {
         log.publish();
         boolean seesSettings = access.quietly().allowsCluster(Operation.DESCRIBE_CONFIGS);
-        List<Event> matching = Timeline.of(log.entries().all()).stream()
+        List<Event> matching = EventMerger.of(log.entries().all()).stream()
                 .filter(event -> event.lastMs() >= query.sinceMs())
                 .filter(event -> query.kinds().isEmpty() || query.kinds().contains(event.kind()))
                 .toList();

@@ -7,7 +7,7 @@ import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.admin.field.ReportJson;
 import io.barnabas.net.broker.Traffic;
-import io.barnabas.net.feature.console.NodeUsage.Share;
+import io.barnabas.net.feature.console.NodeTopicUsage.Share;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -29,9 +29,10 @@ class ClusterUsageTest {
 
     @Test
     void aPartOfATopicIsNotShownAsItsSizeAndHistoriesEndTogether() {
-        NodeUsage old = new NodeUsage(
+        NodeTopicUsage old = new NodeTopicUsage(
                 30_000, Map.of("orders", FORMER_LEADER), Map.of(0, FORMER_LEADER), List.of(RATES, RATES, RATES));
-        NodeUsage restarted = new NodeUsage(10_000, Map.of("orders", LEADER), Map.of(0, LEADER), List.of(RATES));
+        NodeTopicUsage restarted =
+                new NodeTopicUsage(10_000, Map.of("orders", LEADER), Map.of(0, LEADER), List.of(RATES));
 
         JsonNode sum = ReportJson.mapper()
                 .valueToTree(new ClusterUsage(new TreeMap<>(Map.of(1, old, 2, restarted)), List.of(3))

@@ -23,7 +23,7 @@ class DeletedTopicCountersTest {
             broker.traffic().of("deleted").written(1, 1);
             broker.quorum().apply(new MetadataCommand.DeleteTopic(deleted));
 
-            new History(
+            new ChartHistory(
                             broker,
                             broker.traffic(),
                             new GroupLagReader(broker, broker.groups()),

@@ -68,7 +68,7 @@ class FollowerIndexTest {
                         new ProducerIds(broker.quorum(), 1),
                         directory.resolve("schedules"),
                         memory),
-                new Term(replica, -1, id, id, 1, "lineage"));
+                new ScheduleTerm(replica, -1, id, id, 1, "lineage"));
         follower.thread().start();
         await().until(() -> log.reads() > 0);
     }

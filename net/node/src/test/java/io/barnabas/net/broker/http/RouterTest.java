@@ -19,7 +19,7 @@ import io.barnabas.net.broker.security.login.Mechanisms;
 import io.barnabas.net.broker.security.quota.ClientQuotas;
 import io.barnabas.net.feature.balance.BalancePage;
 import io.barnabas.net.feature.console.AclCheckPage;
-import io.barnabas.net.feature.console.History;
+import io.barnabas.net.feature.console.ChartHistory;
 import io.barnabas.net.feature.console.KafkaPage;
 import io.barnabas.net.feature.console.ListenersPage;
 import io.barnabas.net.feature.console.NodePage;
@@ -200,7 +200,7 @@ class RouterTest {
                             KafkaPage.PATH + "{api}",
                             ClientsPage.PATH,
                             ListenersPage.PATH,
-                            History.PATH,
+                            ChartHistory.PATH,
                             TopicsPage.PATH,
                             "/metrics",
                             "/health/live");

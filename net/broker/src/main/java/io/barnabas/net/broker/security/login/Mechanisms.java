@@ -24,7 +24,7 @@ public final class Mechanisms {
 
     private final Settings settings;
     private final LongSupplier clockMs;
-    private final Passwords passwords;
+    private final PasswordVerifier passwords;
     private final Accounts accounts;
     private final Optional<Tokens> tokens;
     private final DelegationTokens delegationTokens;
@@ -66,7 +66,7 @@ public final class Mechanisms {
         this.clockMs = clockMs;
         this.delegationTokens = delegationTokens;
         this.kerberos = kerberos;
-        this.passwords = new Passwords(users);
+        this.passwords = new PasswordVerifier(users);
         this.accounts = new Accounts(users);
         this.tokens = settings.tokens().map(issuer -> new Tokens(issuer, clockMs));
     }

@@ -15,7 +15,7 @@ public final class Conclusions {
 
     private Conclusions() {}
 
-    public static List<MetadataCommand> of(BalanceInput input, Plan plan, Set<Integer> voters) {
+    public static List<MetadataCommand> of(BalanceInput input, BalancePlan plan, Set<Integer> voters) {
         MetadataImage image = input.image();
         BalanceState state = image.balance();
         List<MetadataCommand> commands = new ArrayList<>();

@@ -5,11 +5,11 @@ import org.jspecify.annotations.Nullable;
 /** Chooses the node for a replica that needs a new place. */
 final class Destinations {
 
-    private final Layout layout;
+    private final ClusterModel layout;
     private final double meanBytes;
     private final double meanCapacity;
 
-    Destinations(Layout layout) {
+    Destinations(ClusterModel layout) {
         this.layout = layout;
         this.meanBytes = 1
                 + layout.partitions.stream()
@@ -30,12 +30,12 @@ final class Destinations {
      * @param mostPercent how full the node may get; one that stays well below {@code balance.disk.max.percent} comes first
      */
     @Nullable
-    Host choose(Placed partition, @Nullable Host from, double mostPercent) {
-        int wellBelow = layout.input.settings().diskMaxPercent() - Host.MARGIN_PERCENT;
-        Host best = null;
+    NodeModel choose(Placed partition, @Nullable NodeModel from, double mostPercent) {
+        int wellBelow = layout.input.settings().diskMaxPercent() - NodeModel.MARGIN_PERCENT;
+        NodeModel best = null;
         int bestRank = Integer.MAX_VALUE;
         double bestLoad = 0;
-        for (Host host : layout.open) {
+        for (NodeModel host : layout.open) {
             if (partition.isOn(host) || !host.fitsBelow(partition.bytes, mostPercent)) {
                 continue;
             }
@@ -56,7 +56,7 @@ final class Destinations {
      * Returns a node's load in replicas of mean size. Its bytes weigh the more, the larger the new replica is, and replicas
      * of the same topic decide between equals.
      */
-    private double loadOf(Host host, Placed partition) {
+    private double loadOf(NodeModel host, Placed partition) {
         double bytes = host.load(Measure.BYTES) / meanBytes * meanCapacity / Math.max(1, host.totalBytes);
         double sameTopic = partition.spread == null ? 0 : partition.spread.replicas[host.index];
         return host.load(Measure.REPLICAS) + bytes * partition.bytes / meanBytes + sameTopic / 2;

@@ -5,8 +5,8 @@ import io.barnabas.metadata.rules.image.Move.Reason;
 import io.barnabas.net.admin.message.balance.BalanceReport.Obstacle.Kind;
 import io.barnabas.net.admin.message.balance.BalanceSettings.Mode;
 import io.barnabas.net.admin.message.balance.NodeLoad;
+import io.barnabas.net.feature.balance.rules.BalancePlan.Step;
 import io.barnabas.net.feature.balance.rules.Placed.Freedom;
-import io.barnabas.net.feature.balance.rules.Plan.Step;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -26,20 +26,20 @@ final class DiskMoves {
     /** A replica below this share of the difference is not worth a move. */
     private static final double LEAST_SHARE = 0.001;
 
-    private final Layout layout;
+    private final ClusterModel layout;
     private final Obstacles obstacles;
     private final int maxPercent;
     private final List<Step> steps = new ArrayList<>();
     private final Set<Placed> taken = new HashSet<>();
 
-    DiskMoves(Layout layout, Obstacles obstacles) {
+    DiskMoves(ClusterModel layout, Obstacles obstacles) {
         this.layout = layout;
         this.obstacles = obstacles;
         this.maxPercent = layout.input.settings().diskMaxPercent();
     }
 
     List<Step> plan() {
-        for (Host host : layout.open) {
+        for (NodeModel host : layout.open) {
             NodeLoad load = layout.input.loads().get(host.id);
             // While replicas come or go, the figures of the volumes are about to change.
             boolean isSettled = host.incomingBytes == 0 && host.outgoingBytes == 0;
@@ -50,7 +50,7 @@ final class DiskMoves {
         return steps;
     }
 
-    private void plan(Host host, NodeLoad load) {
+    private void plan(NodeModel host, NodeLoad load) {
         List<NodeLoad.Volume> volumes = load.volumes();
         long[] used = volumes.stream().mapToLong(NodeLoad.Volume::usedBytes).toArray();
         Comparator<Integer> byUse = Comparator.comparingDouble(volume -> percent(volumes, used, volume));
@@ -61,14 +61,14 @@ final class DiskMoves {
             int from = IntStream.range(0, used.length).boxed().max(byUse).orElseThrow();
             int to = IntStream.range(0, used.length).boxed().min(byUse).orElseThrow();
             double gap = percent(volumes, used, from) - percent(volumes, used, to);
-            boolean isFull = percent(volumes, used, from) > maxPercent && gap > Host.MARGIN_PERCENT;
+            boolean isFull = percent(volumes, used, from) > maxPercent && gap > NodeModel.MARGIN_PERCENT;
             if (!isFull && !(layout.input.pursues(Mode.ALL) && gap > (hasBegun ? NARROW_GAP : WIDE_GAP))) {
                 return;
             }
             NodeLoad.Volume target = volumes.get(to);
             double even = gap / 100 / (1.0 / volumes.get(from).totalBytes() + 1.0 / target.totalBytes());
             double room = Math.min(
-                    target.totalBytes() / 100.0 * (maxPercent - Host.MARGIN_PERCENT) - used[to],
+                    target.totalBytes() / 100.0 * (maxPercent - NodeModel.MARGIN_PERCENT) - used[to],
                     (double) target.roomBytes() - (used[to] - target.usedBytes()));
             Reason reason = isFull ? Reason.DISK_FULL : Reason.DISK_USE;
             // Up to half as much again still leaves the two volumes closer than they were.
@@ -99,7 +99,7 @@ final class DiskMoves {
 
     /** Plans the move of the largest replica between two sizes; returns its size, or 0 when there is none. */
     private long moveLargest(
-            Host host,
+            NodeModel host,
             List<NodeLoad.Replica> largestFirst,
             int volume,
             NodeLoad.Volume target,

@@ -26,7 +26,7 @@ public final class IncomingDisks {
                     .forEach(node ->
                             byNode.computeIfAbsent(node, _ -> new ArrayList<>()).add(move));
         }
-        int mostPercent = input.settings().diskMaxPercent() - Host.MARGIN_PERCENT;
+        int mostPercent = input.settings().diskMaxPercent() - NodeModel.MARGIN_PERCENT;
         Map<Move.Directory, List<Move>> chosen = new LinkedHashMap<>();
         input.loads().forEach((node, load) -> {
             List<Move> incoming = byNode.getOrDefault(node, List.of());

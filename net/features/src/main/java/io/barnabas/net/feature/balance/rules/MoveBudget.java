@@ -2,7 +2,7 @@ package io.barnabas.net.feature.balance.rules;
 
 import io.barnabas.metadata.rules.image.Move;
 import io.barnabas.metadata.rules.image.PartitionInfo;
-import io.barnabas.net.feature.balance.rules.Plan.Step;
+import io.barnabas.net.feature.balance.rules.BalancePlan.Step;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -35,7 +35,7 @@ public final class MoveBudget {
         this.budgetBytes = budgetBytes;
     }
 
-    public static List<Step> select(BalanceInput input, Plan plan) {
+    public static List<Step> select(BalanceInput input, BalancePlan plan) {
         MoveBudget budget = new MoveBudget(input.settings().budgetBytes());
         for (Move move : input.image().balance().moves().values()) {
             // A manual move may wait for ever, and must not hold up healing.

@@ -54,7 +54,7 @@ public final class MoveWatch {
         BalanceState state = input.image().balance();
         BalanceSettings settings = input.settings();
         long forgetBeforeMs = input.nowMs()
-                - Math.max(Layout.RETRY_MS, Math.max(settings.manualHoldMs(), settings.trafficWindowMs()));
+                - Math.max(ClusterModel.RETRY_MS, Math.max(settings.manualHoldMs(), settings.trafficWindowMs()));
         MovingReplicas replicas = new MovingReplicas(input);
         List<UUID> finished = new ArrayList<>();
         List<UUID> abandoned = new ArrayList<>();

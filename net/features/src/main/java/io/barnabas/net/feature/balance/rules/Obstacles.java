@@ -3,7 +3,7 @@ package io.barnabas.net.feature.balance.rules;
 import io.barnabas.metadata.rules.image.Move;
 import io.barnabas.net.admin.message.balance.BalanceReport.Obstacle.Kind;
 import io.barnabas.net.common.text.Words;
-import io.barnabas.net.feature.balance.rules.Plan.Obstacle;
+import io.barnabas.net.feature.balance.rules.BalancePlan.Obstacle;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -13,7 +13,7 @@ import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.admin.message.balance.BalanceReport.Obstacle.Kind;
 import io.barnabas.net.admin.message.balance.BalanceRequest;
 import io.barnabas.net.common.text.Words;
-import io.barnabas.net.feature.balance.rules.Plan.Obstacle;
+import io.barnabas.net.feature.balance.rules.BalancePlan.Obstacle;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +43,7 @@ public final class Orders {
      * @param input the cluster once the commands are applied
      * @param plan the plan for that input
      */
-    public record Accepted(List<MetadataCommand> commands, BalanceInput input, Plan plan) {}
+    public record Accepted(List<MetadataCommand> commands, BalanceInput input, BalancePlan plan) {}
 
     private final BalanceInput input;
     private final MetadataImage image;
@@ -89,10 +89,10 @@ public final class Orders {
             };
         }
         BalanceInput after = input.with(next, next.balance().isRequested());
-        return new Accepted(commands, after, Planner.plan(after));
+        return new Accepted(commands, after, BalancePlanner.plan(after));
     }
 
-    private static void requireNoBlock(Plan plan, Reason goal) throws RefusedOrderException {
+    private static void requireNoBlock(BalancePlan plan, Reason goal) throws RefusedOrderException {
         Optional<Obstacle> block = plan.obstacles().stream()
                 .filter(obstacle -> obstacle.goal() == goal && obstacle.kind() == Kind.BLOCKED)
                 .findFirst();

@@ -6,7 +6,7 @@ import io.barnabas.metadata.rules.image.TopicInfo;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** A partition in a {@link Layout}, with the replicas that it has after the moves planned so far. */
+/** A partition in a {@link ClusterModel}, with the replicas that it has after the moves planned so far. */
 final class Placed {
 
     /** The moves that a partition allows. Each constant allows fewer than the one before it. */
@@ -26,7 +26,7 @@ final class Placed {
         OFFLINE
     }
 
-    /** The numbers of a topic's replicas and leaders, by {@link Host#index}. */
+    /** The numbers of a topic's replicas and leaders, by {@link NodeModel#index}. */
     static final class Spread {
         final int[] replicas;
         final int[] leaders;
@@ -43,9 +43,9 @@ final class Placed {
     /** Null for a topic of one partition. */
     final @Nullable Spread spread;
 
-    final Host[] original;
+    final NodeModel[] original;
     /** The first is the preferred leader. The array is replaced, never changed. */
-    Host[] hosts;
+    NodeModel[] hosts;
 
     Freedom freedom = Freedom.FREE;
     /** Whether an operator has placed it, which a stricter {@link #freedom} hides. */
@@ -62,7 +62,7 @@ final class Placed {
     @Nullable
     Placed counterOf;
 
-    Placed(UUID id, TopicInfo topic, PartitionInfo info, @Nullable Spread spread, Host[] hosts) {
+    Placed(UUID id, TopicInfo topic, PartitionInfo info, @Nullable Spread spread, NodeModel[] hosts) {
         this.id = id;
         this.topic = topic;
         this.info = info;
@@ -79,11 +79,11 @@ final class Placed {
         return freedom.ordinal() <= most.ordinal();
     }
 
-    boolean isOn(Host host) {
+    boolean isOn(NodeModel host) {
         return indexIn(hosts, host) >= 0;
     }
 
-    static int indexIn(Host[] hosts, Host host) {
+    static int indexIn(NodeModel[] hosts, NodeModel host) {
         for (int i = 0; i < hosts.length; i++) {
             if (hosts[i] == host) {
                 return i;
@@ -93,9 +93,9 @@ final class Placed {
     }
 
     /** Counts the replicas in a rack, without that on one node. */
-    int inRack(int rack, @Nullable Host except) {
+    int inRack(int rack, @Nullable NodeModel except) {
         int count = 0;
-        for (Host host : hosts) {
+        for (NodeModel host : hosts) {
             if (host.rack == rack && host != except) {
                 count++;
             }
@@ -104,7 +104,7 @@ final class Placed {
     }
 
     /** Whether the replicas are spread over the racks at least as well after one has moved. */
-    boolean keepsRacks(Host from, Host to) {
+    boolean keepsRacks(NodeModel from, NodeModel to) {
         return from.rack == to.rack || inRack(to.rack, from) <= inRack(from.rack, from);
     }
 

@@ -27,12 +27,12 @@ final class Repairs {
 
     static final int INTERNAL_REPLICAS = 3;
 
-    private final Layout layout;
+    private final ClusterModel layout;
     private final Obstacles obstacles;
     private final Destinations destinations;
     private final boolean heals;
 
-    Repairs(Layout layout, Obstacles obstacles) {
+    Repairs(ClusterModel layout, Obstacles obstacles) {
         this.layout = layout;
         this.obstacles = obstacles;
         this.destinations = new Destinations(layout);
@@ -50,8 +50,8 @@ final class Repairs {
                 .forEach(this::repair);
     }
 
-    private @Nullable Host leaving(Placed partition) {
-        for (Host host : partition.hosts) {
+    private @Nullable NodeModel leaving(Placed partition) {
+        for (NodeModel host : partition.hosts) {
             if (leaves(host)) {
                 return host;
             }
@@ -59,7 +59,7 @@ final class Repairs {
         return null;
     }
 
-    private boolean leaves(Host host) {
+    private boolean leaves(NodeModel host) {
         return host.state == NodeState.DECOMMISSIONED || heals && host.state == NodeState.LOST;
     }
 
@@ -86,7 +86,7 @@ final class Repairs {
 
     private void repair(Placed partition) {
         int factor = factorOf(partition);
-        Host first = leaving(partition);
+        NodeModel first = leaving(partition);
         Reason reason = first == null ? Reason.REPLICATION_FACTOR : reasonFor(first);
         if (!partition.allows(Freedom.DEGRADED)) {
             immovable(partition, isStalled(partition) ? goalOfStalled(partition) : reason);
@@ -95,9 +95,9 @@ final class Repairs {
         while (partition.hosts.length > factor) {
             layout.remove(partition, surplus(partition), reason);
         }
-        for (Host from : partition.hosts) {
+        for (NodeModel from : partition.hosts) {
             if (leaves(from)) {
-                Host to = destinations.choose(partition, from, 100);
+                NodeModel to = destinations.choose(partition, from, 100);
                 if (to == null) {
                     nowhere(partition, reasonFor(from), "cannot be moved off node " + from.id);
                 } else {
@@ -106,7 +106,7 @@ final class Repairs {
             }
         }
         while (partition.hosts.length < factor) {
-            Host to = destinations.choose(partition, null, 100);
+            NodeModel to = destinations.choose(partition, null, 100);
             if (to == null) {
                 nowhere(partition, Reason.REPLICATION_FACTOR, "cannot get " + factor + " replicas");
                 return;
@@ -115,15 +115,15 @@ final class Repairs {
         }
     }
 
-    private static Reason reasonFor(Host leaving) {
+    private static Reason reasonFor(NodeModel leaving) {
         return leaving.state == NodeState.DECOMMISSIONED ? Reason.DECOMMISSION : Reason.HEAL;
     }
 
     /** Returns the replica that is missed least. One that is in sync is never given up for one that is not. */
-    private Host surplus(Placed partition) {
+    private NodeModel surplus(Placed partition) {
         Set<Integer> voters = partition.info.members().voters();
         return Arrays.stream(partition.hosts)
-                .max(Comparator.<Host, Boolean>comparing(
+                .max(Comparator.<NodeModel, Boolean>comparing(
                                 host -> !voters.contains(host.id) || !layout.works(partition, host))
                         // A node that has just failed is not fenced yet, but no longer reports its disks.
                         .thenComparing(host -> host.volumes.isEmpty())
@@ -145,7 +145,7 @@ final class Repairs {
     }
 
     /** Returns the nodes of the old and the new replicas of a partition. */
-    private Stream<Host> replicas(Placed partition) {
+    private Stream<NodeModel> replicas(Placed partition) {
         return partition.info.replicas().stream().map(layout::host);
     }
 
@@ -209,10 +209,10 @@ final class Repairs {
     }
 
     private void nowhere(Placed partition, Reason reason, String what) {
-        List<Host> others = layout.hosts().stream()
+        List<NodeModel> others = layout.hosts().stream()
                 .filter(host -> !partition.isOn(host) && host.state != NodeState.DECOMMISSIONED)
                 .toList();
-        if (others.stream().anyMatch(Host::isOpen)) {
+        if (others.stream().anyMatch(NodeModel::isOpen)) {
             obstacles.add(
                     reason,
                     Kind.BLOCKED,

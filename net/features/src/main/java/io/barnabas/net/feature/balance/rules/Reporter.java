@@ -46,11 +46,11 @@ public final class Reporter {
     }
 
     /** @param mostListed the most moves in each list of the report */
-    public static BalanceReport report(BalanceInput input, Plan plan, Set<Integer> voters, int mostListed) {
+    public static BalanceReport report(BalanceInput input, BalancePlan plan, Set<Integer> voters, int mostListed) {
         return new Reporter(input, mostListed).report(plan, voters);
     }
 
-    private BalanceReport report(Plan plan, Set<Integer> voters) {
+    private BalanceReport report(BalancePlan plan, Set<Integer> voters) {
         BalanceState state = image.balance();
         List<Sized> moving = state.moves().values().stream()
                 .filter(plan::advances)
@@ -81,9 +81,9 @@ public final class Reporter {
                 SingleReplicas.advice(image).stream().toList());
     }
 
-    private List<BalanceReport.Obstacle> obstacles(Plan plan, Set<Integer> voters) {
-        Optional<Plan.Obstacle> ofVotes = VoterRule.obstacle(input, voters)
-                .map(reason -> new Plan.Obstacle(
+    private List<BalanceReport.Obstacle> obstacles(BalancePlan plan, Set<Integer> voters) {
+        Optional<BalancePlan.Obstacle> ofVotes = VoterRule.obstacle(input, voters)
+                .map(reason -> new BalancePlan.Obstacle(
                         Move.Reason.DECOMMISSION, Kind.WAITING, "A decommissioned node is still a voter: " + reason));
         return Stream.concat(plan.obstacles().stream(), ofVotes.stream())
                 .map(one -> new BalanceReport.Obstacle(goalOf(one.goal()), one.kind(), one.text()))
@@ -113,7 +113,7 @@ public final class Reporter {
         }
     }
 
-    private List<BalanceReport.Node> nodes(Plan plan, Set<Integer> voters) {
+    private List<BalanceReport.Node> nodes(BalancePlan plan, Set<Integer> voters) {
         Map<Integer, Integer> present = new HashMap<>();
         Map<Integer, Integer> leaders = new HashMap<>();
         for (TopicInfo topic : image.topics().values()) {

@@ -10,12 +10,12 @@ import java.util.List;
 /** Plans the moves that prevent an outage: off disks that fill up, and out of racks that have too many replicas. */
 final class Safeguards {
 
-    private final Layout layout;
+    private final ClusterModel layout;
     private final Obstacles obstacles;
     private final Destinations destinations;
     private final int maxPercent;
 
-    Safeguards(Layout layout, Obstacles obstacles) {
+    Safeguards(ClusterModel layout, Obstacles obstacles) {
         this.layout = layout;
         this.obstacles = obstacles;
         this.destinations = new Destinations(layout);
@@ -23,16 +23,16 @@ final class Safeguards {
     }
 
     void relieveFullDisks() {
-        int aim = maxPercent - Host.MARGIN_PERCENT;
+        int aim = maxPercent - NodeModel.MARGIN_PERCENT;
         int limit = layout.input.hasBegun(Reason.DISK_FULL) ? aim : maxPercent;
-        for (Host host : layout.open) {
+        for (NodeModel host : layout.open) {
             if (host.percentAfterwards() > limit) {
                 relieve(host, aim);
             }
         }
     }
 
-    private void relieve(Host host, int aim) {
+    private void relieve(NodeModel host, int aim) {
         List<Placed> largestFirst = host.held.stream()
                 .filter(partition -> partition.bytes > 0)
                 .sorted(Comparator.comparingLong(partition -> -partition.bytes))
@@ -41,7 +41,7 @@ final class Safeguards {
         for (Placed partition : largestFirst) {
             if (host.percentAfterwards() > aim && partition.isOn(host) && layout.mayLeaveFullDisk(partition, host)) {
                 isAnyMovable = true;
-                Host to = destinations.choose(partition, host, aim);
+                NodeModel to = destinations.choose(partition, host, aim);
                 if (to != null && partition.keepsRacks(host, to)) {
                     layout.move(partition, host, to, Reason.DISK_FULL);
                 }
@@ -65,7 +65,7 @@ final class Safeguards {
     void spreadOverRacks() {
         for (Placed partition : layout.partitions) {
             for (int i = partition.hosts.length - 1; i >= 0; i--) {
-                Host from = partition.hosts[i];
+                NodeModel from = partition.hosts[i];
                 if (from.isOpen() && partition.inRack(from.rack, from) > 0) {
                     separate(partition, from);
                 }
@@ -73,12 +73,12 @@ final class Safeguards {
         }
     }
 
-    private void separate(Placed partition, Host from) {
+    private void separate(Placed partition, NodeModel from) {
         int together = partition.inRack(from.rack, from);
         if (!hasBetterRack(partition, from, together)) {
             return;
         }
-        Host to = partition.allows(Freedom.FITTED)
+        NodeModel to = partition.allows(Freedom.FITTED)
                 ? destinations.choose(partition, from, layout.limitOfReceivers(from))
                 : null;
         if (to != null && partition.inRack(to.rack, from) < together) {
@@ -97,8 +97,8 @@ final class Safeguards {
         }
     }
 
-    private boolean hasBetterRack(Placed partition, Host from, int together) {
-        for (Host host : layout.open) {
+    private boolean hasBetterRack(Placed partition, NodeModel from, int together) {
+        for (NodeModel host : layout.open) {
             if (partition.inRack(host.rack, from) < together && !partition.isOn(host)) {
                 return true;
             }
@@ -107,7 +107,7 @@ final class Safeguards {
     }
 
     /** Whether a replica is the last in the list of those in its rack, so that a partition is named once for a rack. */
-    private static boolean isLastInRack(Placed partition, Host host) {
+    private static boolean isLastInRack(Placed partition, NodeModel host) {
         for (int i = Placed.indexIn(partition.hosts, host) + 1; i < partition.hosts.length; i++) {
             if (partition.hosts[i].rack == host.rack) {
                 return false;

@@ -24,7 +24,7 @@ final class Scale {
 
     private final double meanCapacity;
 
-    Scale(Measure measure, List<Host> hosts) {
+    Scale(Measure measure, List<NodeModel> hosts) {
         this.measure = measure;
         double sum = hosts.stream().mapToDouble(host -> host.load(measure)).sum();
         double replicas =
@@ -43,17 +43,17 @@ final class Scale {
     }
 
     /** The share of the load that a node should carry, where 1 is an equal one. */
-    double weight(Host host) {
+    double weight(NodeModel host) {
         return measure == Measure.BYTES ? host.totalBytes / meanCapacity : 1;
     }
 
     /** A node's load as if it had the mean weight. */
-    double level(Host host) {
+    double level(NodeModel host) {
         return host.load(measure) / weight(host);
     }
 
     /** The load above the narrow band, or as a negative number below it, if that band had no least width. */
-    double surplus(Host host) {
+    double surplus(NodeModel host) {
         double deviation = level(host) - mean;
         return Math.copySign(Math.max(0, Math.abs(deviation) - NARROW_SHARE * mean), deviation) * weight(host);
     }
@@ -63,11 +63,11 @@ final class Scale {
      * squared distances from the narrow band. Each move lowers that sum for its measure and raises it for no earlier one,
      * so planning ends, and no later plan undoes an earlier one.
      */
-    double worsening(Host from, Host to, double amount) {
+    double worsening(NodeModel from, NodeModel to, double amount) {
         return amount == 0 ? 0 : cost(from, -amount) - cost(from, 0) + cost(to, amount) - cost(to, 0);
     }
 
-    private double cost(Host host, double change) {
+    private double cost(NodeModel host, double change) {
         double weight = weight(host);
         double distance = Math.max(0, Math.abs((host.load(measure) + change) / weight - mean) - narrow) / narrow;
         return weight * distance * distance;

@@ -37,7 +37,7 @@ final class Spreading {
     /** A node exactly at the edge of a band is inside it; no move could improve it. */
     private static final double ROUNDING = 1.0001;
 
-    private final Layout layout;
+    private final ClusterModel layout;
     private final Obstacles obstacles;
     private final Scale[] scales;
     /** The reasons for which moves were made, in this plan or earlier in the run. */
@@ -46,9 +46,9 @@ final class Spreading {
     private final Map<Measure, List<Stuck>> stuck = new EnumMap<>(Measure.class);
 
     /** A node outside the band, and why the search with its first partner has failed. */
-    private record Stuck(Host host, Host partner, Goal goal, Hindrance hindrance) {}
+    private record Stuck(NodeModel host, NodeModel partner, Goal goal, Hindrance hindrance) {}
 
-    Spreading(Layout layout, Obstacles obstacles) {
+    Spreading(ClusterModel layout, Obstacles obstacles) {
         this.layout = layout;
         this.obstacles = obstacles;
         this.scales = Arrays.stream(Measure.values())
@@ -79,10 +79,10 @@ final class Spreading {
         stuck.values().forEach(this::explain);
     }
 
-    private @Nullable Host furthest(Scale scale, double band, BitSet except) {
-        Host furthest = null;
+    private @Nullable NodeModel furthest(Scale scale, double band, BitSet except) {
+        NodeModel furthest = null;
         double most = band * ROUNDING;
-        for (Host host : layout.open) {
+        for (NodeModel host : layout.open) {
             double distance = Math.abs(scale.level(host) - scale.mean);
             if (distance > most && !except.get(host.index)) {
                 furthest = host;
@@ -110,7 +110,9 @@ final class Spreading {
             boolean hasMoved = false;
             List<Stuck> left = new ArrayList<>();
             BitSet givenUp = new BitSet();
-            for (Host host = furthest(scale, band(), givenUp); host != null; host = furthest(scale, band(), givenUp)) {
+            for (NodeModel host = furthest(scale, band(), givenUp);
+                    host != null;
+                    host = furthest(scale, band(), givenUp)) {
                 if (relieve(host)) {
                     hasMoved = true;
                     begun.add(goal.reason());
@@ -130,9 +132,9 @@ final class Spreading {
             return begun.contains(goal.reason()) ? scale.narrow : scale.wide;
         }
 
-        private boolean relieve(Host host) {
+        private boolean relieve(NodeModel host) {
             boolean gives = scale.level(host) > scale.mean;
-            for (Host partner = partner(host, gives); partner != null; partner = partner(host, gives)) {
+            for (NodeModel partner = partner(host, gives); partner != null; partner = partner(host, gives)) {
                 Transfer transfer = new Transfer(layout, scales, goal, gives ? host : partner, gives ? partner : host);
                 if (transfer.make()) {
                     return true;
@@ -142,7 +144,7 @@ final class Spreading {
             return false;
         }
 
-        private void failed(Host host, Host partner, Hindrance hindrance) {
+        private void failed(NodeModel host, NodeModel partner, Hindrance hindrance) {
             if (firstFailures[host.index] == null) {
                 firstFailures[host.index] = new Stuck(host, partner, goal, hindrance);
             }
@@ -156,14 +158,14 @@ final class Spreading {
             }
         }
 
-        private @Nullable Host partner(Host host, boolean gives) {
+        private @Nullable NodeModel partner(NodeModel host, boolean gives) {
             if (!goal.measure().isCount() && failures[host.index] >= MOST_PARTNERS) {
                 return null;
             }
-            Host best = null;
+            NodeModel best = null;
             double widest = Math.max(band(), 1);
             double own = scale.level(host);
-            for (Host other : layout.open) {
+            for (NodeModel other : layout.open) {
                 double gap = gives ? own - scale.level(other) : scale.level(other) - own;
                 if (gap > widest && !tried[host.index].get(other.index)) {
                     best = other;
@@ -200,10 +202,10 @@ final class Spreading {
 
     private String describe(Stuck one) {
         Scale scale = scales[one.goal().measure().ordinal()];
-        Host host = one.host();
+        NodeModel host = one.host();
         boolean gives = scale.level(host) > scale.mean;
-        Host from = gives ? host : one.partner();
-        Host to = gives ? one.partner() : host;
+        NodeModel from = gives ? host : one.partner();
+        NodeModel to = gives ? one.partner() : host;
         String cause = switch (one.hindrance()) {
             case NONE_SHARED ->
                 one.goal().movesLeaders()
@@ -216,7 +218,7 @@ final class Spreading {
             case RESTING -> "partitions of node " + from.id + " were moved recently (balance.traffic.window.ms)";
             case NO_ROOM ->
                 "node " + to.id + " does not have enough disk space: its disks would be more than "
-                        + (layout.input.settings().diskMaxPercent() - Host.MARGIN_PERCENT)
+                        + (layout.input.settings().diskMaxPercent() - NodeModel.MARGIN_PERCENT)
                         + " % full (balance.disk.max.percent)";
             case HELD -> "partitions of node " + from.id + " were placed manually (balance.manual.hold.ms)";
             case UNSETTLED -> "partitions of node " + from.id + " are moving, or have replicas out of sync";

@@ -43,12 +43,12 @@ final class Transfer {
 
     private static final double TOLERANCE = 1e-9;
 
-    private final Layout layout;
+    private final ClusterModel layout;
     private final Scale[] scales;
     private final Goal goal;
     private final Scale scale;
-    private final Host from;
-    private final Host to;
+    private final NodeModel from;
+    private final NodeModel to;
     private final double leastAmount;
     private final double mostAmount;
     private final double limitOfTo;
@@ -60,7 +60,7 @@ final class Transfer {
     private Hindrance hindrance = Hindrance.NONE_SHARED;
 
     /** @param scales by measure */
-    Transfer(Layout layout, Scale[] scales, Goal goal, Host from, Host to) {
+    Transfer(ClusterModel layout, Scale[] scales, Goal goal, NodeModel from, NodeModel to) {
         this.layout = layout;
         this.scales = scales;
         this.goal = goal;
@@ -139,7 +139,7 @@ final class Transfer {
         }
     }
 
-    private Ring ringOf(Host host) {
+    private Ring ringOf(NodeModel host) {
         return goal.movesLeaders() ? host.led : host.held;
     }
 
@@ -175,7 +175,7 @@ final class Transfer {
         return true;
     }
 
-    private void shift(Placed partition, Host source, Host target) {
+    private void shift(Placed partition, NodeModel source, NodeModel target) {
         if (goal.movesLeaders()) {
             layout.lead(partition, target, goal.reason());
         } else {
@@ -184,7 +184,7 @@ final class Transfer {
     }
 
     /** Checks the rules that no gain outweighs. */
-    private boolean mayGo(Placed partition, Host source, Host target) {
+    private boolean mayGo(Placed partition, NodeModel source, NodeModel target) {
         if (goal.movesLeaders() ? partition.hosts[0] != source || !partition.isOn(target) : partition.isOn(target)) {
             return false;
         }
@@ -212,7 +212,7 @@ final class Transfer {
     }
 
     /** The load that leaves a node with a partition. */
-    private double amount(Measure measure, Placed partition, Host source) {
+    private double amount(Measure measure, Placed partition, NodeModel source) {
         return (goal.movesLeaders() ? 0 : partition.ofReplica(measure))
                 + (partition.hosts[0] == source ? partition.ofLeading(measure) : 0);
     }

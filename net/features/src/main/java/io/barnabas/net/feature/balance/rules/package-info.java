@@ -1,5 +1,5 @@
 /**
- * The decisions of the balancer. {@link Planner} turns a {@link BalanceInput} of the cluster into a {@link Plan}, and
+ * The decisions of the balancer. {@link BalancePlanner} turns a {@link BalanceInput} of the cluster into a {@link BalancePlan}, and
  * {@link MoveBudget} chooses the steps that begin now.
  */
 @NullMarked

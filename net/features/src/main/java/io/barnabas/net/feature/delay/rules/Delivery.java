@@ -27,8 +27,8 @@ public final class Delivery {
             return new Item(record.id(), record.appendMs(), record.dueMs(), record.memory());
         }
 
-        Origin origin() {
-            return new Origin(id, appendMs);
+        RecordOrigin origin() {
+            return new RecordOrigin(id, appendMs);
         }
     }
 
@@ -142,7 +142,7 @@ public final class Delivery {
      * @param found the records in the batches of this intent's writer
      * @param sawGap whether compaction or retention has removed records in the range
      */
-    public void scanned(Set<Origin> found, long toOffset, boolean sawGap) {
+    public void scanned(Set<RecordOrigin> found, long toOffset, boolean sawGap) {
         int before = delivered.size();
         records.stream().filter(record -> found.contains(record.origin())).forEach(this::confirm);
         hasGap |= sawGap;

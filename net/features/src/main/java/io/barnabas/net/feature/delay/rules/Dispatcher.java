@@ -16,7 +16,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /**
- * Decides what one leader of a schedule topic does, once its {@link Schedule} has all notes of earlier leaders. Each target
+ * Decides what one leader of a schedule topic does, once its {@link ScheduleState} has all notes of earlier leaders. Each target
  * partition goes through these steps on its own:
  *
  * <pre>
@@ -46,7 +46,7 @@ public final class Dispatcher {
      */
     private static final int MAX_OPEN_BYTES = 4 << 20;
 
-    private final Schedule schedule;
+    private final ScheduleState schedule;
     private final WaitingRecords waiting;
     private final Trimmer trimmer;
     private final Set<Integer> preparing = new HashSet<>();
@@ -79,11 +79,11 @@ public final class Dispatcher {
     }
 
     /** @param queuesIntents whether a partition may propose several intents now */
-    public Dispatcher(Schedule schedule, Trimmer.Limits limits, BooleanSupplier queuesIntents) {
+    public Dispatcher(ScheduleState schedule, Trimmer.Limits limits, BooleanSupplier queuesIntents) {
         this(schedule, limits, queuesIntents, MAX_INTENT_RECORDS);
     }
 
-    Dispatcher(Schedule schedule, Trimmer.Limits limits, BooleanSupplier queuesIntents, int maxIntentRecords) {
+    Dispatcher(ScheduleState schedule, Trimmer.Limits limits, BooleanSupplier queuesIntents, int maxIntentRecords) {
         this.maxIntentRecords = maxIntentRecords;
         this.queuesIntents = queuesIntents;
         this.schedule = schedule;
@@ -147,15 +147,18 @@ public final class Dispatcher {
             return;
         }
         queued.remove(partition);
-        List<Place> due = waiting.due(partition, nowMs, maxIntentRecords);
-        List<Place> places = fit(due, true);
+        List<DeliveryPosition> due = waiting.due(partition, nowMs, maxIntentRecords);
+        List<DeliveryPosition> places = fit(due, true);
         backlogs.set(partition, places.size() < due.size() || places.size() == maxIntentRecords);
         while (!places.isEmpty()) {
-            addIntent(partition, fromOffset, places.stream().map(Place::id).toList());
+            addIntent(
+                    partition,
+                    fromOffset,
+                    places.stream().map(DeliveryPosition::id).toList());
             if (!mayQueue()) {
                 return;
             }
-            List<Place> next = waiting.queue(partition, places.getLast(), nowMs, maxIntentRecords);
+            List<DeliveryPosition> next = waiting.queue(partition, places.getLast(), nowMs, maxIntentRecords);
             places = fit(next, false);
             if (!places.isEmpty()) {
                 queued.merge(partition, 1, Integer::sum);
@@ -170,10 +173,10 @@ public final class Dispatcher {
     }
 
     /** Returns the first places whose records fit into one intent. */
-    private List<Place> fit(List<Place> due, boolean pins) {
-        List<Place> places = new ArrayList<>();
+    private List<DeliveryPosition> fit(List<DeliveryPosition> due, boolean pins) {
+        List<DeliveryPosition> places = new ArrayList<>();
         long room = Math.min(MAX_BATCH_BYTES, MAX_OPEN_BYTES / waiting.partitions());
-        for (Place place : due) {
+        for (DeliveryPosition place : due) {
             WaitingRecords.Stored stored = waiting.find(place.id()).orElseThrow();
             room -= stored.record().memory();
             if (room < 0 && !places.isEmpty()) {

@@ -35,17 +35,17 @@ public record Scheduled(
     static Scheduled of(StoredRecord entry, long dueMs) {
         List<Header> headers = new ArrayList<>(entry.headers());
         headers.removeIf(header ->
-                header.key().startsWith(ScheduleHeaders.PREFIX) || header.key().equals(Origin.HEADER));
+                header.key().startsWith(ScheduleHeaders.PREFIX) || header.key().equals(RecordOrigin.HEADER));
         return new Scheduled(
                 entry.offset(), entry.timestampMs(), dueMs, dueMs, "", entry.key(), entry.value(), headers);
     }
 
-    public Place place() {
-        return new Place(attemptMs, id);
+    public DeliveryPosition place() {
+        return new DeliveryPosition(attemptMs, id);
     }
 
-    public Origin origin() {
-        return new Origin(id, appendMs);
+    public RecordOrigin origin() {
+        return new RecordOrigin(id, appendMs);
     }
 
     public boolean isRefused() {

@@ -29,7 +29,7 @@ public final class Takeover {
     private static final long MAX_SEARCH_BYTES = 1L << 30;
     private static final long FIRST_WINDOW = 1_000;
 
-    private final Schedule schedule;
+    private final ScheduleState schedule;
     private final SortedStore store;
     private final String lineage;
     private final Map<Integer, Search> searches = new TreeMap<>();
@@ -38,7 +38,7 @@ public final class Takeover {
     private boolean isFinished;
 
     /** @param schedule a schedule that keeps delivered records and has applied the whole log */
-    public Takeover(Schedule schedule, String lineage) {
+    public Takeover(ScheduleState schedule, String lineage) {
         this.schedule = schedule;
         this.store = schedule.store();
         this.lineage = lineage;
@@ -150,8 +150,9 @@ public final class Takeover {
     private OptionalLong scanFromMs(long nowMs) {
         long firstDueMs = IntStream.range(0, schedule.waiting().partitions())
                 .boxed()
-                .flatMap(partition -> schedule.waiting().queue(partition, Place.FIRST, Long.MAX_VALUE, 1).stream())
-                .mapToLong(Place::timeMs)
+                .flatMap(partition ->
+                        schedule.waiting().queue(partition, DeliveryPosition.FIRST, Long.MAX_VALUE, 1).stream())
+                .mapToLong(DeliveryPosition::timeMs)
                 .min()
                 .orElse(Long.MAX_VALUE);
         boolean hasDelivered = !schedule.openIntents().all().isEmpty()
@@ -167,7 +168,7 @@ public final class Takeover {
      * Takes a record that the scan has found. Its place is noted even if the schedule has an outcome for it, since a takeover
      * whose notes were lost may have delivered it again at another offset.
      */
-    private void found(Origin origin, int partition, long offset) {
+    private void found(RecordOrigin origin, int partition, long offset) {
         boolean waits = schedule.waiting()
                 .find(origin.id())
                 .filter(stored -> stored.record().origin().equals(origin))

@@ -10,7 +10,7 @@ public interface TargetLogs {
     long offsetAt(int partition, long timeMs) throws InterruptedException;
 
     /** Reads a few batches from an offset on, and reports each delivered record with its offset. */
-    Chunk read(int partition, long from, ObjLongConsumer<Origin> found) throws InterruptedException;
+    Chunk read(int partition, long from, ObjLongConsumer<RecordOrigin> found) throws InterruptedException;
 
     /**
      * The result of a read.

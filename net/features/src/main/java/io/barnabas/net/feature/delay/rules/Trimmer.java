@@ -35,7 +35,7 @@ public final class Trimmer {
         HOLDING
     }
 
-    private final Schedule schedule;
+    private final ScheduleState schedule;
     private final Limits limits;
     private Phase phase = Phase.IDLE;
     private long nextId;
@@ -43,7 +43,7 @@ public final class Trimmer {
     private long pausedUntilMs = Long.MIN_VALUE;
     private long carriedMs;
 
-    Trimmer(Schedule schedule, Limits limits) {
+    Trimmer(ScheduleState schedule, Limits limits) {
         this.schedule = schedule;
         this.limits = limits;
     }

@@ -30,7 +30,7 @@ final class WaitingRecords {
     private final MemoryAccount account;
 
     /** For each queue, a place before which it has no record. Searches begin there, and so skip the deleted keys. */
-    private final Place[] heads;
+    private final DeliveryPosition[] heads;
 
     /** The records of intents, each of which is needed several times in a row. */
     private final Map<Long, Stored> pinned = new HashMap<>();
@@ -42,8 +42,8 @@ final class WaitingRecords {
     WaitingRecords(SortedStore store, int partitions, MemoryAccount account) {
         this.store = store;
         this.account = account;
-        this.heads = new Place[partitions];
-        Arrays.fill(heads, Place.LAST);
+        this.heads = new DeliveryPosition[partitions];
+        Arrays.fill(heads, DeliveryPosition.LAST);
     }
 
     int partitions() {
@@ -160,35 +160,36 @@ final class WaitingRecords {
     }
 
     /** Returns the first places of a partition's queue that are due. */
-    List<Place> due(int partition, long nowMs, int limit) {
+    List<DeliveryPosition> due(int partition, long nowMs, int limit) {
         if (notDueBeforeMs(partition) > nowMs) {
             return List.of();
         }
-        List<Place> due = queue(partition, Place.FIRST, nowMs, limit);
-        List<Place> first = due.isEmpty() ? queue(partition, Place.FIRST, Long.MAX_VALUE, 1) : due;
-        heads[partition] = first.isEmpty() ? Place.LAST : first.getFirst();
+        List<DeliveryPosition> due = queue(partition, DeliveryPosition.FIRST, nowMs, limit);
+        List<DeliveryPosition> first =
+                due.isEmpty() ? queue(partition, DeliveryPosition.FIRST, Long.MAX_VALUE, 1) : due;
+        heads[partition] = first.isEmpty() ? DeliveryPosition.LAST : first.getFirst();
         return due;
     }
 
     /** Returns the first places of a partition's queue behind a place, up to and including a time. */
-    List<Place> queue(int partition, Place after, long untilMs, int limit) {
-        if (heads[partition].equals(Place.LAST) || after.id() == Long.MAX_VALUE) {
+    List<DeliveryPosition> queue(int partition, DeliveryPosition after, long untilMs, int limit) {
+        if (heads[partition].equals(DeliveryPosition.LAST) || after.id() == Long.MAX_VALUE) {
             return List.of();
         }
-        Place from = after.compareTo(heads[partition]) < 0
+        DeliveryPosition from = after.compareTo(heads[partition]) < 0
                 ? heads[partition]
-                : new Place(after.timeMs(), Math.max(0, after.id() + 1));
+                : new DeliveryPosition(after.timeMs(), Math.max(0, after.id() + 1));
         if (from.timeMs() > untilMs) {
             return List.of();
         }
-        Place to = new Place(untilMs, Long.MAX_VALUE);
+        DeliveryPosition to = new DeliveryPosition(untilMs, Long.MAX_VALUE);
         return store.keys(queueEntry(partition, from), queueEntry(partition, to), limit).stream()
                 .map(key -> ByteBuffer.wrap(key).position(1 + Integer.BYTES))
-                .map(in -> new Place(in.getLong() ^ Long.MIN_VALUE, in.getLong()))
+                .map(in -> new DeliveryPosition(in.getLong() ^ Long.MIN_VALUE, in.getLong()))
                 .toList();
     }
 
-    private static byte[] queueEntry(int partition, Place place) {
+    private static byte[] queueEntry(int partition, DeliveryPosition place) {
         return Table.QUEUES
                 .begin(Integer.BYTES + 2 * Long.BYTES)
                 .putInt(partition)

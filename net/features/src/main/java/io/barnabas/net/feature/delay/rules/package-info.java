@@ -1,5 +1,5 @@
 /**
- * The decisions of delayed delivery. A {@link Schedule} is the state that the log of a schedule topic adds up to; the
+ * The decisions of delayed delivery. A {@link ScheduleState} is the state that the log of a schedule topic adds up to; the
  * {@link Dispatcher} decides which notes its leader appends to that log, and a {@link Delivery} how the records of one
  * intent reach their partition.
  */

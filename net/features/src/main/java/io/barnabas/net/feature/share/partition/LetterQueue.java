@@ -25,7 +25,7 @@ final class LetterQueue {
     private static final Logger LOG = LoggerFactory.getLogger(LetterQueue.class);
 
     private final BrokerView broker;
-    private final DeadLetters deadLetters;
+    private final DeadLetterWriter deadLetters;
     private final SharePlace place;
     private final PartitionReplica replica;
     private final Consumer<Runnable> partition;
@@ -39,7 +39,7 @@ final class LetterQueue {
     /** @param partition runs a step under the partition's lock unless it is closed, and then calls {@link #advance} and saves */
     LetterQueue(
             BrokerView broker,
-            DeadLetters deadLetters,
+            DeadLetterWriter deadLetters,
             SharePlace place,
             PartitionReplica replica,
             Consumer<Runnable> partition) {
@@ -94,12 +94,12 @@ final class LetterQueue {
         }
     }
 
-    private void written(ShareLedger ledger, DeadLetters.Result result, Throwable error) {
+    private void written(ShareLedger ledger, DeadLetterWriter.Result result, Throwable error) {
         writing = false;
-        if (result instanceof DeadLetters.Result.Written(GivenUp records)) {
+        if (result instanceof DeadLetterWriter.Result.Written(GivenUp records)) {
             letters.written(records);
             ledger.told(records);
-        } else if (result instanceof DeadLetters.Result.Refused(long offset, String reason)) {
+        } else if (result instanceof DeadLetterWriter.Result.Refused(long offset, String reason)) {
             LOG.warn(
                     "{}: the dead letter of offset {} is refused, and is tried again later: {}", place, offset, reason);
             letters.refused(offset, reason);

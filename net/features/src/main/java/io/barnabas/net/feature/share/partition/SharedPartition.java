@@ -98,7 +98,7 @@ public final class SharedPartition {
     SharedPartition(
             BrokerView broker,
             ProgressClient progress,
-            DeadLetters deadLetters,
+            DeadLetterWriter deadLetters,
             SharePlace place,
             PartitionReplica replica,
             int leaderEpoch,

@@ -15,13 +15,13 @@ final class SharedPartitions {
 
     private final BrokerView broker;
     private final ProgressClient progress;
-    private final DeadLetters deadLetters;
+    private final DeadLetterWriter deadLetters;
     private final Map<SharePlace, SharedPartition> partitions = new ConcurrentHashMap<>();
 
     SharedPartitions(ReplicaAccess broker, LetterTopics letterTopics) {
         this.broker = broker;
         this.progress = new ProgressClient(broker);
-        this.deadLetters = new DeadLetters(broker, letterTopics);
+        this.deadLetters = new DeadLetterWriter(broker, letterTopics);
     }
 
     Set<DeadLetterCondition> unwrittenDeadLetters() {

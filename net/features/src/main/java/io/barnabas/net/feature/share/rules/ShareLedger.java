@@ -3,10 +3,10 @@ package io.barnabas.net.feature.share.rules;
 import io.barnabas.net.admin.message.share.GivenUp;
 import io.barnabas.net.admin.message.share.GivenUp.Reason;
 import io.barnabas.net.admin.message.share.UnfinishedRecords;
-import io.barnabas.net.feature.share.rules.Delivery.Done;
-import io.barnabas.net.feature.share.rules.Delivery.Held;
-import io.barnabas.net.feature.share.rules.Delivery.Leaving;
-import io.barnabas.net.feature.share.rules.Delivery.Waiting;
+import io.barnabas.net.feature.share.rules.DeliveryState.Done;
+import io.barnabas.net.feature.share.rules.DeliveryState.Held;
+import io.barnabas.net.feature.share.rules.DeliveryState.Leaving;
+import io.barnabas.net.feature.share.rules.DeliveryState.Waiting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +26,7 @@ import java.util.function.UnaryOperator;
 public final class ShareLedger {
 
     /** Neighbouring records with the same delivery state, from the key of {@link #runs} on. */
-    private record Run(long lastOffset, Delivery delivery) {}
+    private record Run(long lastOffset, DeliveryState delivery) {}
 
     private final TreeMap<Long, Run> runs = new TreeMap<>();
     private long startOffset;
@@ -46,7 +46,7 @@ public final class ShareLedger {
         this.startOffset = startOffset;
         this.endOffset = startOffset;
         for (KnownRun run : known) {
-            Delivery unfinished =
+            DeliveryState unfinished =
                     run.rejected() ? new Leaving(run.deliveries(), Reason.REJECTED) : back(run.deliveries(), 0, limits);
             append(endOffset + run.length() - 1, run.done() ? new Done(run.deliveries()) : unfinished);
         }
@@ -84,7 +84,7 @@ public final class ShareLedger {
         return open < limits.maxOpen() ? OptionalLong.of(endOffset) : OptionalLong.empty();
     }
 
-    private static boolean isReady(Delivery delivery, long nowMs) {
+    private static boolean isReady(DeliveryState delivery, long nowMs) {
         return delivery instanceof Waiting waiting && waiting.fromMs() <= nowMs;
     }
 
@@ -258,7 +258,8 @@ public final class ShareLedger {
                                 && held.member().equals(member));
     }
 
-    private static Delivery after(Delivery held, Acknowledgement.Kind kind, DeliveryLimits limits, long nowMs) {
+    private static DeliveryState after(
+            DeliveryState held, Acknowledgement.Kind kind, DeliveryLimits limits, long nowMs) {
         int deliveries = held.deliveries();
         return switch (kind) {
             case GAP, ACCEPT -> new Done(deliveries);
@@ -268,7 +269,7 @@ public final class ShareLedger {
         };
     }
 
-    private static Delivery back(int deliveries, long fromMs, DeliveryLimits limits) {
+    private static DeliveryState back(int deliveries, long fromMs, DeliveryLimits limits) {
         return deliveries >= limits.maxDeliveries()
                 ? new Leaving(deliveries, Reason.DELIVERED_TOO_OFTEN)
                 : new Waiting(deliveries, fromMs);
@@ -350,13 +351,13 @@ public final class ShareLedger {
         }
     }
 
-    private void append(long last, Delivery delivery) {
+    private void append(long last, DeliveryState delivery) {
         runs.put(endOffset, new Run(last, delivery));
         open += delivery instanceof Done ? 0 : last - endOffset + 1;
         endOffset = last + 1;
     }
 
-    private void change(long first, long last, UnaryOperator<Delivery> change) {
+    private void change(long first, long last, UnaryOperator<DeliveryState> change) {
         cut(first);
         cut(last + 1);
         runs.subMap(first, true, last, true)
@@ -399,7 +400,7 @@ public final class ShareLedger {
     }
 
     /** Whether two runs can be joined. For finished records the number of deliveries does not matter. */
-    private static boolean isSameFate(Delivery one, Delivery other) {
+    private static boolean isSameFate(DeliveryState one, DeliveryState other) {
         return one instanceof Done && other instanceof Done || one.equals(other);
     }
 

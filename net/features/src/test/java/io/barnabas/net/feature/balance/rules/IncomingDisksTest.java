@@ -21,7 +21,8 @@ class IncomingDisksTest {
         ModelCluster cluster = new ModelCluster();
         cluster.nodes(1).topic("a", 4, 1, () -> new Figures(10 * GB, 0, 0));
         cluster.nodes(2).set(1, NodeOverrides.DECOMMISSIONED, "true");
-        List<Move> moves = cluster.plan().steps().stream().map(Plan.Step::move).toList();
+        List<Move> moves =
+                cluster.plan().steps().stream().map(BalancePlan.Step::move).toList();
         List<NodeLoad.Volume> volumes = new ArrayList<>();
         for (long free : freeGb) {
             volumes.add(new NodeLoad.Volume("/disk" + volumes.size(), 200 * GB, free * GB, GB));

@@ -179,8 +179,8 @@ final class ModelCluster {
                 nodeWatch.stableMs(nowMs));
     }
 
-    Plan plan() {
-        return Planner.plan(input());
+    BalancePlan plan() {
+        return BalancePlanner.plan(input());
     }
 
     ModelCluster after(long millis) {
@@ -188,9 +188,9 @@ final class ModelCluster {
         return this;
     }
 
-    void start(List<Plan.Step> steps) {
+    void start(List<BalancePlan.Step> steps) {
         apply(new MetadataCommand.StartMoves(
-                steps.stream().map(Plan.Step::planned).toList()));
+                steps.stream().map(BalancePlan.Step::planned).toList()));
     }
 
     /** Does what the partitions' leaders do: completes the moves whose new nodes are live, and hands over leadership. */
@@ -230,7 +230,7 @@ final class ModelCluster {
     }
 
     /** Runs rounds as the balancer does until nothing moves; returns the moves, each of which a check has seen first. */
-    List<Move> settle(BiConsumer<BalanceInput, Plan.Step> check) {
+    List<Move> settle(BiConsumer<BalanceInput, BalancePlan.Step> check) {
         List<Move> made = new ArrayList<>();
         for (int round = 0; ; round++) {
             assertThat(round)
@@ -238,8 +238,8 @@ final class ModelCluster {
                     .isLessThan(2_000);
             noteEnds();
             BalanceInput input = input();
-            Plan plan = Planner.plan(input);
-            List<Plan.Step> steps = MoveBudget.select(input, plan);
+            BalancePlan plan = BalancePlanner.plan(input);
+            List<BalancePlan.Step> steps = MoveBudget.select(input, plan);
             Conclusions.of(input, plan, Set.of(Integer.MAX_VALUE)).forEach(this::apply);
             if (steps.isEmpty()) {
                 return made;

@@ -24,7 +24,7 @@ class MovesUnderWayTest {
 
     private final ModelCluster cluster = new ModelCluster();
     private TopicInfo topic;
-    private List<Plan.Step> first;
+    private List<BalancePlan.Step> first;
 
     @BeforeEach
     void plan() {
@@ -61,7 +61,7 @@ class MovesUnderWayTest {
 
     @Test
     void theLoadInTheReportOfARoundIncludesTheMovesThatItHasBegun() {
-        Plan plan = cluster.plan();
+        BalancePlan plan = cluster.plan();
         cluster.start(first);
 
         BalanceReport report = Reporter.report(cluster.input(), plan.withoutBegun(cluster.input()), Set.of(1), 10);
@@ -135,7 +135,7 @@ class MovesUnderWayTest {
         cluster.mode = BalanceSettings.Mode.OFF;
         TopicInfo three = cluster.nodes(3).topic("three", 1, 3, () -> new Figures(GB, 0, 0));
         cluster.apply(new MetadataCommand.SetReplicationFactors(Map.of(three.id(), 2)));
-        List<Plan.Step> steps = cluster.plan().steps();
+        List<BalancePlan.Step> steps = cluster.plan().steps();
         cluster.start(steps);
         int failed = steps.getFirst().move().to().getLast();
         cluster.noteEnds();
@@ -196,7 +196,7 @@ class MovesUnderWayTest {
         cluster.restart(2);
 
         assertThat(report().obstacles()).anyMatch(obstacle -> obstacle.text().contains("is retried"));
-        assertThat(cluster.after(Layout.RETRY_MS).plan().steps()).hasSize(8);
+        assertThat(cluster.after(ClusterModel.RETRY_MS).plan().steps()).hasSize(8);
     }
 
     @Test

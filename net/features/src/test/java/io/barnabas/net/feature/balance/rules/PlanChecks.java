@@ -15,7 +15,7 @@ final class PlanChecks {
 
     private PlanChecks() {}
 
-    static void keepsTheRules(BalanceInput input, Plan.Step step) {
+    static void keepsTheRules(BalanceInput input, BalancePlan.Step step) {
         Move move = step.move();
         PartitionInfo partition = input.image().partitionOf(move.partitionId()).orElseThrow();
         require(move, "begins from the present replicas", move.from().equals(partition.replicas()));

@@ -58,7 +58,7 @@ class PlannerAtScaleTest {
     void aPlanIsQuickKeepsTheRulesAndMovesLittleMoreThanItHasTo(Event event) {
         ModelCluster cluster = after(event, new SplittableRandom(Seeds.draw()));
         BalanceInput input = cluster.input();
-        Plan plan = Planner.plan(input);
+        BalancePlan plan = BalancePlanner.plan(input);
         long millis = millisOfPlan(input);
 
         plan.steps().forEach(step -> PlanChecks.keepsTheRules(input, step));
@@ -90,7 +90,7 @@ class PlannerAtScaleTest {
         long least = Long.MAX_VALUE;
         for (int run = 0; run < 2; run++) {
             long before = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
-            Planner.plan(input);
+            BalancePlanner.plan(input);
             least = Math.min(least, ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - before);
         }
         return least / 1_000_000;
@@ -144,7 +144,7 @@ class PlannerAtScaleTest {
      * Returns the bytes that any plan has to copy to get the disks as even as this one does, even if it could split partitions
      * and ignore racks, counts and traffic: what nodes above that band have to give, or nodes below it have to get.
      */
-    private static double lowerBound(Plan plan, List<Integer> open) {
+    private static double lowerBound(BalancePlan plan, List<Integer> open) {
         double mean = mean(plan.after(), open, BalanceReport.Load::bytes);
         double band = mean * deviation(plan.after(), open, BalanceReport.Load::bytes);
         double given = 0;

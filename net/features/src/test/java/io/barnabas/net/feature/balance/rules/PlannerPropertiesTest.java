@@ -94,7 +94,7 @@ class PlannerPropertiesTest {
 
     private static void everyLeftoverHasAReason(ModelCluster cluster) {
         BalanceInput input = cluster.input();
-        Plan plan = Planner.plan(input);
+        BalancePlan plan = BalancePlanner.plan(input);
         cluster.counts().forEach((node, replicas) -> {
             NodeState state = input.stateOf(node);
             if (replicas > 0 && (state == NodeState.LOST || state == NodeState.DECOMMISSIONED)) {

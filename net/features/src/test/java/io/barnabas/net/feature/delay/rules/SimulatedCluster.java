@@ -54,7 +54,7 @@ final class SimulatedCluster {
     final List<StoredRecord> inLostIntents = new ArrayList<>();
 
     /** By the value of a record whose cancellation a failover has cut off: the deliveries that had lost their request by then. */
-    final Map<String, Set<Origin>> overtakenBy = new HashMap<>();
+    final Map<String, Set<RecordOrigin>> overtakenBy = new HashMap<>();
 
     final List<Partition> partitions =
             Stream.generate(Partition::new).limit(PARTITIONS).toList();
@@ -172,7 +172,7 @@ final class SimulatedCluster {
         List<StoredRecord> kept = log.stream()
                 .filter(entry -> has(entry, ScheduleHeaders.AT) && Arrays.equals(entry.key(), cancellation.key()))
                 .toList();
-        List<Origin> withoutRequest = partitions.stream()
+        List<RecordOrigin> withoutRequest = partitions.stream()
                 .flatMap(partition -> partition.log.stream().map(Stored::record))
                 .filter(record -> kept.stream().noneMatch(entry -> Arrays.equals(entry.value(), record.value())))
                 .map(Scheduled::origin)
@@ -223,9 +223,9 @@ final class SimulatedCluster {
 
     /** The topic, in which a search by time finds only what the schedule cannot know. */
     private final class Logs implements TargetLogs {
-        private final Schedule schedule;
+        private final ScheduleState schedule;
 
-        Logs(Schedule schedule) {
+        Logs(ScheduleState schedule) {
             this.schedule = schedule;
         }
 
@@ -243,7 +243,7 @@ final class SimulatedCluster {
         }
 
         @Override
-        public Chunk read(int partition, long from, ObjLongConsumer<Origin> found) {
+        public Chunk read(int partition, long from, ObjLongConsumer<RecordOrigin> found) {
             found.accept(partitions.get(partition).log.get((int) from).record().origin(), from);
             return new Chunk(from + 1, from, 1);
         }
@@ -254,8 +254,8 @@ final class SimulatedCluster {
 
     private final class Leader {
         private final Node node = nodes.get(random.nextInt(nodes.size()));
-        private final Schedule schedule =
-                new Schedule(new HeapStore(), PARTITIONS, true, new MemoryAccount(new MemoryShare("test", 4_000)));
+        private final ScheduleState schedule =
+                new ScheduleState(new HeapStore(), PARTITIONS, true, new MemoryAccount(new MemoryShare("test", 4_000)));
         private final Dispatcher dispatcher =
                 new Dispatcher(schedule, LIMITS, () -> stableOffset < log.size(), maxIntentRecords);
         private final List<Runnable> pending = new ArrayList<>();
@@ -379,7 +379,7 @@ final class SimulatedCluster {
         private void scan(Delivery delivery, int from) {
             Partition partition = partitions.get(delivery.writer().partition());
             int to = Math.max(from, partition.highWatermark);
-            Set<Origin> found = partition.log.subList(from, to).stream()
+            Set<RecordOrigin> found = partition.log.subList(from, to).stream()
                     .filter(stored -> stored.writer().equals(delivery.writer()))
                     .map(stored -> stored.record().origin())
                     .collect(Collectors.toSet());

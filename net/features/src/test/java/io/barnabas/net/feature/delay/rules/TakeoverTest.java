@@ -20,10 +20,10 @@ class TakeoverTest {
     private static final long T = 1_800_000_000_000L;
     private static final long END = 100_000;
 
-    private final Schedule schedule =
-            new Schedule(new HeapStore(), 1, true, new MemoryAccount(new MemoryShare("test", 1 << 20)));
+    private final ScheduleState schedule =
+            new ScheduleState(new HeapStore(), 1, true, new MemoryAccount(new MemoryShare("test", 1 << 20)));
     private final Takeover takeover = new Takeover(schedule, "new");
-    private final Map<Long, Origin> topic = new HashMap<>();
+    private final Map<Long, RecordOrigin> topic = new HashMap<>();
     private long offset;
     private int reads;
 
@@ -76,7 +76,7 @@ class TakeoverTest {
         schedule.apply(
                 new StoredRecord(offset++, T, null, outcome.encode(), List.of(new RecordHeader(Note.HEADER, null))));
         if (isPresent) {
-            topic.put(at, new Origin(id, T));
+            topic.put(at, new RecordOrigin(id, T));
         }
         return id;
     }
@@ -94,7 +94,7 @@ class TakeoverTest {
             }
 
             @Override
-            public Chunk read(int partition, long from, ObjLongConsumer<Origin> found) {
+            public Chunk read(int partition, long from, ObjLongConsumer<RecordOrigin> found) {
                 reads++;
                 long first = Math.max(from, start);
                 Optional.ofNullable(topic.get(first)).ifPresent(origin -> found.accept(origin, first));

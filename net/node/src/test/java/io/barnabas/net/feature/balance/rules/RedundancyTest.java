@@ -149,7 +149,7 @@ class RedundancyTest {
         cluster.after(MoveWatch.NODE_WAIT_MS).noteEnds();
         assertThat(partition().replicas()).containsExactly(1, 2);
 
-        cluster.after(Layout.RETRY_MS).settle();
+        cluster.after(ClusterModel.RETRY_MS).settle();
         assertThat(partition().replicas()).containsExactly(1, 2, 4);
     }
 
@@ -220,7 +220,7 @@ class RedundancyTest {
         List<NodeLoad.Volume> disks =
                 List.of(new NodeLoad.Volume("/full", 4 * GB, 0, 0), new NodeLoad.Volume("/new", 4 * GB, 4 * GB, 0));
         loads.put(3, new NodeLoad(disks, loads.get(3).replicas(), List.of(), List.of(), 0));
-        assertThat(Planner.plan(cluster.input(loads)).steps())
+        assertThat(BalancePlanner.plan(cluster.input(loads)).steps())
                 .extracting(step -> step.move().disk().orElseThrow())
                 .containsExactly(new Move.Directory(3, "/new"));
     }

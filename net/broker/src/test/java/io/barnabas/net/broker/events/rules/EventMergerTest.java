@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class TimelineTest {
+class EventMergerTest {
     private static Event at(long ms, Event.Kind kind, String text, String name, String cause) {
         return Event.of(kind, text, List.of(name), cause).recorded("id" + ms, ms);
     }
@@ -18,7 +18,7 @@ class TimelineTest {
                 .mapToObj(n -> at(n, Event.Kind.ELECTION, "Elected", "t:" + n, "node " + n % 2))
                 .toList();
 
-        assertThat(Timeline.of(events))
+        assertThat(EventMerger.of(events))
                 .extracting(Event::sentence)
                 .containsExactly(
                         "Elected: t:0, t:2, t:4, t:6, t:8 and 995 more",
@@ -34,6 +34,6 @@ class TimelineTest {
                 at(3, Event.Kind.ACCESS, "Added", "a", "").by("User:ben"),
                 at(60_000, Event.Kind.ACCESS, "Added", "a", "").by("User:ben"));
 
-        assertThat(Timeline.of(events)).isEqualTo(events);
+        assertThat(EventMerger.of(events)).isEqualTo(events);
     }
 }

@@ -4,8 +4,8 @@ import io.barnabas.net.admin.message.balance.BalanceReport.NodeState;
 import io.barnabas.net.admin.message.balance.NodeLoad;
 import java.util.List;
 
-/** A node in a {@link Layout}, with the load that it has after the moves planned so far. */
-final class Host {
+/** A node in a {@link ClusterModel}, with the load that it has after the moves planned so far. */
+final class NodeModel {
 
     /** Moves that can wait leave a disk this many per cent below its limit, so that they never cause one back. */
     static final int MARGIN_PERCENT = 5;
@@ -36,7 +36,7 @@ final class Host {
     private final long roomBytes;
     private final long largestRoomBytes;
 
-    Host(int id, int index, int rack, NodeState state, List<NodeLoad.Volume> volumes) {
+    NodeModel(int id, int index, int rack, NodeState state, List<NodeLoad.Volume> volumes) {
         this.id = id;
         this.index = index;
         this.rack = rack;

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  *        cancel  v  +------Outcome--------+  refused, or not sent
  * </pre>
  */
-public final class Schedule {
+public final class ScheduleState {
 
     private static final int MAX_LISTED_BYTES = 1 << 20;
 
@@ -41,7 +41,7 @@ public final class Schedule {
     private final OpenIntents open = new OpenIntents();
 
     /** The places of these records, by id. */
-    private final Map<Long, Place> taken = new HashMap<>();
+    private final Map<Long, DeliveryPosition> taken = new HashMap<>();
 
     /** Records that were cancelled while in an open intent. They do not wait again. */
     private final Set<Long> cancelledLate = new HashSet<>();
@@ -58,7 +58,7 @@ public final class Schedule {
      * @param partitions the number of the target's partitions
      * @param keepsDelivered whether delivered records are kept for a {@link Takeover}
      */
-    public Schedule(SortedStore store, int partitions, boolean keepsDelivered, MemoryAccount account) {
+    public ScheduleState(SortedStore store, int partitions, boolean keepsDelivered, MemoryAccount account) {
         this.store = store;
         this.account = account;
         this.waiting = new WaitingRecords(store, partitions, account);
@@ -241,14 +241,14 @@ public final class Schedule {
 
     /** Returns for how long the first record of a queue or an intent has been due, at most; 0 when none is due. */
     public long overdueMs(long nowMs) {
-        Stream<Place> queued = IntStream.range(0, waiting.partitions())
+        Stream<DeliveryPosition> queued = IntStream.range(0, waiting.partitions())
                 .boxed()
                 .flatMap(partition -> waiting.due(partition, nowMs, 1).stream());
-        Stream<Place> begun = open.current()
+        Stream<DeliveryPosition> begun = open.current()
                 .flatMap(intent -> waiting.find(intent.ids().getFirst()).stream())
                 .map(stored -> stored.record().place());
         long overdueMs = 0;
-        for (Place place : Stream.concat(queued, begun).sorted().toList()) {
+        for (DeliveryPosition place : Stream.concat(queued, begun).sorted().toList()) {
             // Records may be large, so only those are read that can raise the result.
             if (nowMs - place.timeMs() > overdueMs) {
                 // A record that was scheduled for the past is not overdue since then.
@@ -269,10 +269,10 @@ public final class Schedule {
     }
 
     /** Returns the page of waiting records behind a place: of one key, or of all. */
-    public Listing list(byte @Nullable [] key, Place after, int limit) {
-        TreeMap<Place, Long> first = new TreeMap<>();
+    public Listing list(byte @Nullable [] key, DeliveryPosition after, int limit) {
+        TreeMap<DeliveryPosition, Long> first = new TreeMap<>();
         long[] seen = {0};
-        Consumer<Place> offer = place -> {
+        Consumer<DeliveryPosition> offer = place -> {
             seen[0]++;
             if (place.compareTo(after) > 0) {
                 first.put(place, place.id());

@@ -20,7 +20,7 @@ import java.util.function.LongSupplier;
  * The sessions of the console. They are in the memory of all nodes, and not in the metadata, so that users can sign in and out during an
  * outage of the quorum.
  */
-public final class Sessions {
+public final class ConsoleSessions {
 
     private static final int MOST_OF_A_USER = 100;
     private static final int SECRET_BYTES = 32;
@@ -32,7 +32,7 @@ public final class Sessions {
     private final Gossip<Session> gossip;
     private final LongSupplier clockMs;
 
-    public Sessions(PeerAccess broker) {
+    public ConsoleSessions(PeerAccess broker) {
         this.clockMs = () -> broker.clock().loginMs();
         this.gossip = new Gossip<>(
                 entries,

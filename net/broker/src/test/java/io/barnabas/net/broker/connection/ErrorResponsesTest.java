@@ -11,7 +11,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.types.BoundField;
 import org.junit.jupiter.api.Test;
 
-class RefusalTest {
+class ErrorResponsesTest {
 
     @Test
     void aRequestCanBeRefusedWhenOneOfItsListsIsNull() throws Exception {
@@ -23,7 +23,7 @@ class RefusalTest {
                         ApiMessage request = key.messageType.newRequest();
                         setter(request, field.def.name).invoke(request, (Object) null);
 
-                        assertThat(Refusal.of(key, version, request, Errors.CLUSTER_AUTHORIZATION_FAILED)
+                        assertThat(ErrorResponses.of(key, version, request, Errors.CLUSTER_AUTHORIZATION_FAILED)
                                         .apiKey())
                                 .isEqualTo(key.id);
                         refused.add(key);

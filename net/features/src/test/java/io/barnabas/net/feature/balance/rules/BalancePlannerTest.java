@@ -16,8 +16,8 @@ import io.barnabas.metadata.rules.image.TopicNames;
 import io.barnabas.net.admin.message.balance.BalanceReport.Obstacle.Kind;
 import io.barnabas.net.admin.message.balance.BalanceSettings.Mode;
 import io.barnabas.net.admin.message.balance.NodeLoad;
+import io.barnabas.net.feature.balance.rules.BalancePlan.Obstacle;
 import io.barnabas.net.feature.balance.rules.ModelCluster.Figures;
-import io.barnabas.net.feature.balance.rules.Plan.Obstacle;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -27,7 +27,7 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class PlannerTest {
+class BalancePlannerTest {
 
     private static final Figures ONE_GB = new Figures(GB, 0, 0);
 
@@ -212,7 +212,7 @@ class PlannerTest {
         NodeLoad load = new NodeLoad(
                 List.of(new NodeLoad.Volume("/", 500 * GB, 50 * GB, GB)), List.of(), List.of(), List.of(), 0);
 
-        Plan plan = Planner.plan(cluster.input(Map.of(1, load, 2, load)));
+        BalancePlan plan = BalancePlanner.plan(cluster.input(Map.of(1, load, 2, load)));
 
         assertThat(plan.steps()).hasSize(2);
         assertThat(plan.obstacles()).isEmpty();
@@ -263,7 +263,7 @@ class PlannerTest {
         Map<Integer, NodeLoad> loads = new HashMap<>(cluster.input().loads());
         loads.remove(3);
 
-        assertThat(Planner.plan(cluster.input(loads)).steps())
+        assertThat(BalancePlanner.plan(cluster.input(loads)).steps())
                 .hasSize(6)
                 .allSatisfy(step -> assertThat(step.move().to()).containsExactlyInAnyOrder(1, 2));
     }
@@ -272,11 +272,13 @@ class PlannerTest {
     void aPreviewPromisesHealingOnlyInAModeThatHeals() {
         cluster.nodes(1, 2, 3, 4).topic("a", 4, 3, () -> ONE_GB);
         cluster.kill(3);
-        assertThat(Planner.plan(cluster.input().with(cluster.image, true)).obstacles())
+        assertThat(BalancePlanner.plan(cluster.input().with(cluster.image, true))
+                        .obstacles())
                 .anyMatch(obstacle -> obstacle.text().contains("are rebuilt"));
 
         cluster.mode = Mode.OFF;
-        assertThat(Planner.plan(cluster.input().with(cluster.image, true)).obstacles())
+        assertThat(BalancePlanner.plan(cluster.input().with(cluster.image, true))
+                        .obstacles())
                 .singleElement()
                 .matches(obstacle -> obstacle.text().contains("is waiting for node 3"));
     }
@@ -292,7 +294,7 @@ class PlannerTest {
                 new NodeLoad.Volume("/new", 200 * GB, 200 * GB, GB));
         BalanceInput input = cluster.input(Map.of(1, new NodeLoad(volumes, replicas, List.of(), List.of(), 0)));
 
-        Plan plan = Planner.plan(input);
+        BalancePlan plan = BalancePlanner.plan(input);
 
         assertThat(plan.steps())
                 .hasSize(4)

@@ -23,12 +23,12 @@ import org.apache.kafka.common.security.token.delegation.internals.DelegationTok
  * Checks passwords against the SCRAM credentials in the metadata. For an unknown user name the exchange goes on as for any
  * other and fails at its end, so that it does not reveal which users exist.
  */
-final class Passwords {
+final class PasswordVerifier {
 
     private final Supplier<? extends Map<String, Map<String, String>>> users;
     private volatile Decoys decoys = new Decoys(Map.of());
 
-    Passwords(Supplier<? extends Map<String, Map<String, String>>> users) {
+    PasswordVerifier(Supplier<? extends Map<String, Map<String, String>>> users) {
         this.users = users;
     }
 

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param memory the memory that the request holds until it is answered
  * @param bare whether it was a bare SASL token, which is answered by another
  */
-record Request(
+record DecodedRequest(
         Api<?, ?> api,
         short version,
         int correlationId,

@@ -17,14 +17,14 @@ import org.apache.kafka.common.record.internal.RecordBatch;
  * @param from the start of the range; the first record may have a higher offset
  * @param to the offset after the last record
  */
-record Batch(Position from, long to, ByteBuffer bytes) {
+record OffsetsBatch(Position from, long to, ByteBuffer bytes) {
 
     /** The size of the entries at which a batch ends. Their records are smaller. */
     private static final int ENTRY_BYTES = 32 << 10;
 
     /** Encodes entries of one partition, in the order of their offsets, as batches that cover all offsets from a position on. */
-    static List<Batch> of(Position from, List<GroupLog.Entry> entries) {
-        List<Batch> batches = new ArrayList<>();
+    static List<OffsetsBatch> of(Position from, List<GroupLog.Entry> entries) {
+        List<OffsetsBatch> batches = new ArrayList<>();
         Position next = from;
         int first = 0;
         while (first < entries.size()) {
@@ -37,7 +37,8 @@ record Batch(Position from, long to, ByteBuffer bytes) {
                     && entries.get(end).offset() - baseOffset < Integer.MAX_VALUE) {
                 size += entries.get(end++).sizeInBytes();
             }
-            Batch batch = new Batch(next, entries.get(end - 1).offset() + 1, encode(entries.subList(first, end), size));
+            OffsetsBatch batch = new OffsetsBatch(
+                    next, entries.get(end - 1).offset() + 1, encode(entries.subList(first, end), size));
             batches.add(batch);
             next = batch.next();
             first = end;

@@ -7,7 +7,7 @@ import java.util.PriorityQueue;
 import java.util.function.Consumer;
 
 /** Selects the first entries from a position on, up to a number of bytes, from a scan that finds them in no order. */
-final class Page implements Consumer<Entry> {
+final class EntrySelector implements Consumer<Entry> {
 
     private static final Comparator<Entry> BY_OFFSET = Comparator.comparingLong(Entry::offset);
 
@@ -19,7 +19,7 @@ final class Page implements Consumer<Entry> {
     /** The lowest offset that did not fit. No later one may be taken, or the page would have a hole. */
     private long limit = Long.MAX_VALUE;
 
-    Page(Position from, long maxBytes) {
+    EntrySelector(Position from, long maxBytes) {
         this.from = from;
         this.maxBytes = maxBytes;
     }
@@ -42,7 +42,7 @@ final class Page implements Consumer<Entry> {
         }
     }
 
-    List<Batch> batches() {
-        return Batch.of(from, highestFirst.stream().sorted(BY_OFFSET).toList());
+    List<OffsetsBatch> batches() {
+        return OffsetsBatch.of(from, highestFirst.stream().sorted(BY_OFFSET).toList());
     }
 }

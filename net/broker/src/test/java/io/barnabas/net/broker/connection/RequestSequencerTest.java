@@ -23,18 +23,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Long and short requests of one connection; the test decides when the other threads get on. */
-class TurnsTest {
+class RequestSequencerTest {
 
     private static final HeldMemory MEMORY = new HeldMemory(new MemoryShare("tests", 1), 0);
 
     private final Queue<Runnable> elsewhere = new ArrayDeque<>();
-    private final Turns turns = new Turns(elsewhere::add, (request, body) -> 0);
+    private final RequestSequencer turns = new RequestSequencer(elsewhere::add, (request, body) -> 0);
     private final List<String> handled = new ArrayList<>();
 
-    private static Request request(boolean isLong) {
+    private static DecodedRequest request(boolean isLong) {
         Api<ListGroupsRequestData, ListGroupsResponseData> api = new Api<>(
                 ApiKeys.LIST_GROUPS, (short) 0, (short) 5, Gate.open(), (context, request) -> null, any -> isLong);
-        return new Request(api, (short) 5, 1, "test", new ListGroupsRequestData(), 10, MEMORY, false);
+        return new DecodedRequest(api, (short) 5, 1, "test", new ListGroupsRequestData(), 10, MEMORY, false);
     }
 
     private CompletableFuture<ApiMessage> take(String name, boolean isLong) {
@@ -116,6 +116,6 @@ class TurnsTest {
 
     private static boolean takesLong(ApiTable apis, ApiMessage message, int sizeInBytes) {
         Api<?, ?> api = apis.find(message.apiKey()).orElseThrow();
-        return new Request(api, api.maxVersion(), 1, "test", message, sizeInBytes, MEMORY, false).takesLong();
+        return new DecodedRequest(api, api.maxVersion(), 1, "test", message, sizeInBytes, MEMORY, false).takesLong();
     }
 }

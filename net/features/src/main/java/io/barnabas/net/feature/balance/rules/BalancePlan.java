@@ -18,7 +18,7 @@ import java.util.UUID;
  * @param before the load of each node when the moves that are under way have ended
  * @param after the same when all steps have ended too
  */
-public record Plan(
+public record BalancePlan(
         List<Step> steps,
         List<Obstacle> obstacles,
         Set<UUID> stalled,
@@ -52,14 +52,14 @@ public record Plan(
     }
 
     /** Returns this plan without the steps that have begun in a later input of the same nodes. */
-    public Plan withoutBegun(BalanceInput later) {
+    public BalancePlan withoutBegun(BalanceInput later) {
         Map<UUID, Move> moves = later.image().balance().moves();
         List<Step> rest = steps.stream()
                 .filter(step -> !step.move().equals(moves.get(step.move().partitionId())))
                 .toList();
         return rest.size() == steps.size()
                 ? this
-                : new Plan(rest, obstacles, stalled, isPostponed, new Layout(later).loads(), after);
+                : new BalancePlan(rest, obstacles, stalled, isPostponed, new ClusterModel(later).loads(), after);
     }
 
     /** The bytes that all steps copy. */

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Joins events with the same text, cause and user into one, whichever nodes have recorded them. */
-public final class Timeline {
+public final class EventMerger {
 
     /** An event continues one that has ended less than this long before. */
     private static final long GAP_MS = 30_000;
@@ -23,7 +23,7 @@ public final class Timeline {
 
     /** @param events the oldest first */
     public static List<Event> of(List<Event> events) {
-        Timeline timeline = new Timeline();
+        EventMerger timeline = new EventMerger();
         events.forEach(timeline::add);
         return timeline.events();
     }

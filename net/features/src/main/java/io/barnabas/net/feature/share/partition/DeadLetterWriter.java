@@ -30,9 +30,9 @@ import org.slf4j.LoggerFactory;
  * Writes records that a share group has given up to the group's dead letter topic (KIP-1191), with headers that name the
  * source and the reason.
  */
-final class DeadLetters {
+final class DeadLetterWriter {
 
-    private static final Logger LOG = LoggerFactory.getLogger(DeadLetters.class);
+    private static final Logger LOG = LoggerFactory.getLogger(DeadLetterWriter.class);
     private static final int MAX_RECORDS = 500;
 
     private final ReplicaAccess broker;
@@ -41,7 +41,7 @@ final class DeadLetters {
 
     private final Set<DeadLetterCondition> unwritten = ConcurrentHashMap.newKeySet();
 
-    DeadLetters(ReplicaAccess broker, LetterTopics topics) {
+    DeadLetterWriter(ReplicaAccess broker, LetterTopics topics) {
         this.broker = broker;
         this.topics = topics;
         this.writer = new RecordWriter(broker);

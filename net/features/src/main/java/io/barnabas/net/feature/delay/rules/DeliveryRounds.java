@@ -8,7 +8,7 @@ import java.util.List;
  * replicated writes. Without a pause, a steady stream of records would be delivered a few at a time, with all the processor time
  * that there is. A partition that has a backlog does not wait.
  */
-public final class Rounds {
+public final class DeliveryRounds {
 
     static final long INTERVAL_MS = 20;
 
@@ -16,7 +16,7 @@ public final class Rounds {
     private final List<Delivery> finished = new ArrayList<>();
     private long nextMs = Long.MIN_VALUE;
 
-    public Rounds(Dispatcher dispatcher) {
+    public DeliveryRounds(Dispatcher dispatcher) {
         this.dispatcher = dispatcher;
     }
 

@@ -12,7 +12,7 @@ import io.barnabas.net.common.config.TopicConfigs;
 import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.feature.delay.rules.Delivery;
 import io.barnabas.net.feature.delay.rules.Note;
-import io.barnabas.net.feature.delay.rules.Origin;
+import io.barnabas.net.feature.delay.rules.RecordOrigin;
 import io.barnabas.net.feature.delay.rules.Scheduled;
 import io.barnabas.net.feature.delay.rules.TargetLogs;
 import io.barnabas.tasks.NotAvailableException;
@@ -38,7 +38,7 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 
 /** The topic that a schedule delivers to, on whichever nodes its leaders are. All methods block, and are for any thread. */
-final class Target implements TargetLogs {
+final class TargetTopic implements TargetLogs {
 
     private static final int CHUNK_BYTES = 256 << 10;
 
@@ -57,7 +57,7 @@ final class Target implements TargetLogs {
     private final Map<Integer, String> errors = new ConcurrentHashMap<>();
 
     /** @param isActive whether the scheduler still works; nothing is sent or repeated afterwards */
-    Target(ReplicaAccess broker, UUID topicId, BooleanSupplier isActive) {
+    TargetTopic(ReplicaAccess broker, UUID topicId, BooleanSupplier isActive) {
         this.broker = broker;
         this.topicId = topicId;
         this.ownShare = new MemoryShare(
@@ -170,7 +170,7 @@ final class Target implements TargetLogs {
 
     private void scan(Delivery delivery, long from) throws IOException {
         Note.Writer writer = delivery.writer();
-        Set<Origin> found = new HashSet<>();
+        Set<RecordOrigin> found = new HashSet<>();
         Chunk scanned = scan(
                 reader(writer.partition()),
                 from,
@@ -186,7 +186,7 @@ final class Target implements TargetLogs {
     }
 
     @Override
-    public Chunk read(int partition, long from, ObjLongConsumer<Origin> found) throws InterruptedException {
+    public Chunk read(int partition, long from, ObjLongConsumer<RecordOrigin> found) throws InterruptedException {
         return repeat(partition, () -> {
             PartitionReader reader = reader(partition);
             long first = Math.max(from, reader.bounds().start());
@@ -208,7 +208,7 @@ final class Target implements TargetLogs {
             PartitionReader reader,
             long from,
             Predicate<BatchHeader> wanted,
-            ObjLongConsumer<Origin> found,
+            ObjLongConsumer<RecordOrigin> found,
             LongPredicate goesOn)
             throws IOException {
         long end = reader.end();

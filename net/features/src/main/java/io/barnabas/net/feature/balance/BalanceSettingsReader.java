@@ -10,9 +10,9 @@ import java.util.Locale;
 import java.util.Map;
 
 /** Reads the balancer's settings. */
-public final class SettingsInForce {
+public final class BalanceSettingsReader {
 
-    private SettingsInForce() {}
+    private BalanceSettingsReader() {}
 
     /** Returns the settings of this node. The mode is {@code off} until the cluster's feature level has the balancer. */
     public static BalanceSettings of(BrokerView broker) {

@@ -27,7 +27,7 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
 /** Records the last hour of this node, for charts: the traffic of its topics and partitions, and the lag of its groups. */
-public final class History implements Page {
+public final class ChartHistory implements Page {
 
     public static final String PATH = "/api/v1/history";
     public static final int STEP_S = TrafficHistory.STEP_MS / 1_000;
@@ -62,7 +62,7 @@ public final class History implements Page {
      */
     record Recorded(TrafficHistory topics, TrafficHistory partitions, long ageMs) {}
 
-    public History(BrokerView broker, TopicTraffic traffic, GroupLagReader groups, AccessControl control) {
+    public ChartHistory(BrokerView broker, TopicTraffic traffic, GroupLagReader groups, AccessControl control) {
         this.broker = broker;
         this.traffic = traffic;
         this.control = control;

@@ -8,8 +8,8 @@ import io.barnabas.net.admin.message.balance.BalanceReport.NodeState;
 import io.barnabas.net.admin.message.balance.BalanceReport.Obstacle.Kind;
 import io.barnabas.net.admin.message.balance.BalanceSettings.Mode;
 import io.barnabas.net.common.text.Words;
+import io.barnabas.net.feature.balance.rules.BalancePlan.Step;
 import io.barnabas.net.feature.balance.rules.Placed.Freedom;
-import io.barnabas.net.feature.balance.rules.Plan.Step;
 import io.barnabas.net.feature.balance.rules.Transfer.Goal;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,25 +21,25 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the plan for an input of the cluster. The goals change a {@link Layout} one after the other, the most urgent first;
+ * Makes the plan for an input of the cluster. The goals change a {@link ClusterModel} one after the other, the most urgent first;
  * the steps are the differences between the cluster and that layout, so a replica that two goals move is copied once.
  */
-public final class Planner {
+public final class BalancePlanner {
 
     private final BalanceInput input;
-    private final Layout layout;
+    private final ClusterModel layout;
     private final Obstacles obstacles = new Obstacles();
 
-    private Planner(BalanceInput input) {
+    private BalancePlanner(BalanceInput input) {
         this.input = input;
-        this.layout = new Layout(input);
+        this.layout = new ClusterModel(input);
     }
 
-    public static Plan plan(BalanceInput input) {
-        return new Planner(input).plan();
+    public static BalancePlan plan(BalanceInput input) {
+        return new BalancePlanner(input).plan();
     }
 
-    private Plan plan() {
+    private BalancePlan plan() {
         Map<Integer, BalanceReport.Load> before = layout.loads();
         Repairs repairs = new Repairs(layout, obstacles);
         repairs.plan();
@@ -60,7 +60,7 @@ public final class Planner {
         // Changes of leaders come first, since they copy nothing.
         steps.sort(Comparator.comparing((Step step) -> !changesOnlyTheLeader(step.move()))
                 .thenComparing(step -> step.move().reason()));
-        return new Plan(steps, obstacles.all(), repairs.stalled(), wait.isPresent(), before, layout.loads());
+        return new BalancePlan(steps, obstacles.all(), repairs.stalled(), wait.isPresent(), before, layout.loads());
     }
 
     static boolean changesOnlyTheLeader(Move move) {
@@ -73,7 +73,7 @@ public final class Planner {
         // The preview of 'balance --apply' is planned as if it were requested, but promises nothing.
         boolean heals =
                 input.settings().mode().includes(Mode.HEAL) || layout.state().isRequested();
-        for (Host host : layout.hosts()) {
+        for (NodeModel host : layout.hosts()) {
             boolean hasReplicas = host.load(Measure.REPLICAS) > 0;
             if (host.state == NodeState.AWAY && hasReplicas && heals) {
                 obstacles.add(Reason.HEAL, Kind.WAITING, outlook(host));
@@ -95,7 +95,7 @@ public final class Planner {
     }
 
     /** Says what becomes of the replicas of a fenced node. It may be running behind a fault of the network. */
-    private String outlook(Host away) {
+    private String outlook(NodeModel away) {
         List<Placed> affected = layout.partitions.stream()
                 .filter(partition -> partition.isOn(away))
                 .toList();
@@ -121,7 +121,7 @@ public final class Planner {
 
     /** Returns why the nodes are not evened out now. A restart or a rolling upgrade must move nothing. */
     private Optional<String> reasonToWait() {
-        for (Host host : layout.hosts()) {
+        for (NodeModel host : layout.hosts()) {
             boolean isBehind = host.isOpen()
                     && input.image().node(host.id).filter(NodeInfo::caughtUp).isEmpty();
             if (host.state == NodeState.AWAY || host.state == NodeState.SILENT || isBehind) {
@@ -179,7 +179,7 @@ public final class Planner {
     /** Hands partitions to their preferred leaders now, which their nodes would do at their next check. */
     private void returnLeaders() {
         for (Placed partition : layout.partitions) {
-            Host preferred = partition.hosts[0];
+            NodeModel preferred = partition.hosts[0];
             if (partition.reason == null
                     && partition.allows(Freedom.FITTED)
                     && preferred.isOpen()

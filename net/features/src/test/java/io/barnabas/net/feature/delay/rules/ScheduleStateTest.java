@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class ScheduleTest {
+class ScheduleStateTest {
 
     private static final long T = 1_800_000_000_000L;
 
@@ -34,7 +34,7 @@ class ScheduleTest {
             return keys;
         }
     };
-    private final Schedule schedule = new Schedule(store, 4, false, account);
+    private final ScheduleState schedule = new ScheduleState(store, 4, false, account);
     private long offset;
 
     private void produce(String key, long dueMs) {
@@ -55,9 +55,9 @@ class ScheduleTest {
         IntStream.range(0, 10).forEach(i -> produce("key" + i % 5, T + 9 - i));
         apply(List.of(new Note.Intent(new Note.Writer(0, 7, (short) 0), 0, List.of(8L))));
 
-        Listing first = schedule.list(null, Place.FIRST, 4);
+        Listing first = schedule.list(null, DeliveryPosition.FIRST, 4);
         Listing rest = schedule.list(null, first.records().getLast().place(), 100);
-        Listing ofKey = schedule.list(Utils.utf8("key3"), Place.FIRST, 1);
+        Listing ofKey = schedule.list(Utils.utf8("key3"), DeliveryPosition.FIRST, 1);
 
         assertThat(first.records()).extracting(Scheduled::id).containsExactly(9L, 8L, 7L, 6L);
         assertThat(rest.records()).extracting(Scheduled::id).containsExactly(5L, 4L, 3L, 2L, 1L, 0L);
@@ -133,7 +133,7 @@ class ScheduleTest {
     private List<Integer> deliverInRounds(long durationMs) {
         Dispatcher dispatcher = new Dispatcher(schedule, new Trimmer.Limits(Long.MAX_VALUE, 0, 0, 0, 0), () -> false);
         dispatcher.useProducerId(7);
-        Rounds rounds = new Rounds(dispatcher);
+        DeliveryRounds rounds = new DeliveryRounds(dispatcher);
         List<Integer> sizes = new ArrayList<>();
         for (long ms = 0; ms < durationMs; ms++) {
             rounds.run(ms, T + ms);
@@ -165,14 +165,14 @@ class ScheduleTest {
     void aBacklogDoesNotWaitForTheNextRound(int keyBytes, int records) {
         IntStream.range(0, records).forEach(_ -> produce("a".repeat(keyBytes), T));
 
-        assertThat(deliverInRounds(Rounds.INTERVAL_MS)).hasSize(6).containsOnly(records / 6);
+        assertThat(deliverInRounds(DeliveryRounds.INTERVAL_MS)).hasSize(6).containsOnly(records / 6);
     }
 
     @Test
     void largeRecordsAreNotHeldWhileTheyWaitForTheirDelivery() {
         int partitions = 40;
         int bytes = 1 << 20;
-        Schedule wide = new Schedule(new HeapStore(), partitions, false, account);
+        ScheduleState wide = new ScheduleState(new HeapStore(), partitions, false, account);
         Header at = new RecordHeader(ScheduleHeaders.AT, Utils.utf8(Long.toString(T)));
         while (offset < partitions) {
             wide.apply(new StoredRecord(offset++, T, null, new byte[bytes], List.of(at)));
@@ -241,7 +241,7 @@ class ScheduleTest {
     void theProducerStateDecidesWhenCompactionHasRemovedARecord() {
         produce("a", T);
         produce("a", T);
-        List<Scheduled> records = schedule.list(null, Place.FIRST, 2).records();
+        List<Scheduled> records = schedule.list(null, DeliveryPosition.FIRST, 2).records();
         Delivery delivery = new Delivery(
                 new Note.Intent(new Note.Writer(0, 7, (short) 0), 0, List.of(0L, 1L)),
                 records.stream().map(Delivery.Item::of).toList(),

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param partitions by number, if one topic was asked for
  * @param history the rates in steps, of which the last ends now
  */
-record NodeUsage(long ageMs, Map<String, Share> topics, Map<Integer, Share> partitions, List<Traffic> history) {
+record NodeTopicUsage(long ageMs, Map<String, Share> topics, Map<Integer, Share> partitions, List<Traffic> history) {
 
     /**
      * A share of a topic or a partition. The shares of all nodes add up.

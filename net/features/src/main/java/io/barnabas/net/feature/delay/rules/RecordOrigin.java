@@ -11,7 +11,7 @@ import org.apache.kafka.common.header.internals.RecordHeader;
  * @param id the offset at which the producer's record was stored
  * @param appendMs the time at which it was stored; after a failover, another record may have the same offset
  */
-public record Origin(long id, long appendMs) {
+public record RecordOrigin(long id, long appendMs) {
 
     /** The header of a delivered record, with the value {@code OFFSET:APPEND_MS}. */
     public static final String HEADER = "barnabas.scheduled";
@@ -21,12 +21,12 @@ public record Origin(long id, long appendMs) {
     }
 
     /** Returns the origin that the value of a header names; empty when it is not valid. */
-    public static Optional<Origin> parse(String text) {
+    public static Optional<RecordOrigin> parse(String text) {
         int colon = text.indexOf(':');
         try {
             return colon < 0
                     ? Optional.empty()
-                    : Optional.of(new Origin(
+                    : Optional.of(new RecordOrigin(
                             Long.parseLong(text.substring(0, colon)), Long.parseLong(text.substring(colon + 1))));
         } catch (NumberFormatException e) {
             return Optional.empty();

@@ -16,17 +16,18 @@ import java.util.UUID;
  *
  * @param lineage differs between clusters, and after the schedule's log has lost committed records
  */
-record Term(PartitionReplica replica, int epoch, UUID scheduleId, UUID targetId, int partitions, String lineage) {
+record ScheduleTerm(
+        PartitionReplica replica, int epoch, UUID scheduleId, UUID targetId, int partitions, String lineage) {
 
     private static final int NOT_LEADER = -1;
 
     /** Returns the current term; empty unless this node has to deliver the records of the topic. */
-    static Optional<Term> of(ReplicaAccess broker, UUID scheduleId) {
-        return ofReplica(broker, scheduleId).filter(Term::isLeader);
+    static Optional<ScheduleTerm> of(ReplicaAccess broker, UUID scheduleId) {
+        return ofReplica(broker, scheduleId).filter(ScheduleTerm::isLeader);
     }
 
     /** As {@link #of}, but also while this node's replica does not lead. */
-    static Optional<Term> ofReplica(ReplicaAccess broker, UUID scheduleId) {
+    static Optional<ScheduleTerm> ofReplica(ReplicaAccess broker, UUID scheduleId) {
         MetadataImage image = broker.image();
         TopicInfo schedule = image.topic(scheduleId).orElse(null);
         TopicInfo target = schedule == null
@@ -44,7 +45,7 @@ record Term(PartitionReplica replica, int epoch, UUID scheduleId, UUID targetId,
         String lineage = image.clusterId() + "/" + scheduleId + "/"
                 + partition.truncations().size() + "/"
                 + partition.recovery().map(PartitionInfo.Recovery::epoch).orElse(-1);
-        return Optional.of(new Term(
+        return Optional.of(new ScheduleTerm(
                 replica,
                 leadership.local() ? leadership.epoch() : NOT_LEADER,
                 scheduleId,
@@ -58,9 +59,9 @@ record Term(PartitionReplica replica, int epoch, UUID scheduleId, UUID targetId,
     }
 
     /** Whether the two differ at most in who leads, so that they have the same index. */
-    boolean sharesIndexWith(Term other) {
-        return equals(
-                new Term(other.replica, epoch, other.scheduleId, other.targetId, other.partitions, other.lineage));
+    boolean sharesIndexWith(ScheduleTerm other) {
+        return equals(new ScheduleTerm(
+                other.replica, epoch, other.scheduleId, other.targetId, other.partitions, other.lineage));
     }
 
     static boolean isCopy(TopicInfo topic) {

@@ -18,14 +18,14 @@ import io.barnabas.net.common.config.TopicConfigs;
 import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.common.text.Words;
 import io.barnabas.net.feature.balance.rules.BalanceInput;
+import io.barnabas.net.feature.balance.rules.BalancePlan;
+import io.barnabas.net.feature.balance.rules.BalancePlanner;
 import io.barnabas.net.feature.balance.rules.Conclusions;
 import io.barnabas.net.feature.balance.rules.IncomingDisks;
 import io.barnabas.net.feature.balance.rules.MoveBudget;
 import io.barnabas.net.feature.balance.rules.MoveWatch;
 import io.barnabas.net.feature.balance.rules.Orders;
 import io.barnabas.net.feature.balance.rules.Orders.RefusedOrderException;
-import io.barnabas.net.feature.balance.rules.Plan;
-import io.barnabas.net.feature.balance.rules.Planner;
 import io.barnabas.net.feature.balance.rules.Reporter;
 import java.time.Duration;
 import java.util.HashSet;
@@ -47,9 +47,9 @@ import org.slf4j.LoggerFactory;
  * The work of the balancer on the quorum's leader. A round keeps nothing for the next: it plans anew from the metadata and
  * the loads, which is why another leader can take over at any time. All methods block, and are for one thread.
  */
-final class Rounds {
+final class BalanceRounds {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Rounds.class);
+    private static final Logger LOG = LoggerFactory.getLogger(BalanceRounds.class);
     private static final int LISTED_IN_STATUS = 100;
     private static final int LISTED_IN_PLAN = 20_000;
     private static final short ALTER_LOG_DIRS_VERSION = 2;
@@ -63,7 +63,7 @@ final class Rounds {
     private Set<Move.Reason> blocked = Set.of();
 
     /** @param inputs makes the input of this moment with given loads */
-    Rounds(PeerAccess broker, MetadataQuorum quorum, Function<Map<Integer, NodeLoad>, BalanceInput> inputs) {
+    BalanceRounds(PeerAccess broker, MetadataQuorum quorum, Function<Map<Integer, NodeLoad>, BalanceInput> inputs) {
         this.broker = broker;
         this.quorum = quorum;
         this.inputs = inputs;
@@ -91,7 +91,7 @@ final class Rounds {
     BalanceReport run() throws ExecutionException, InterruptedException {
         BalanceInput input = survey();
         if (!input.image().has(FeatureLevels.Feature.BALANCING)) {
-            return Reporter.report(input, Planner.plan(input), voters(), LISTED_IN_STATUS);
+            return Reporter.report(input, BalancePlanner.plan(input), voters(), LISTED_IN_STATUS);
         }
         Optional<MetadataCommand.EndMoves> ends = moveWatch.look(input);
         if (ends.isPresent()) {
@@ -99,9 +99,9 @@ final class Rounds {
             // The figures of the disks have to be newer than the end of each move that no longer counts as incoming.
             input = survey();
         }
-        Plan plan = Planner.plan(input);
+        BalancePlan plan = BalancePlanner.plan(input);
         logBlocks(plan);
-        List<Plan.Step> begun = MoveBudget.select(input, plan);
+        List<BalancePlan.Step> begun = MoveBudget.select(input, plan);
         if (!begun.isEmpty()) {
             begin(input, begun, plan);
         }
@@ -112,13 +112,13 @@ final class Rounds {
         BalanceInput after = inputs.apply(input.loads());
         boolean hasOtherNodes =
                 !after.image().nodes().keySet().equals(input.image().nodes().keySet());
-        Plan rest = hasOtherNodes ? Planner.plan(after) : plan.withoutBegun(after);
+        BalancePlan rest = hasOtherNodes ? BalancePlanner.plan(after) : plan.withoutBegun(after);
         return Reporter.report(after, rest, voters(), LISTED_IN_STATUS);
     }
 
-    private void logBlocks(Plan plan) {
+    private void logBlocks(BalancePlan plan) {
         Set<Move.Reason> now = new HashSet<>();
-        for (Plan.Obstacle obstacle : plan.obstacles()) {
+        for (BalancePlan.Obstacle obstacle : plan.obstacles()) {
             if (obstacle.kind() == Kind.BLOCKED) {
                 now.add(obstacle.goal());
                 if (!blocked.contains(obstacle.goal())) {
@@ -129,7 +129,7 @@ final class Rounds {
         blocked = now;
     }
 
-    private void begin(BalanceInput input, List<Plan.Step> steps, Plan plan)
+    private void begin(BalanceInput input, List<BalancePlan.Step> steps, BalancePlan plan)
             throws ExecutionException, InterruptedException {
         LOG.info(
                 "starting {} of {} ({} to copy in total): {}",
@@ -137,13 +137,13 @@ final class Rounds {
                 Words.count(plan.steps().size(), "planned move"),
                 Words.size(plan.bytes()),
                 Words.some(steps.stream().map(step -> describe(step.move())).toList()));
-        List<Move> moves = steps.stream().map(Plan.Step::move).toList();
+        List<Move> moves = steps.stream().map(BalancePlan.Step::move).toList();
         for (Map.Entry<Move.Directory, List<Move>> disk :
                 IncomingDisks.choose(input, moves).entrySet()) {
             place(input.image(), disk.getValue(), disk.getKey());
         }
         propose(new MetadataCommand.StartMoves(
-                steps.stream().map(Plan.Step::planned).toList()));
+                steps.stream().map(BalancePlan.Step::planned).toList()));
         MetadataImage image = broker.image();
         for (Move move : moves) {
             if (move.disk().isPresent() && move.equals(image.balance().moves().get(move.partitionId()))) {
@@ -189,7 +189,7 @@ final class Rounds {
     BalanceReport plan() throws ExecutionException {
         BalanceInput present = survey();
         BalanceInput asked = present.with(present.image(), true);
-        return Reporter.report(asked, Planner.plan(asked), voters(), LISTED_IN_PLAN);
+        return Reporter.report(asked, BalancePlanner.plan(asked), voters(), LISTED_IN_PLAN);
     }
 
     /** Checks an order, records it unless it is a dry run, and returns the plan for it. */

@@ -14,20 +14,20 @@ import io.barnabas.net.admin.message.share.GivenUp;
  *                                                            dead letter written, if any
  * </pre>
  */
-sealed interface Delivery {
+sealed interface DeliveryState {
 
     /** How often the record was delivered so far. */
     int deliveries();
 
     /** The record is to be delivered again, from {@code fromMs} on. */
-    record Waiting(int deliveries, long fromMs) implements Delivery {}
+    record Waiting(int deliveries, long fromMs) implements DeliveryState {}
 
     /** A member holds the record, and has until {@code untilMs} to finish it. */
-    record Held(int deliveries, String member, long untilMs) implements Delivery {}
+    record Held(int deliveries, String member, long untilMs) implements DeliveryState {}
 
     /** The record will not be delivered again; it may have to be written to the dead letter topic first. */
-    record Leaving(int deliveries, GivenUp.Reason reason) implements Delivery {}
+    record Leaving(int deliveries, GivenUp.Reason reason) implements DeliveryState {}
 
     /** The record is finished. */
-    record Done(int deliveries) implements Delivery {}
+    record Done(int deliveries) implements DeliveryState {}
 }

@@ -18,12 +18,12 @@ import org.slf4j.LoggerFactory;
  * responses encoded, on threads of their own, so that the event loop can serve its other clients. Requests behind a long one
  * wait until its handler has returned; its response may still be outstanding then. Belongs to the connection's event loop.
  */
-final class Turns {
+final class RequestSequencer {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Turns.class);
+    private static final Logger LOG = LoggerFactory.getLogger(RequestSequencer.class);
 
     private final Executor threads;
-    private final ToIntBiFunction<Request, ApiMessage> throttle;
+    private final ToIntBiFunction<DecodedRequest, ApiMessage> throttle;
     private final Deque<Turn> waiting = new ArrayDeque<>();
     private boolean busy;
 
@@ -31,13 +31,13 @@ final class Turns {
      * @param threads the threads for long requests
      * @param throttle counts a long request, sets the throttle time in its response before that is encoded, and returns it
      */
-    Turns(Executor threads, ToIntBiFunction<Request, ApiMessage> throttle) {
+    RequestSequencer(Executor threads, ToIntBiFunction<DecodedRequest, ApiMessage> throttle) {
         this.threads = threads;
         this.throttle = throttle;
     }
 
     /** Whether the request may be handled on the event loop, now. */
-    boolean isFreeFor(Request request) {
+    boolean isFreeFor(DecodedRequest request) {
         return !busy && !request.takesLong();
     }
 
@@ -48,7 +48,7 @@ final class Turns {
      * @return the result of the handler's stage, or null when it has none; cancelling it cancels that stage
      */
     CompletableFuture<ApiMessage> take(
-            Request request, Executor eventLoop, Supplier<CompletionStage<? extends ApiMessage>> handler) {
+            DecodedRequest request, Executor eventLoop, Supplier<CompletionStage<? extends ApiMessage>> handler) {
         Turn turn = new Turn(request, handler, new CompletableFuture<>());
         if (busy) {
             waiting.add(turn);
@@ -75,7 +75,7 @@ final class Turns {
         }
     }
 
-    private ApiMessage encode(Request request, ApiMessage body) {
+    private ApiMessage encode(DecodedRequest request, ApiMessage body) {
         int throttleMs = throttle.applyAsInt(request, body);
         return WrittenMessage.of(body, request.version(), throttleMs);
     }
@@ -101,7 +101,7 @@ final class Turns {
     }
 
     private record Turn(
-            Request request,
+            DecodedRequest request,
             Supplier<CompletionStage<? extends ApiMessage>> handler,
             CompletableFuture<ApiMessage> answer) {
 

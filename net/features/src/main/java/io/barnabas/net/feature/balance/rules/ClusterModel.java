@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * The planner's working copy of a {@link BalanceInput}: goals move replicas in it, and it keeps the load of each node. Moves that
  * are under way count as done.
  */
-final class Layout {
+final class ClusterModel {
 
     /** The pause before a partition whose move was given up is moved again. */
     static final long RETRY_MS = 60_000;
@@ -41,9 +41,9 @@ final class Layout {
     final BalanceInput input;
     final List<Placed> partitions = new ArrayList<>();
     /** The nodes that may get replicas. */
-    final List<Host> open;
+    final List<NodeModel> open;
 
-    private final Map<Integer, Host> hosts = new LinkedHashMap<>();
+    private final Map<Integer, NodeModel> hosts = new LinkedHashMap<>();
     private final Map<UUID, Placed> byId;
     /** In the order of their first change. */
     private final List<Placed> changed = new ArrayList<>();
@@ -54,7 +54,7 @@ final class Layout {
 
     private record Failed(UUID partitionId, int node) {}
 
-    Layout(BalanceInput input) {
+    ClusterModel(BalanceInput input) {
         this.input = input;
         MetadataImage image = input.image();
         Map<String, Integer> racks = new HashMap<>();
@@ -66,15 +66,15 @@ final class Layout {
             isLive[hosts.size()] = !node.fenced();
             hosts.put(
                     node.id(),
-                    new Host(
+                    new NodeModel(
                             node.id(),
                             hosts.size(),
                             racks.getOrDefault(rack, 0),
                             input.stateOf(node.id()),
                             load == null ? List.of() : load.volumes()));
         }
-        open = hosts.values().stream().filter(Host::isOpen).toList();
-        int wellBelow = input.settings().diskMaxPercent() - Host.MARGIN_PERCENT;
+        open = hosts.values().stream().filter(NodeModel::isOpen).toList();
+        int wellBelow = input.settings().diskMaxPercent() - NodeModel.MARGIN_PERCENT;
         areAllFull = open.stream().allMatch(host -> host.percentAfterwards() > wellBelow);
         image.topics().values().forEach(this::addTopic);
         byId = HashMap.newHashMap(partitions.size());
@@ -87,7 +87,7 @@ final class Layout {
         for (Placed partition : shuffled) {
             restrict(partition, conditionOf(partition));
             count(partition, 1);
-            for (Host host : partition.hosts) {
+            for (NodeModel host : partition.hosts) {
                 host.held.add(partition);
             }
             partition.hosts[0].led.add(partition);
@@ -104,7 +104,7 @@ final class Layout {
         boolean isHeld = assignedMs != null && isHeld(assignedMs == 0 ? input.nowMs() : assignedMs);
         for (PartitionInfo info : topic.partitions()) {
             List<Integer> wanted = info.wanted();
-            Host[] on = new Host[wanted.size()];
+            NodeModel[] on = new NodeModel[wanted.size()];
             Arrays.setAll(on, i -> host(wanted.get(i)));
             Placed partition = new Placed(PartitionIds.of(topic.id(), info.partition()), topic, info, spread, on);
             restrict(partition, isHeld ? Freedom.HELD : Freedom.FREE);
@@ -178,7 +178,7 @@ final class Layout {
         int working = 0;
         boolean isMeasured = false;
         for (ReplicaName name : members.current()) {
-            Host host = hosts.get(name.node());
+            NodeModel host = hosts.get(name.node());
             if (host != null && works(partition, host) && !isRenamed(members, name)) {
                 working++;
                 isMeasured |= !host.volumes.isEmpty();
@@ -200,12 +200,12 @@ final class Layout {
     }
 
     /** Whether a node is live, and its replica of a partition has not failed. */
-    boolean works(Placed partition, Host host) {
+    boolean works(Placed partition, NodeModel host) {
         return isLive[host.index] && (failed.isEmpty() || !failed.contains(new Failed(partition.id, host.id)));
     }
 
     /** Whether a replica may move off a full disk. One that is out of sync may, since it cannot catch up there. */
-    boolean mayLeaveFullDisk(Placed partition, Host host) {
+    boolean mayLeaveFullDisk(Placed partition, NodeModel host) {
         return partition.allows(Freedom.FITTED)
                 || partition.freedom == Freedom.DEGRADED
                         && !partition.isHeld
@@ -214,19 +214,19 @@ final class Layout {
 
     /**
      * Returns how full a move that can wait may leave the node that takes a replica from another. That is {@link
-     * Host#MARGIN_PERCENT} below the limit, so that no replica has to move away again. If all nodes are fuller than that, as
+     * NodeModel#MARGIN_PERCENT} below the limit, so that no replica has to move away again. If all nodes are fuller than that, as
      * when they share the disk of one machine, none can, and the receiver may get about as full as the other node is.
      */
-    double limitOfReceivers(Host from) {
-        int wellBelow = input.settings().diskMaxPercent() - Host.MARGIN_PERCENT;
+    double limitOfReceivers(NodeModel from) {
+        int wellBelow = input.settings().diskMaxPercent() - NodeModel.MARGIN_PERCENT;
         return areAllFull ? Math.max(wellBelow, from.percentAfterwards() + 1) : wellBelow;
     }
 
-    Host host(int id) {
+    NodeModel host(int id) {
         return Objects.requireNonNull(hosts.get(id), "a replica is on a node that is not registered");
     }
 
-    Collection<Host> hosts() {
+    Collection<NodeModel> hosts() {
         return hosts.values();
     }
 
@@ -256,37 +256,37 @@ final class Layout {
     }
 
     /** Moves a replica. The new one takes the place of the old one in the list, so that preferred leadership goes with it. */
-    void move(Placed partition, Host from, Host to, Move.Reason reason) {
-        Host[] next = partition.hosts.clone();
+    void move(Placed partition, NodeModel from, NodeModel to, Move.Reason reason) {
+        NodeModel[] next = partition.hosts.clone();
         next[Placed.indexIn(next, from)] = to;
         place(partition, next, reason);
     }
 
     /** Makes another replica the preferred leader. */
-    void lead(Placed partition, Host leader, Move.Reason reason) {
-        Host[] next = partition.hosts.clone();
+    void lead(Placed partition, NodeModel leader, Move.Reason reason) {
+        NodeModel[] next = partition.hosts.clone();
         next[Placed.indexIn(next, leader)] = next[0];
         next[0] = leader;
         // A move of replicas that is planned already keeps its reason.
         place(partition, next, partition.reason == null ? reason : partition.reason);
     }
 
-    void add(Placed partition, Host host, Move.Reason reason) {
-        Host[] next = Arrays.copyOf(partition.hosts, partition.hosts.length + 1);
+    void add(Placed partition, NodeModel host, Move.Reason reason) {
+        NodeModel[] next = Arrays.copyOf(partition.hosts, partition.hosts.length + 1);
         next[next.length - 1] = host;
         place(partition, next, reason);
     }
 
-    void remove(Placed partition, Host host, Move.Reason reason) {
+    void remove(Placed partition, NodeModel host, Move.Reason reason) {
         place(
                 partition,
-                Arrays.stream(partition.hosts).filter(other -> other != host).toArray(Host[]::new),
+                Arrays.stream(partition.hosts).filter(other -> other != host).toArray(NodeModel[]::new),
                 reason);
     }
 
-    private void place(Placed partition, Host[] next, Move.Reason reason) {
+    private void place(Placed partition, NodeModel[] next, Move.Reason reason) {
         count(partition, -1);
-        for (Host host : next) {
+        for (NodeModel host : next) {
             if (!partition.isOn(host)) {
                 host.held.add(partition);
             }
@@ -306,25 +306,25 @@ final class Layout {
 
     /** Adds a partition to the figures of its nodes, or with a sign of -1 takes it out. */
     private static void count(Placed partition, int sign) {
-        Host leader = partition.hosts[0];
+        NodeModel leader = partition.hosts[0];
         for (Measure measure : MEASURES) {
             leader.load[measure.ordinal()] += sign * partition.ofLeading(measure);
             double each = sign * partition.ofReplica(measure);
-            for (Host host : partition.hosts) {
+            for (NodeModel host : partition.hosts) {
                 host.load[measure.ordinal()] += each;
             }
         }
         if (partition.spread != null) {
             partition.spread.leaders[leader.index] += sign;
-            for (Host host : partition.hosts) {
+            for (NodeModel host : partition.hosts) {
                 partition.spread.replicas[host.index] += sign;
             }
         }
         if (partition.hosts != partition.original) {
-            for (Host host : partition.hosts) {
+            for (NodeModel host : partition.hosts) {
                 host.incomingBytes += Placed.indexIn(partition.original, host) < 0 ? sign * partition.bytes : 0;
             }
-            for (Host host : partition.original) {
+            for (NodeModel host : partition.original) {
                 host.outgoingBytes += partition.isOn(host) ? 0 : sign * partition.bytes;
             }
         }

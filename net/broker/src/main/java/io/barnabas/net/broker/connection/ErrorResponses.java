@@ -10,9 +10,9 @@ import org.apache.kafka.common.protocol.MessageUtil;
 import org.apache.kafka.common.requests.AbstractRequest;
 
 /** Makes the response to a request that is refused as a whole. */
-final class Refusal {
+final class ErrorResponses {
 
-    private Refusal() {}
+    private ErrorResponses() {}
 
     /** Returns the response, with the error in the places where Kafka puts it for that API. */
     static ApiMessage of(ApiKeys key, short version, ApiMessage request, Errors error) {
