@@ -152,16 +152,16 @@ public final class AdminApis {
             ANY_NODE,
             new JsonEnvelope<>(Event.Query.class, Event.History.class));
 
-    /** Returns the number of entries in the request, like {@link #SHARE_SESSIONS}. */
-    public static final AdminApi<Event.Batch, Integer> SHARE_EVENTS = row(
-            "share events",
+    /** Returns the number of entries in the request, like {@link #GOSSIP_CONSOLE_SESSIONS}. */
+    public static final AdminApi<Event.Batch, Integer> GOSSIP_EVENTS = row(
+            "gossip events",
             carrier(DESCRIBE_LOG_DIRS, 4, 10_173, "events"),
             OTHER_NODE,
             CHOSEN_NODE,
             new JsonEnvelope<>(Event.Batch.class, Integer.class));
 
-    public static final AdminApi<Session.Batch, Integer> SHARE_SESSIONS = row(
-            "share sessions",
+    public static final AdminApi<Session.Batch, Integer> GOSSIP_CONSOLE_SESSIONS = row(
+            "gossip console sessions",
             carrier(DESCRIBE_LOG_DIRS, 4, 10_174, "sessions"),
             OTHER_NODE,
             CHOSEN_NODE,

@@ -37,8 +37,8 @@ public final class ConsoleSessions {
         this.gossip = new Gossip<>(
                 entries,
                 broker::otherNodes,
-                (node, sessions, timeout) ->
-                        broker.peers().ask(node, AdminApis.SHARE_SESSIONS, new Session.Batch(sessions), timeout));
+                (node, sessions, timeout) -> broker.peers()
+                        .ask(node, AdminApis.GOSSIP_CONSOLE_SESSIONS, new Session.Batch(sessions), timeout));
     }
 
     /** Adds the sessions that another node has sent, and returns their number. */

@@ -58,7 +58,7 @@ public final class ConsoleFeature implements Feature {
     public void register(Extensions node) {
         node.admin()
                 .serve(
-                        AdminApis.SHARE_SESSIONS,
+                        AdminApis.GOSSIP_CONSOLE_SESSIONS,
                         (_, batch) -> CompletableFuture.completedFuture(sessions.receive(batch)));
         node.addPage("/", new AssetsPage());
         node.addPage(ManualPage.PATH, new ManualPage());

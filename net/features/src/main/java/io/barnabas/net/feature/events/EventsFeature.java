@@ -43,7 +43,7 @@ public final class EventsFeature implements Feature {
                 log.entries(),
                 broker::otherNodes,
                 (node, events, timeout) ->
-                        broker.peers().ask(node, AdminApis.SHARE_EVENTS, new Event.Batch(events), timeout));
+                        broker.peers().ask(node, AdminApis.GOSSIP_EVENTS, new Event.Batch(events), timeout));
     }
 
     @Override
@@ -53,7 +53,7 @@ public final class EventsFeature implements Feature {
                         AdminApis.EVENTS,
                         (context, query) -> CompletableFuture.supplyAsync(
                                 () -> store.history(query, context.access()), Thread::startVirtualThread));
-        node.admin().serve(AdminApis.SHARE_EVENTS, (_, batch) -> {
+        node.admin().serve(AdminApis.GOSSIP_EVENTS, (_, batch) -> {
             batch.events().forEach(log.entries()::add);
             return CompletableFuture.completedFuture(batch.events().size());
         });
