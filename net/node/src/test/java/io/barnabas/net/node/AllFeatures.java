@@ -2,12 +2,12 @@ package io.barnabas.net.node;
 
 import io.barnabas.metadata.rules.access.AccessRules;
 import io.barnabas.net.broker.Broker;
-import io.barnabas.net.broker.api.config.NodeChecks;
 import io.barnabas.net.broker.connection.ApiTable;
 import io.barnabas.net.broker.connection.ListenerSecurity;
 import io.barnabas.net.broker.connection.RequestLatencies;
 import io.barnabas.net.broker.connection.testing.FakeBroker;
 import io.barnabas.net.broker.connection.testing.ServedBroker;
+import io.barnabas.net.broker.connection.testing.StandaloneBroker;
 import io.barnabas.net.broker.objectstore.ClusterStorage;
 import io.barnabas.net.broker.security.access.AccessControl;
 import io.barnabas.net.broker.security.login.HttpSignIn;
@@ -18,6 +18,7 @@ import io.barnabas.net.node.NodeServices.Options;
 import io.barnabas.net.tls.Certificates;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,8 +34,8 @@ public final class AllFeatures {
                 new AccessControl(AccessControl.Settings.NONE, () -> AccessRules.NONE),
                 ClientQuotas.NONE,
                 Optional.empty(),
-                HttpSignIn.PASSWORDS,
-                NodeChecks.TlsCheck.WITHOUT_TLS,
+                new HttpSignIn(Duration.ofHours(8), Optional.empty(), Optional.empty()),
+                StandaloneBroker.WITHOUT_TLS,
                 new ClusterStorage(),
                 Path.of("metadata"),
                 new Monitoring(

@@ -18,11 +18,6 @@ public final class ApiTable {
     private final RequestLatencies latencies;
     private final EventLog events;
 
-    /** Creates a table of these APIs. */
-    public ApiTable(List<Api<?, ?>> served) {
-        this(served, new RequestLatencies(), new EventLog(0, () -> 0));
-    }
-
     /** Creates a table whose listeners record their latencies and changes in given places. */
     public ApiTable(List<Api<?, ?>> served, RequestLatencies latencies, EventLog events) {
         this.events = events;

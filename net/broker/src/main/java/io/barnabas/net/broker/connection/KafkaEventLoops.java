@@ -32,7 +32,6 @@ public final class KafkaEventLoops implements AutoCloseable {
     private final EventLoopGroup acceptor;
 
     private final EventLoopGroup group;
-    private final boolean ownsGroup;
     private final ExecutorService longWork = Executors.newFixedThreadPool(
             LONG_WORK_THREADS,
             Thread.ofPlatform().daemon().name("kafka-long-", 0).factory());
@@ -44,23 +43,11 @@ public final class KafkaEventLoops implements AutoCloseable {
             new ArrayBlockingQueue<>(MAX_WAITING_LOGINS),
             Thread.ofPlatform().daemon().name("kafka-login-", 0).factory());
 
-    /** Starts {@code threads} event loops for clients, and the few other threads. */
-    public KafkaEventLoops(int threads) {
-        this(
-                new MultiThreadIoEventLoopGroup(threads, new DefaultThreadFactory("kafka", true), Sockets.handlers()),
-                true);
-    }
-
     /** Serves clients on event loops that run already, and that {@link #close} leaves running. */
     public KafkaEventLoops(List<EventLoop> lanes) {
-        this(new Borrowed(lanes), false);
-    }
-
-    private KafkaEventLoops(EventLoopGroup group, boolean ownsGroup) {
         acceptor =
                 new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("kafka-accept", true), Sockets.handlers());
-        this.group = group;
-        this.ownsGroup = ownsGroup;
+        group = new Borrowed(lanes);
     }
 
     /** A group of event loops that exist already. */
@@ -99,9 +86,5 @@ public final class KafkaEventLoops implements AutoCloseable {
         longWork.shutdown();
         logins.shutdown();
         acceptor.shutdownGracefully(QUIET_MS, CLOSE_TIMEOUT_MS, TimeUnit.MILLISECONDS);
-        if (ownsGroup) {
-            group.shutdownGracefully(QUIET_MS, CLOSE_TIMEOUT_MS, TimeUnit.MILLISECONDS)
-                    .awaitUninterruptibly(CLOSE_TIMEOUT_MS);
-        }
     }
 }

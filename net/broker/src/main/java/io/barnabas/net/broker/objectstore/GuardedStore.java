@@ -9,11 +9,9 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -46,7 +44,6 @@ public final class GuardedStore implements ObjectStore {
     private final Duration deadline;
     private final Set<Thread> overdue = ConcurrentHashMap.newKeySet();
     private final Map<Call, Count> counts = new ConcurrentHashMap<>();
-    private volatile Optional<Usage.Failure> lastFailure = Optional.empty();
 
     interface Work<T> {
         T run(StreamGate gate) throws IOException;
@@ -62,7 +59,7 @@ public final class GuardedStore implements ObjectStore {
     }
 
     public Usage usage() {
-        return new Usage(Map.copyOf(counts), lastFailure);
+        return new Usage(Map.copyOf(counts));
     }
 
     @Override
@@ -151,8 +148,6 @@ public final class GuardedStore implements ObjectStore {
             throw e;
         } catch (IOException e) {
             failures = 1;
-            lastFailure = Optional.of(
-                    new Usage.Failure(Instant.now(), call, Objects.requireNonNullElse(e.getMessage(), e.toString())));
             throw e;
         } finally {
             counts.merge(call, new Count(requests, failures, moved), Count::plus);

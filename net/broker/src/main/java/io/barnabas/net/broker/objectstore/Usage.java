@@ -1,11 +1,9 @@
 package io.barnabas.net.broker.objectstore;
 
-import java.time.Instant;
 import java.util.Map;
-import java.util.Optional;
 
 /** The calls that a store has had since it was opened. */
-public record Usage(Map<Call, Count> calls, Optional<Failure> lastFailure) {
+public record Usage(Map<Call, Count> calls) {
     /** The kinds of call, as {@link ObjectStore} names them. */
     public enum Call {
         PUT,
@@ -24,20 +22,8 @@ public record Usage(Map<Call, Count> calls, Optional<Failure> lastFailure) {
      * @param bytes what the successful calls wrote or read
      */
     public record Count(long requests, long failures, long bytes) {
-        public static final Count NONE = new Count(0, 0, 0);
-
         public Count plus(Count other) {
             return new Count(requests + other.requests, failures + other.failures, bytes + other.bytes);
         }
-    }
-
-    public record Failure(Instant time, Call call, String message) {}
-
-    public Count of(Call call) {
-        return calls.getOrDefault(call, Count.NONE);
-    }
-
-    public Count total() {
-        return calls.values().stream().reduce(Count.NONE, Count::plus);
     }
 }

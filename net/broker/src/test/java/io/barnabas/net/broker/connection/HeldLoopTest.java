@@ -8,6 +8,7 @@ import io.barnabas.net.broker.connection.testing.FakeBroker;
 import io.barnabas.net.broker.connection.testing.KafkaSocket;
 import io.barnabas.net.broker.connection.testing.Requests;
 import io.barnabas.net.broker.connection.testing.ServedBroker;
+import io.barnabas.net.broker.connection.testing.TestLanes;
 import io.barnabas.net.frame.FrameMemory;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,7 +27,8 @@ class HeldLoopTest {
     void newClientsGetInWhileAnEventLoopIsHeld() throws Exception {
         CountDownLatch released = new CountDownLatch(1);
         try (FakeBroker broker = new FakeBroker(directory);
-                KafkaEventLoops loops = new KafkaEventLoops(2);
+                TestLanes lanes = new TestLanes(2);
+                KafkaEventLoops loops = new KafkaEventLoops(lanes.all());
                 KafkaListener listener = new KafkaListener(
                         loops,
                         new FrameMemory("tests", 16 << 20, 1 << 20),

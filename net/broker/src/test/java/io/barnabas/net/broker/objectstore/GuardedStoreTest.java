@@ -82,9 +82,9 @@ class GuardedStoreTest {
         store.replace("a", Optional.empty(), new byte[3]);
         assertThatThrownBy(() -> store.read("b", 0, 1, OutputStream.nullOutputStream()))
                 .isInstanceOf(NoSuchFileException.class);
-        assertThat(store.usage().lastFailure()).isEmpty();
         assertThatThrownBy(() -> store.read("a", 9, 2, OutputStream.nullOutputStream()))
-                .isInstanceOf(IOException.class);
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("cut off");
         store.delete(
                 IntStream.range(0, 250).mapToObj(i -> i < 249 ? "n" + i : "a").toList());
 
@@ -95,7 +95,6 @@ class GuardedStoreTest {
                         Call.READ, new Count(3, 1, 4),
                         Call.REPLACE, new Count(1, 0, 0),
                         Call.DELETE, new Count(250, 0, 0)));
-        assertThat(store.usage().lastFailure().orElseThrow().message()).contains("cut off");
         assertThat(root).isEmptyDirectory();
     }
 

@@ -19,8 +19,6 @@ public record NodeChecks(Decommissioner decommissioner, TlsCheck tls) {
     @FunctionalInterface
     public interface TlsCheck {
 
-        TlsCheck WITHOUT_TLS = (_, _) -> Optional.of("no listener has TLS");
-
         /** Returns why the listener could not run with these settings of the node; empty when it could. Reads files. */
         Optional<String> error(String listener, Map<String, String> settings);
     }

@@ -12,8 +12,6 @@ import java.util.Optional;
  */
 public record HttpSignIn(Duration sessionTimeout, Optional<Tokens.Settings> tokens, Optional<Client> client) {
 
-    public static final HttpSignIn PASSWORDS = new HttpSignIn(Duration.ofHours(8), Optional.empty(), Optional.empty());
-
     /** The console's registration at the provider. */
     public record Client(String id, Optional<String> secret, List<String> scopes) {
 

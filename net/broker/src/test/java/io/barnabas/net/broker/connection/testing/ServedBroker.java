@@ -13,6 +13,7 @@ import io.barnabas.net.broker.connection.KafkaListener;
 import io.barnabas.net.broker.connection.KafkaListenerConfig;
 import io.barnabas.net.broker.connection.ListenerSecurity;
 import io.barnabas.net.broker.connection.RequestLatencies;
+import io.barnabas.net.broker.events.EventLog;
 import io.barnabas.net.broker.extension.Extensions;
 import io.barnabas.net.broker.extension.KafkaApis;
 import io.barnabas.net.frame.FrameMemory;
@@ -29,7 +30,8 @@ public final class ServedBroker implements AutoCloseable {
     private static final int THREADS = 2;
 
     private final FakeBroker broker;
-    private final KafkaEventLoops loops = new KafkaEventLoops(THREADS);
+    private final TestLanes lanes = new TestLanes(THREADS);
+    private final KafkaEventLoops loops = new KafkaEventLoops(lanes.all());
     private final KafkaListener listener;
     private final ListenerSecurity security;
 
@@ -84,10 +86,11 @@ public final class ServedBroker implements AutoCloseable {
         KafkaApis.Hooks hooks = new KafkaApis.Hooks(
                 (_, _, _) -> new AppendPolicy.Append(RecordValidator.NONE),
                 _ -> CompletableFuture.completedFuture(null),
-                new NodeChecks((_, _) -> unsupported(), NodeChecks.TlsCheck.WITHOUT_TLS));
+                new NodeChecks((_, _) -> unsupported(), StandaloneBroker.WITHOUT_TLS));
         Extensions extensions = new Extensions(broker);
         AdminApis.all().forEach(api -> extensions.admin().serve(api, (_, _) -> unsupported()));
-        return new ApiTable(KafkaApis.all(broker, extensions, hooks, logins));
+        return new ApiTable(
+                KafkaApis.all(broker, extensions, hooks, logins), new RequestLatencies(), new EventLog(0, () -> 0));
     }
 
     private static <T> CompletableFuture<T> unsupported() {
@@ -124,6 +127,7 @@ public final class ServedBroker implements AutoCloseable {
         listener.close();
         security.tls().ifPresent(ListenerTls::close);
         loops.close();
+        lanes.close();
         int open = broker.partitions().fakes().stream()
                 .mapToInt(FakeReplica::openSlices)
                 .sum();

@@ -2,6 +2,7 @@ package io.barnabas.net.broker.connection.testing;
 
 import io.barnabas.metadata.StateBudget;
 import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.api.config.NodeChecks;
 import io.barnabas.net.broker.clock.ClusterClock;
 import io.barnabas.net.broker.events.EventLog;
 import io.barnabas.net.broker.network.rules.NetworkState;
@@ -11,6 +12,8 @@ import java.util.Optional;
 
 /** The parts that all fake brokers have: no network, no group store, and a clock that agrees with itself. */
 public abstract class StandaloneBroker implements Broker {
+
+    public static final NodeChecks.TlsCheck WITHOUT_TLS = (_, _) -> Optional.of("no listener has TLS");
 
     private final ClusterClock clock = new ClusterClock();
     private final TaskRunner tasks = new TaskRunner();

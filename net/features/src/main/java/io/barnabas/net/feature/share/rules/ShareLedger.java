@@ -69,11 +69,6 @@ public final class ShareLedger {
         return startOffset;
     }
 
-    /** The offset from which on no record was ever delivered. */
-    public long endOffset() {
-        return endOffset;
-    }
-
     /** Returns the offset to read next; empty while no record is available and the limits allow no new ones. */
     public OptionalLong nextOffset(DeliveryLimits limits, long nowMs) {
         for (Map.Entry<Long, Run> entry : runs.entrySet()) {

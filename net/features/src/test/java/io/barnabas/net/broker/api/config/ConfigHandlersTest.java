@@ -7,6 +7,7 @@ import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.net.broker.api.Caller;
 import io.barnabas.net.broker.api.ControlledCluster;
+import io.barnabas.net.broker.connection.testing.StandaloneBroker;
 import io.barnabas.net.common.config.NodeKeys;
 import io.barnabas.net.common.config.TopicConfigs;
 import io.barnabas.net.feature.balance.BalanceFeature;
@@ -54,7 +55,7 @@ class ConfigHandlersTest {
             new ControlledCluster(2, Map.of("log.segment.bytes", "2097152", "log.roll.ms", "604800000"));
     private final DescribeConfigsHandler description = new DescribeConfigsHandler(cluster);
     private final NodeChecks checks =
-            new NodeChecks(new BalanceFeature(cluster).decommissioner(), NodeChecks.TlsCheck.WITHOUT_TLS);
+            new NodeChecks(new BalanceFeature(cluster).decommissioner(), StandaloneBroker.WITHOUT_TLS);
     private final AlterConfigsHandler replacement = new AlterConfigsHandler(cluster, checks);
     private final IncrementalAlterConfigsHandler change = new IncrementalAlterConfigsHandler(cluster, checks);
     private final Caller caller = new Caller();

@@ -9,6 +9,7 @@ import io.barnabas.metadata.rules.image.NodeOverrides;
 import io.barnabas.net.broker.api.Caller;
 import io.barnabas.net.broker.api.ControlledCluster;
 import io.barnabas.net.broker.api.topic.CreateTopicsHandler;
+import io.barnabas.net.broker.connection.testing.StandaloneBroker;
 import io.barnabas.net.feature.balance.BalanceFeature;
 import java.util.List;
 import java.util.Map;
@@ -125,8 +126,7 @@ class DefaultReplicationFactorTest {
         nodes.configs().add(new AlterableConfig().setName(FACTOR).setValue(factor));
         IncrementalAlterConfigsRequestData request = new IncrementalAlterConfigsRequestData();
         request.resources().add(nodes);
-        NodeChecks checks =
-                new NodeChecks(new BalanceFeature(cluster).decommissioner(), NodeChecks.TlsCheck.WITHOUT_TLS);
+        NodeChecks checks = new NodeChecks(new BalanceFeature(cluster).decommissioner(), StandaloneBroker.WITHOUT_TLS);
         return caller.call(new IncrementalAlterConfigsHandler(cluster, checks), 1, request)
                 .responses()
                 .getFirst();
