@@ -9,7 +9,8 @@ import java.util.regex.Pattern;
 
 /**
  * Hides the events whose content Kafka's requests would refuse to a user who may describe the cluster. Names are not hidden, since
- * DescribeLogDirs, ListGroups and DescribeAcls show them. Stored events name their resource only in their text.
+ * DescribeLogDirs, ListGroups and DescribeAcls show them. Stored events name their resource only in their text, so
+ * the constants here are a stored format, and must not be reworded.
  */
 public final class EventAccess {
 

@@ -21,6 +21,8 @@ import java.util.List;
 final class EventWatch {
 
     private static final String STARTED = "Nodes started";
+
+    /** Identifies the event to other nodes, also of other releases, so it must not be reworded. */
     private static final String SHUT_DOWN = "Nodes were shut down";
 
     private final BrokerView broker;
