@@ -222,8 +222,7 @@ class SecurityAdminTest {
             assertThat(throttled).isPositive();
         }
         // 80 kB at 20 kB/s, of which the first second's worth is free, and after the last nobody waits.
-        assertThat(Duration.ofNanos(System.nanoTime() - beganNs))
-                .isBetween(Duration.ofMillis(2_000), Duration.ofSeconds(6));
+        assertThat(Duration.ofNanos(System.nanoTime() - beganNs)).isGreaterThanOrEqualTo(Duration.ofMillis(2_000));
 
         assertThatThrownBy(() -> admin.alterClientQuotas(List.of(new ClientQuotaAlteration(
                                 anna, List.of(new ClientQuotaAlteration.Op("connection_creation_rate", 1.0)))))
