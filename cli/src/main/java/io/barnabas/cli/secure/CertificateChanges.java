@@ -87,7 +87,7 @@ public final class CertificateChanges {
         if (!Files.exists(nextKey)) {
             // Some clients look a CA up by its name only.
             Authority.Issued made = Authority.create(
-                            "Barnabas cluster " + Instant.now().truncatedTo(ChronoUnit.SECONDS))
+                            NodeSecurity.FIRST_CA_NAME + " " + Instant.now().truncatedTo(ChronoUnit.SECONDS))
                     .own();
             DurableFile.replace(nextAuthority(), made.chain());
             DurableFile.replaceSecret(nextKey, made.key());
@@ -163,16 +163,26 @@ public final class CertificateChanges {
             refuse(List.of(
                     "the CA in " + nextAuthority() + " is not in use; begin with --create, or delete " + nextKey));
         }
+        if (trusted().ids().size() == 1 && isFirstCa(trusted().certificates().getFirst())) {
+            throw new CommandFailedException(
+                    "nothing was changed: no replacement of the CA was begun on this node. See " + MANUAL);
+        }
         String newest = trusted().ids().getLast();
         TrustedCas kept = trusted().issuersOf(chain());
         if (!kept.ids().contains(newest)) {
             refuse(List.of("this node has no certificate from " + newest + " yet"));
         }
+        if (Files.exists(nextKey) && holdsOnlyCopyOfKey(kept)) {
+            refuse(List.of(files.authorityKey() + " is not the key of the new CA; use --switch on this machine first"));
+        }
         requireSafe(describe(kept, Files.readString(files.identity())), ignored);
+        if (kept.equals(trusted())) {
+            err.println("warning: this node trusts no other CA; the replacement is already finished, or was not begun");
+        }
         // Deletions come first, so that a key which is left by a crash is not taken for that of the next replacement.
         Files.deleteIfExists(nextKey);
         Files.deleteIfExists(nextAuthority());
-        if (holdsKeyOutside(kept)) {
+        if (caOfKey().filter(ca -> !kept.ids().contains(ca)).isPresent()) {
             Files.delete(files.authorityKey());
         }
         DurableFile.replace(files.authority(), kept.pem());
@@ -180,12 +190,23 @@ public final class CertificateChanges {
         return newest;
     }
 
-    private boolean holdsKeyOutside(TrustedCas kept) {
+    private static boolean isFirstCa(X509Certificate ca) {
+        return ca.getSubjectX500Principal().getName().equals("CN=" + NodeSecurity.FIRST_CA_NAME);
+    }
+
+    /** Whether {@code next-ca.key} belongs to a CA that stays, and {@code ca.key} is not the same key. */
+    private boolean holdsOnlyCopyOfKey(TrustedCas kept) throws IOException {
+        String next = TrustedCas.idOf(Authority.read(nextAuthority(), nextKey).certificate());
+        return kept.ids().contains(next) && !caOfKey().equals(Optional.of(next));
+    }
+
+    /** Returns the id of the CA whose key is in {@code ca.key}. */
+    private Optional<String> caOfKey() {
         try {
-            return !kept.ids().contains(TrustedCas.idOf(files.readAuthority().certificate()));
+            return Optional.of(TrustedCas.idOf(files.readAuthority().certificate()));
         } catch (IOException e) {
             // There is no key, or it belongs to no CA of this cluster.
-            return false;
+            return Optional.empty();
         }
     }
 

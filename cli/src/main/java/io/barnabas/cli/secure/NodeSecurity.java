@@ -22,6 +22,9 @@ import java.util.regex.Pattern;
  */
 public final class NodeSecurity {
 
+    /** The name of the CA that is created with a cluster. The name of a later one also has its date. */
+    static final String FIRST_CA_NAME = "Barnabas cluster";
+
     /** The name of the user who may read the metrics, if the cluster was formatted with a password for it. */
     public static final String MONITOR = "metrics";
 
@@ -80,7 +83,7 @@ public final class NodeSecurity {
     public void makeKeys() throws IOException {
         Files.createDirectories(directory);
         if (!Files.exists(authorityKey())) {
-            Authority made = Authority.create("Barnabas cluster");
+            Authority made = Authority.create(FIRST_CA_NAME);
             DurableFile.replace(authority(), made.own().chain());
             DurableFile.replaceSecret(authorityKey(), made.own().key());
         }

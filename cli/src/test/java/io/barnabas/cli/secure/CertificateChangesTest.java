@@ -75,6 +75,44 @@ class CertificateChangesTest {
     }
 
     @Test
+    void aReplacementThatWasNotBegunCannotBeFinished() throws IOException {
+        changes.renew();
+
+        Run run = Run.of("quorum", "replace-ca", "--config", settings.toString(), "--finish", "--without", "1");
+
+        assertThat(run.exit()).isEqualTo(1);
+        assertThat(run.err()).contains("no replacement of the CA was begun");
+    }
+
+    @Test
+    void theOnlyCopyOfTheNewKeyIsNotDeleted() throws IOException {
+        String oldKey = Files.readString(files.authorityKey());
+        changes.create();
+        changes.switchOver(STOPPED);
+
+        Files.writeString(files.authorityKey(), oldKey);
+        assertThatThrownBy(() -> changes.finish(STOPPED)).hasMessageContaining("use --switch");
+        Files.delete(files.authorityKey());
+        assertThatThrownBy(() -> changes.finish(STOPPED)).hasMessageContaining("use --switch");
+
+        changes.switchOver(STOPPED);
+        changes.finish(STOPPED);
+        assertThat(files.invite("cluster", List.of("host")).trusted().ids()).hasSize(1);
+    }
+
+    @Test
+    void aFinishThatHasOnlyDeletedTheNextKeyCanBeRepeated() throws IOException {
+        changes.create();
+        changes.switchOver(STOPPED);
+        List<String> next = TrustedCas.read(changes.nextAuthority()).ids();
+        Files.delete(changes.nextAuthority().resolveSibling("next-ca.key"));
+
+        changes.finish(STOPPED);
+
+        assertThat(files.invite("cluster", List.of("host")).trusted().ids()).isEqualTo(next);
+    }
+
+    @Test
     void aCaThatWasTrustedByMistakeGoesWithTheOldOne() throws IOException {
         changes.create();
         List<String> next = TrustedCas.read(changes.nextAuthority()).ids();
