@@ -8,6 +8,7 @@ import io.barnabas.cli.local.LocalCluster;
 import io.barnabas.cli.local.ReservedPorts;
 import io.barnabas.net.node.Node;
 import io.barnabas.net.node.settings.NodeConfig;
+import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -41,6 +42,29 @@ class UserRemoveCommandTest {
             assertThat(as(admin, 0, "acl", "list")).doesNotContain("second");
 
             as(admin, 0, "user", "remove", "admin", "--yes");
+        }
+    }
+
+    @Test
+    void anAclThatIsAddedDuringTheConfirmationIsRemovedToo(@TempDir Path scratch) throws Exception {
+        LocalCluster cluster = LocalCluster.create(scratch.resolve("c"), 1, ports.first(), true);
+        Path admin = cluster.clientSettings();
+        try (Node _ = Node.start(NodeConfig.read(cluster.node(1).settings()))) {
+            as(admin, 0, "user", "add", "second", "--read", "orders", "--save", scratch + "/second.properties");
+            // Without a terminal, the confirmation only names the cluster.
+            StringWriter err = new StringWriter() {
+                @Override
+                public void write(String text, int offset, int length) {
+                    if (text.startsWith("Cluster: ")) {
+                        as(admin, 0, "acl", "add", "second", "read", "topic:payments");
+                    }
+                }
+            };
+
+            Run run = Run.of(err, "user", "remove", "second", "--client-config", admin.toString());
+
+            assertThat(run.out()).contains("Removed ACL: second may read topic:payments");
+            assertThat(as(admin, 0, "acl", "list")).doesNotContain("second");
         }
     }
 

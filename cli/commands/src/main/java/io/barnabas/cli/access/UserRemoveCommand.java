@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.UserScramCredentialAlteration;
 import org.apache.kafka.clients.admin.UserScramCredentialDeletion;
 import org.apache.kafka.clients.admin.UserScramCredentialsDescription;
@@ -52,34 +53,45 @@ final class UserRemoveCommand implements Runnable {
         report.run(confirmation, this::remove);
     }
 
+    private record Removal(
+            UserName user, List<ScramCredentialInfo> credentials, AclsOfRemovedUser acls, boolean isSelf) {}
+
+    private Removal plan(Admin admin) {
+        Map<String, UserScramCredentialsDescription> users =
+                cluster.get(admin.describeUserScramCredentials().all());
+        UserName user = UserName.among(users.keySet(), name);
+        // A user who may not see the setting has to assume the worse.
+        boolean isOpen = cluster.nodeSetting(admin, SecurityKeys.OPEN_WITHOUT_RULES.name())
+                .map(Boolean::parseBoolean)
+                .orElse(true);
+        AclsOfRemovedUser acls =
+                AclsOfRemovedUser.of(user.principal(), Rules.stored(cluster, admin, Optional.empty()), isOpen);
+        boolean isSelf = Rules.ownPrincipal(cluster).equals(Optional.of(user.principal()));
+        if (isSelf && acls.deleted().stream().anyMatch(UserRemoveCommand::isOfCluster)) {
+            throw new CommandFailedException(
+                    "nothing was changed: you cannot delete both your own password and your ACLs on the cluster; run this command as another administrator");
+        }
+        return new Removal(user, Objects.requireNonNull(users.get(user.login())).credentialInfos(), acls, isSelf);
+    }
+
     private void remove() {
         try (Admin admin = cluster.admin()) {
-            Map<String, UserScramCredentialsDescription> users =
-                    cluster.get(admin.describeUserScramCredentials().all());
-            UserName user = UserName.among(users.keySet(), name);
-            // A user who may not see the setting has to assume the worse.
-            boolean isOpen = cluster.nodeSetting(admin, SecurityKeys.OPEN_WITHOUT_RULES.name())
-                    .map(Boolean::parseBoolean)
-                    .orElse(true);
-            AclsOfRemovedUser acls =
-                    AclsOfRemovedUser.of(user.principal(), Rules.stored(cluster, admin, Optional.empty()), isOpen);
-            boolean isSelf = Rules.ownPrincipal(cluster).equals(Optional.of(user.principal()));
-            if (isSelf && acls.deleted().stream().anyMatch(UserRemoveCommand::isOfCluster)) {
-                throw new CommandFailedException(
-                        "nothing was changed: you cannot delete both your own password and your ACLs on the cluster; run this command as another administrator");
-            }
-            if (isSelf && !confirmation.isDryRun()) {
-                confirmation.demand(() -> preview(admin, user, acls, isSelf));
-            } else if (!confirmation.proceed(() -> preview(admin, user, acls, isSelf))) {
+            Removal shown = plan(admin);
+            if (shown.isSelf() && !confirmation.isDryRun()) {
+                confirmation.demand(() -> preview(admin, shown));
+            } else if (!confirmation.proceed(() -> preview(admin, shown))) {
                 return;
             }
+            // The question may have been open for hours, and an ACL that was added meanwhile must not outlive the user.
+            Removal removal = plan(admin);
+            UserName user = removal.user();
+            AclsOfRemovedUser acls = removal.acls();
             // The password goes last, so that an interrupted run can be repeated.
             change(admin, acls);
-            cluster.get(admin.alterUserScramCredentials(
-                            Objects.requireNonNull(users.get(user.login())).credentialInfos().stream()
-                                    .<UserScramCredentialAlteration>map(credential ->
-                                            new UserScramCredentialDeletion(user.login(), credential.mechanism()))
-                                    .toList())
+            cluster.get(admin.alterUserScramCredentials(removal.credentials().stream()
+                            .<UserScramCredentialAlteration>map(
+                                    credential -> new UserScramCredentialDeletion(user.login(), credential.mechanism()))
+                            .toList())
                     .all());
             report.messages()
                     .println("Removed " + user.login() + " and "
@@ -105,13 +117,13 @@ final class UserRemoveCommand implements Runnable {
         }
     }
 
-    private List<String> preview(Admin admin, UserName user, AclsOfRemovedUser acls, boolean isSelf) {
+    private List<String> preview(Admin admin, Removal removal) {
         new Permissions(cluster, admin).requireAlterCluster();
         List<String> lines = new ArrayList<>();
-        lines.add("This deletes the password of " + user.login() + ", who can then no longer authenticate.");
-        acls.deleted().stream().map(Rules::loss).sorted().forEach(lines::add);
-        acls.added().forEach(acl -> lines.add("This adds an ACL, " + KEEPS_CLOSED + Rules.show(acl) + "."));
-        if (isSelf) {
+        lines.add("This deletes the password of " + removal.user().login() + ", who can then no longer authenticate.");
+        removal.acls().deleted().stream().map(Rules::loss).sorted().forEach(lines::add);
+        removal.acls().added().forEach(acl -> lines.add("This adds an ACL, " + KEEPS_CLOSED + Rules.show(acl) + "."));
+        if (removal.isSelf()) {
             lines.add(
                     "You will lock yourself out: only another administrator can add this user again. See docs/operate/security.md#if-a-password-has-leaked.");
         }
