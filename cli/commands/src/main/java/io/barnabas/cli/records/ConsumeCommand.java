@@ -248,11 +248,7 @@ public final class ConsumeCommand implements Runnable {
             while (!interruption.came() && !ending.isReached(printed)) {
                 StandardOutput.requireReader(spec.commandLine().getOut());
                 ConsumerRecords<byte[], byte[]> records = consumer.poll(POLL);
-                // A commit in the middle of a recreated topic would cover records that were not printed.
-                if (!watch.check(!records.isEmpty() && watch.isStale())
-                        .recreated()
-                        .isEmpty()) {
-                    positions.restart();
+                if (!positions.accepts(records, watch)) {
                     ending.resetIdleTime();
                 } else if (!records.isEmpty()) {
                     print(consumer, records, decoder, interruption);

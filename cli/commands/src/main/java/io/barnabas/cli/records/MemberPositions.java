@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
@@ -35,10 +36,28 @@ final class MemberPositions implements ConsumerRebalanceListener {
     }
 
     /** Goes to the beginning of a topic that was deleted and created again. */
-    void restart() {
+    private void restart() {
         partitionsAtStart = 0;
         revoked.clear();
         consumer.seekToBeginning(consumer.assignment());
+    }
+
+    /**
+     * Whether polled records may be printed and committed. If not, the member goes back, since a commit in the middle of a
+     * recreated topic would cover records that were not printed.
+     */
+    boolean accepts(ConsumerRecords<?, ?> records, TopicWatch watch) {
+        if (!watch.check(!records.isEmpty() && watch.isStale()).recreated().isEmpty()) {
+            restart();
+            return false;
+        }
+        if (records.partitions().stream().allMatch(partition -> watch.confirms(partition.topic()))) {
+            return true;
+        }
+        records.partitions()
+                .forEach(partition -> consumer.seek(
+                        partition, records.records(partition).getFirst().offset()));
+        return false;
     }
 
     @Override

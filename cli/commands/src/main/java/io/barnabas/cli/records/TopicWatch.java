@@ -37,6 +37,7 @@ final class TopicWatch implements AutoCloseable {
     private final List<PartitionRef> wanted;
     private final PrintWriter err;
     private final Map<String, Known> known = new HashMap<>();
+    private final Set<String> confirmed = new HashSet<>();
     private @Nullable CompletableFuture<List<TopicDescription>> lookup;
     private long askedNanos;
     private long answeredNanos;
@@ -52,7 +53,12 @@ final class TopicWatch implements AutoCloseable {
     record Changes(Set<String> recreated, List<TopicPartition> added) {}
 
     TopicWatch(ClusterClient cluster, List<PartitionRef> wanted, PrintWriter err) {
-        this.admin = cluster.adminWithTimeout(TIMEOUT);
+        this(cluster.adminWithTimeout(TIMEOUT), wanted, err);
+    }
+
+    /** Creates a watch that owns the client. */
+    TopicWatch(Admin admin, List<PartitionRef> wanted, PrintWriter err) {
+        this.admin = admin;
         this.wanted = wanted;
         this.err = err;
     }
@@ -69,6 +75,7 @@ final class TopicWatch implements AutoCloseable {
         }
         Changes changes = new Changes(new HashSet<>(), new ArrayList<>());
         if (lookup != null && (now || lookup.isDone())) {
+            confirmed.clear();
             lookup.join().forEach(topic -> compare(topic, changes));
             lookup = null;
             answeredNanos = System.nanoTime();
@@ -81,11 +88,17 @@ final class TopicWatch implements AutoCloseable {
         return lookup != null || System.nanoTime() - askedNanos > FRESH.toNanos();
     }
 
+    /** Whether the last lookup has found the topic. If it has not, the topic may have been created again unnoticed. */
+    boolean confirms(String topic) {
+        return confirmed.contains(topic);
+    }
+
     private void compare(TopicDescription topic, Changes changes) {
         Known before = known.getOrDefault(topic.name(), new Known(topic.topicId(), null, 0));
         if (topic.topicId().equals(before.formerId())) {
             return;
         }
+        confirmed.add(topic.name());
         if (!topic.topicId().equals(before.id())) {
             err.println("warning: topic '" + topic.name()
                     + "' was deleted and created again; reading it from its beginning");
