@@ -9,18 +9,18 @@ final class FindingOrder {
     private FindingOrder() {}
 
     /** Sorts by severity. An overtaken cluster can neither upload nor recover from its uploads, so that advice has to wait. */
-    static List<Finding> of(List<Finding> findings) {
+    static List<Finding> of(List<Finding> findings, List<PartitionHealth> unavailable) {
         boolean isOvertaken = findings.stream().anyMatch(finding -> finding.kind() == Kind.STORAGE_OVERTAKEN);
         return findings.stream()
-                .map(finding -> isOvertaken && needsOwnership(finding) ? postponed(finding) : finding)
+                .map(finding -> isOvertaken && needsOwnership(finding, unavailable) ? postponed(finding) : finding)
                 .sorted(Comparator.comparing(Finding::severity)
                         .thenComparing(finding ->
                                 finding.kind() != Kind.NO_QUORUM && finding.kind() != Kind.STORAGE_OVERTAKEN))
                 .toList();
     }
 
-    private static boolean needsOwnership(Finding finding) {
-        return finding.advice().contains(PartitionFindings.RECOVER)
+    private static boolean needsOwnership(Finding finding, List<PartitionHealth> unavailable) {
+        return PartitionFindings.advisesRecovery(finding, unavailable)
                 || (finding.kind() == Kind.REMOTE_STORAGE && finding.severity() != Severity.OK);
     }
 

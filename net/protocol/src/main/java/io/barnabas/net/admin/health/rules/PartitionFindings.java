@@ -13,8 +13,6 @@ import java.util.stream.Collectors;
 /** The findings about partitions and their replicas. */
 final class PartitionFindings {
 
-    static final String RECOVER = "barnabas partition recover";
-
     private static final int MOST_STOPPED_SHOWN = 10;
 
     private record Stopped(PartitionHealth partition, ReplicaHealth replica) {}
@@ -56,10 +54,21 @@ final class PartitionFindings {
                 names);
     }
 
+    /** Whether a finding advises {@code partition recover}. All partitions of such a finding have the same cause. */
+    static boolean advisesRecovery(Finding finding, List<PartitionHealth> unavailable) {
+        return finding.kind() == Kind.OFFLINE_PARTITIONS
+                && !finding.partitions().isEmpty()
+                && unavailable.stream()
+                        .filter(partition ->
+                                partition.cause() == Cause.REPLICAS_STOPPED || partition.cause() == Cause.REPLICAS_LOST)
+                        .anyMatch(partition ->
+                                partition.name().equals(finding.partitions().getFirst()));
+    }
+
     /** Recovery gives up replicas, so it is advised only when no node that is down and no full disk may hold more records. */
     private static String advice(Cause cause, List<PartitionHealth> affected, String nodes) {
         String first = affected.getFirst().name();
-        String recover = "'" + RECOVER + " " + (affected.size() == 1 ? first : "--all")
+        String recover = "'barnabas partition recover " + (affected.size() == 1 ? first : "--all")
                 + "' recovers from the remaining records; it shows what would be lost and asks for confirmation";
         String describe = "'barnabas partition describe " + first + "' shows the replicas";
         return switch (cause) {

@@ -61,7 +61,7 @@ public record Verdict(
     /** Returns this verdict with further findings, and the status that results. */
     public Verdict with(List<Finding> more) {
         List<Finding> all =
-                FindingOrder.of(Stream.concat(findings.stream(), more.stream()).toList());
+                FindingOrder.of(Stream.concat(findings.stream(), more.stream()).toList(), unavailable);
         return new Verdict(
                 all.isEmpty() ? Severity.OK : all.getFirst().severity(), nodes, partitions, all, unavailable, storage);
     }

@@ -222,6 +222,15 @@ class HealthRuleTest {
     }
 
     @Test
+    void theWordsOfAnAdviceDoNotPostponeIt() {
+        Finding overtaken = Finding.of(Severity.ERROR, Finding.Kind.STORAGE_OVERTAKEN, "Overtaken.", "");
+        Finding quoting = Finding.of(
+                Severity.ERROR, Finding.Kind.TASK_FAILING, "A task fails.", "Do not run 'barnabas partition recover'");
+
+        assertThat(scene.verdict().with(List.of(overtaken, quoting)).findings()).contains(quoting);
+    }
+
+    @Test
     void anOvertakenClusterIsNotAdvisedToRecoverPartitions() {
         scene.topic("t", 1).leaderless().stopped(1, "is outdated");
         Finding overtaken = Finding.of(Severity.ERROR, Finding.Kind.STORAGE_OVERTAKEN, "Overtaken.", "");
