@@ -80,12 +80,15 @@ public final class Failures {
         }
         String message = cause.getMessage();
         String line = message == null || message.isBlank() ? cause.getClass().getSimpleName() : message.strip();
-        // The responses to commits and joins have an error code, but no message.
-        boolean isBareLimit = (cause instanceof PolicyViolationException && line.startsWith("Failed altering"))
-                || line.endsWith(Errors.POLICY_VIOLATION.message());
-        return isBareLimit
+        return isBareLimit(cause, line)
                 ? line + (line.endsWith(".") ? "" : ".")
                         + " A limit on groups or other entries is reached; 'barnabas status' names it"
                 : line;
+    }
+
+    /** The responses to commits and joins have an error code, but no message. Kafka's client keeps only its own words for it. */
+    private static boolean isBareLimit(Throwable cause, String message) {
+        return (cause instanceof PolicyViolationException && message.startsWith("Failed altering"))
+                || message.endsWith(Errors.POLICY_VIOLATION.message());
     }
 }
