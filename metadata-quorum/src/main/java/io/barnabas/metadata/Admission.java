@@ -384,7 +384,8 @@ final class Admission {
                     + (empty.isEmpty() ? "" : " and " + empty) + "); see docs/operate/recover/majority-lost.md";
         }
         List<String> silent = answers.values().stream()
-                .flatMap(answer -> answer instanceof Answer.Silent(String why) ? Stream.of(why) : Stream.empty())
+                .flatMap(answer ->
+                        answer instanceof Answer.Silent(String why, boolean _) ? Stream.of(why) : Stream.empty())
                 .sorted()
                 .toList();
         if (!silent.isEmpty()) {

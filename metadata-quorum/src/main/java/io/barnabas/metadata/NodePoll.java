@@ -48,7 +48,7 @@ public final class NodePoll {
             answers.put(
                     node,
                     switch (answer) {
-                        case VoterPolls.Answer.Silent silent -> new Answer.Silent(silent.reason());
+                        case VoterPolls.Answer.Silent silent -> new Answer.Silent(silent.reason(), silent.mayRun());
                         case VoterPolls.Answer.Empty _ -> new Answer.Empty();
                         case VoterPolls.Answer.Holds holds -> holds(node, holds.info());
                     });
@@ -64,7 +64,7 @@ public final class NodePoll {
     public static Map<Integer, String> members(int node, String address, RaftProperties raft, Parameters transport)
             throws IOException {
         VoterPolls.Answer answer = poll(Map.of(node, address), raft, transport).get(RaftPeers.peerId(node));
-        if (answer instanceof VoterPolls.Answer.Silent(String reason)) {
+        if (answer instanceof VoterPolls.Answer.Silent(String reason, boolean _)) {
             throw new IOException(reason);
         }
         if (!(answer instanceof VoterPolls.Answer.Holds holds)

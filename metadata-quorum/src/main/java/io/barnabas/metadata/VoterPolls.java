@@ -42,7 +42,7 @@ final class VoterPolls {
     sealed interface Answer {
 
         /** No answer: the node does not run, cannot be reached, or refuses this node. */
-        record Silent(String reason) implements Answer {}
+        record Silent(String reason, boolean mayRun) implements Answer {}
 
         /**
          * The node runs and holds no entry.
@@ -103,7 +103,7 @@ final class VoterPolls {
         } catch (IOException | RuntimeException e) {
             // Reconnects at once after a broken connection, not after the transport's own growing pauses.
             client.getClientRpc().handleException(id, e, true);
-            return new Answer.Silent(String.valueOf(e.getMessage()));
+            return new Answer.Silent(String.valueOf(e.getMessage()), !(e instanceof NodeAbsentException));
         }
     }
 }

@@ -27,8 +27,12 @@ public record QuorumSurvey(
     /** The answer of one node. */
     public sealed interface Answer {
 
-        /** The node does not run, cannot be reached, or refuses the survivor. */
-        record Silent(String reason) implements Answer {}
+        /**
+         * The node does not run, cannot be reached, or refuses the survivor.
+         *
+         * @param mayRun whether a process is at its address: a frozen one, or one with which TLS fails
+         */
+        record Silent(String reason, boolean mayRun) implements Answer {}
 
         /** The node runs and has no metadata. */
         record Empty() implements Answer {}

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class QuorumSurveyTest {
 
     private static final Set<Integer> THREE = Set.of(1, 2, 3);
-    private static final Answer SILENT = new Answer.Silent("connection refused");
+    private static final Answer SILENT = new Answer.Silent("connection refused", false);
     private static final Answer LOG = holds(4, 100);
 
     private static Answer holds(long term, long index) {

@@ -69,7 +69,7 @@ public final class CallerWatch implements AutoCloseable {
             }
             // By this wording, the same command on another machine does not take this node for lost.
             return CompletableFuture.completedFuture(
-                    Optional.of(DialFailure.unanswered("'barnabas quorum recover' is running there")));
+                    Optional.of(UnansweredException.PREFIX + "'barnabas quorum recover' is running there"));
         }
     }
 

@@ -20,7 +20,7 @@ final class Greeting extends ChannelInboundHandlerAdapter {
     private final RecoveryCheck recovery;
     private final Outcome outcome;
     private @Nullable ScheduledFuture<?> timer;
-    private @Nullable String refused;
+    private @Nullable IOException failure;
 
     Greeting(Hello hello, RecoveryCheck recovery, Outcome outcome) {
         this.recovery = recovery;
@@ -53,7 +53,7 @@ final class Greeting extends ChannelInboundHandlerAdapter {
         timer = ctx.executor()
                 .schedule(
                         () -> {
-                            refused = DialFailure.unanswered("does not respond to the handshake");
+                            failure = UnansweredException.of("does not respond to the handshake");
                             ctx.close();
                         },
                         TIMEOUT_MS,
@@ -66,7 +66,7 @@ final class Greeting extends ChannelInboundHandlerAdapter {
         frame.handled();
         if (frame.type() == FrameType.REFUSED) {
             String reason = recovery.refused(hello.to(), Frame.text(frame.rest()));
-            refused = "it rejects this node: " + reason;
+            failure = UnansweredException.orRefusal(reason);
             outcome.refused(reason);
             ctx.close();
             return;
@@ -77,7 +77,7 @@ final class Greeting extends ChannelInboundHandlerAdapter {
         Welcome welcome = Welcome.read(frame);
         Optional<String> otherEpoch = recovery.refusal(hello.to(), welcome);
         if (otherEpoch.isPresent()) {
-            refused = otherEpoch.get();
+            failure = new IOException(otherEpoch.get());
             ctx.close();
             return;
         }
@@ -88,15 +88,15 @@ final class Greeting extends ChannelInboundHandlerAdapter {
     @Override
     public void channelInactive(ChannelHandlerContext ctx) {
         stopTimer();
-        outcome.failed(new IOException(refused == null ? DialFailure.unanswered("then closes it") : refused));
+        outcome.failed(failure == null ? UnansweredException.of("then closes it") : failure);
     }
 
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
         if (cause.getCause() instanceof SSLException tls) {
-            refused = DialFailure.unanswered("the TLS handshake failed: " + Causes.message(Causes.root(tls)));
+            failure = UnansweredException.of("the TLS handshake failed: " + Causes.message(Causes.root(tls)));
         } else if (GarbageException.arrived(cause)) {
-            refused = DialFailure.unanswered("its response cannot be read: " + cause.getMessage());
+            failure = UnansweredException.of("its response cannot be read: " + cause.getMessage());
         } else {
             outcome.broke(cause);
         }

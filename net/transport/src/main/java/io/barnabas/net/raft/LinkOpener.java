@@ -1,5 +1,6 @@
 package io.barnabas.net.raft;
 
+import io.barnabas.metadata.NodeAbsentException;
 import io.barnabas.net.common.text.Causes;
 import io.barnabas.tasks.InternalErrors;
 import io.netty.channel.ChannelHandler;
@@ -61,6 +62,7 @@ final class LinkOpener {
     private boolean mourned = true;
     private int failures;
     private String problem = "";
+    private boolean isAbsent;
     private long failedNs;
     private @Nullable ScheduledFuture<?> retry;
 
@@ -146,16 +148,21 @@ final class LinkOpener {
         return !connecting && failedNs != 0 && System.nanoTime() - failedNs < FIRST_PAUSE_MS * 1_000_000;
     }
 
-    /** The reason why the link is not open; empty when there is none. */
-    String problem() {
-        return problem;
+    /** Returns the reason why the link is not open. */
+    ConnectException failure() {
+        return isAbsent ? new NodeAbsentException(problem) : new ConnectException(problem);
     }
 
     /** Logs why the link is not open, once until the reason changes. */
     void report(String reason) {
+        report(reason, false);
+    }
+
+    private void report(String reason, boolean foundNoNode) {
         // The most likely address is tried first, and its failure is the one that calls report.
         if (tried.isEmpty()) {
             problem = reason;
+            isAbsent = foundNoNode;
         }
         if (!closed && !reason.equals(logged.put(address, reason))) {
             // The control connection warns for the others too.
@@ -231,6 +238,7 @@ final class LinkOpener {
                 LOG.debug(
                         "connected to node {} ({} {})", peer, transport.config().kind(), kind);
                 problem = "";
+                isAbsent = false;
             }
             transport.watch(greeting.channel(), peer);
             link.opened(greeting);
@@ -245,7 +253,10 @@ final class LinkOpener {
         public void failed(Throwable cause) {
             boolean nobodyListens = isRefused(cause);
             String reason = rejected == null ? String.valueOf(cause.getMessage()) : rejected;
-            report(DialFailure.of(peer, address, nobodyListens ? "connection refused" : reason));
+            report(
+                    "cannot reach node " + peer + " at " + address + ": "
+                            + (nobodyListens ? "connection refused" : reason),
+                    rejected != null || !(cause instanceof UnansweredException));
             // A refusal at one of the other addresses says nothing about the process.
             if (nobodyListens && !mourned && tried.isEmpty()) {
                 mourned = true;
@@ -257,7 +268,7 @@ final class LinkOpener {
             }
             connecting = false;
             failedNs = System.nanoTime();
-            link.failed(new ConnectException(problem));
+            link.failed(failure());
             retryLater();
         }
     }

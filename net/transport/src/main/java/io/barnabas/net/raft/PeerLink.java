@@ -215,7 +215,7 @@ final class PeerLink {
             if (channel != null) {
                 calls.send(id, channel, this::write);
             } else if (opener.hasJustFailed()) {
-                calls.fail(id, new ConnectException(opener.problem()));
+                calls.fail(id, opener.failure());
             } else {
                 opener.open();
             }

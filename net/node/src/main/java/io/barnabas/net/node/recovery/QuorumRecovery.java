@@ -182,8 +182,8 @@ public final class QuorumRecovery implements AutoCloseable {
         List<String> nodes = new ArrayList<>();
         List<String> reasons = new ArrayList<>();
         answers.forEach((node, answer) -> {
-            if (answer instanceof Answer.Silent(String reason)
-                    && SurvivorSearch.mayRun(answer)
+            if (answer instanceof Answer.Silent(String reason, boolean mayRun)
+                    && mayRun
                     && !declaredLost.contains(node)) {
                 nodes.add(node.toString());
                 reasons.add(reason);
@@ -207,7 +207,7 @@ public final class QuorumRecovery implements AutoCloseable {
         withoutMetadata.removeAll(survey.holders());
         SortedMap<Integer, String> shutOut = new TreeMap<>();
         survey.answers().forEach((node, answer) -> {
-            if (answer instanceof Answer.Silent(String reason)) {
+            if (answer instanceof Answer.Silent(String reason, boolean _)) {
                 shutOut.put(node, reason);
             }
         });

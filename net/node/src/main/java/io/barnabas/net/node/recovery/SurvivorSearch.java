@@ -9,7 +9,6 @@ import io.barnabas.net.node.settings.NodeConfig;
 import io.barnabas.net.node.settings.NodeMemory;
 import io.barnabas.net.node.settings.RaftSettings;
 import io.barnabas.net.raft.CallerWatch;
-import io.barnabas.net.raft.DialFailure;
 import io.barnabas.net.raft.RaftTransport;
 import io.barnabas.net.raft.RaftTransportConfig;
 import io.barnabas.net.raft.RecoveryGate;
@@ -99,19 +98,14 @@ final class SurvivorSearch {
                 ask(Stream.concat(Stream.of(announced), remembered.stream()).toList());
         for (int node : watch.callers().keySet()) {
             Answer unreached =
-                    new Answer.Silent("node " + node + " has connected to this node, but does not answer it");
-            found.answers()
-                    .merge(
-                            node,
-                            unreached,
-                            (answer, _) -> answer instanceof Answer.Silent && !mayRun(answer) ? unreached : answer);
+                    new Answer.Silent("node " + node + " has connected to this node, but does not answer it", true);
+            found.answers().merge(node, unreached, (answer, _) -> isAbsent(answer) ? unreached : answer);
         }
         return found;
     }
 
-    /** Whether a node gave no answer although a process is at its address: a frozen one, or one with which TLS fails. */
-    static boolean mayRun(Answer answer) {
-        return answer instanceof Answer.Silent(String reason) && !DialFailure.foundNoNode(reason);
+    private static boolean isAbsent(Answer answer) {
+        return answer instanceof Answer.Silent silent && !silent.mayRun();
     }
 
     /**
@@ -131,7 +125,7 @@ final class SurvivorSearch {
             asked.replaceAll(places.get(round % places.size())::getOrDefault);
             askInTheirEpochs(asked).forEach((node, answer) -> {
                 if (answer instanceof Answer.Silent) {
-                    found.answers().merge(node, answer, (first, next) -> mayRun(next) ? next : first);
+                    found.answers().merge(node, answer, (first, next) -> isAbsent(next) ? first : next);
                 } else {
                     found.answers().put(node, answer);
                     found.addresses().put(node, asked.get(node));
