@@ -6,8 +6,8 @@ import static org.apache.kafka.common.config.SslConfigs.SSL_TRUSTSTORE_CERTIFICA
 import io.barnabas.cli.shared.ClientFile;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Failures;
-import io.barnabas.cli.shared.PemText;
 import io.barnabas.net.common.security.PemIdentity;
+import io.barnabas.net.common.security.PemText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;

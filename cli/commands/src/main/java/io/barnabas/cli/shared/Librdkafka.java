@@ -1,6 +1,7 @@
 package io.barnabas.cli.shared;
 
 import io.barnabas.net.common.security.PemIdentity;
+import io.barnabas.net.common.security.PemText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,5 @@
-package io.barnabas.cli.shared;
+package io.barnabas.net.common.security;
 
-import io.barnabas.net.common.security.PemIdentity;
 import java.security.GeneralSecurityException;
 import java.security.cert.Certificate;
 import java.util.Base64;
