@@ -1,8 +1,8 @@
 package io.barnabas.net.tls;
 
 import io.barnabas.net.common.security.PemIdentity;
+import io.barnabas.net.common.security.PemText;
 import java.io.IOException;
-import java.io.StringWriter;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Date;
+import java.util.List;
 import java.util.Optional;
 import org.bouncycastle.asn1.ASN1OctetString;
 import org.bouncycastle.asn1.x500.X500Name;
@@ -34,8 +35,6 @@ import org.bouncycastle.cert.CertIOException;
 import org.bouncycastle.cert.bc.BcX509ExtensionUtils;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
-import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
-import org.bouncycastle.openssl.jcajce.JcaPKCS8Generator;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
@@ -149,7 +148,7 @@ public final class Authority {
 
     /** The authority's own certificate and key. */
     public Issued own() {
-        return new Issued(pem(certificate), pem(key));
+        return new Issued(PemText.of(List.of(certificate)), PemText.of(key));
     }
 
     /**
@@ -175,7 +174,7 @@ public final class Authority {
                         .toArray(GeneralName[]::new);
                 builder.addExtension(Extension.subjectAlternativeName, false, new GeneralNames(names));
             }
-            return new Issued(pem(signed(builder, key)), pem(pair.getPrivate()));
+            return new Issued(PemText.of(List.of(signed(builder, key))), PemText.of(pair.getPrivate()));
         } catch (GeneralSecurityException | CertIOException | OperatorCreationException e) {
             throw new IllegalStateException("cannot create a certificate for " + name, e);
         }
@@ -208,15 +207,5 @@ public final class Authority {
         return new JcaX509CertificateConverter()
                 .getCertificate(
                         builder.build(new JcaContentSignerBuilder(PemIdentity.signatureAlgorithm(by)).build(by)));
-    }
-
-    static String pem(Object object) {
-        StringWriter text = new StringWriter();
-        try (JcaPEMWriter writer = new JcaPEMWriter(text)) {
-            writer.writeObject(object instanceof PrivateKey key ? new JcaPKCS8Generator(key, null) : object);
-        } catch (IOException e) {
-            throw new IllegalStateException("writing to memory does not fail", e);
-        }
-        return text.toString();
     }
 }

@@ -1,6 +1,7 @@
 package io.barnabas.net.tls;
 
 import io.barnabas.net.common.security.PemIdentity;
+import io.barnabas.net.common.security.PemText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -11,7 +12,6 @@ import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
@@ -86,6 +86,6 @@ public record TrustedCas(List<X509Certificate> certificates) {
     }
 
     public String pem() {
-        return certificates.stream().map(Authority::pem).collect(Collectors.joining());
+        return PemText.of(certificates);
     }
 }
