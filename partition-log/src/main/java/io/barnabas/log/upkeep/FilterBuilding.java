@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -25,7 +24,7 @@ final class FilterBuilding implements AutoCloseable {
     private static final long RETRY_NS = TimeUnit.MINUTES.toNanos(1);
 
     private final Supplier<? extends Collection<? extends KeptReplica>> replicas;
-    private final CountDownLatch closing = new CountDownLatch(1);
+    private final UpkeepThread thread = new UpkeepThread();
     private final HangGuard guard = new HangGuard("log-key-filters");
     private final Map<KeptReplica, Long> failedAtNs = new ConcurrentHashMap<>();
 
@@ -34,22 +33,18 @@ final class FilterBuilding implements AutoCloseable {
     }
 
     void start() {
-        Thread.ofPlatform()
-                .name("log-key-filters")
-                .daemon()
-                .priority(Thread.MIN_PRIORITY)
-                .start(this::run);
+        thread.start("log-key-filters", this::run);
     }
 
     private void run() {
         Set<KeptReplica> busy = ConcurrentHashMap.newKeySet();
-        while (!waits(busy.isEmpty() ? IDLE_NS : 0)) {
+        while (!thread.waits(busy.isEmpty() ? IDLE_NS : 0)) {
             busy.addAll(replicas.get());
             failedAtNs.values().removeIf(atNs -> System.nanoTime() - atNs >= RETRY_NS);
             List<KeptReplica> due = List.copyOf(busy);
             busy.clear();
             guard.forEach(due, KeptReplica::isDiskHung, replica -> {
-                if (closing.getCount() > 0 && !failedAtNs.containsKey(replica) && step(replica)) {
+                if (thread.isOpen() && !failedAtNs.containsKey(replica) && step(replica)) {
                     busy.add(replica);
                 }
             });
@@ -60,7 +55,7 @@ final class FilterBuilding implements AutoCloseable {
     private boolean step(KeptReplica replica) {
         long begunNs = System.nanoTime();
         try {
-            return replica.updateFilters() && !waits(System.nanoTime() - begunNs);
+            return replica.updateFilters() && !thread.waits(System.nanoTime() - begunNs);
         } catch (IOException | RuntimeException e) {
             if (!InternalErrors.reportIfUnexpected("building a key filter of " + replica, e)) {
                 LOG.warn("{}: building a key filter failed; retrying in a minute", replica, e);
@@ -70,19 +65,9 @@ final class FilterBuilding implements AutoCloseable {
         }
     }
 
-    /** Waits; returns whether the host is closing. */
-    private boolean waits(long nanos) {
-        try {
-            return closing.await(nanos, TimeUnit.NANOSECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return true;
-        }
-    }
-
     /** Ends the thread after the filter that is being built. */
     @Override
     public void close() {
-        closing.countDown();
+        thread.close();
     }
 }

@@ -5,7 +5,6 @@ import io.barnabas.log.segment.SegmentLog;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -24,7 +23,7 @@ final class IndexRebuild implements AutoCloseable {
 
     private final Supplier<? extends Collection<? extends KeptReplica>> replicas;
     private final long bytesPerSecond;
-    private final CountDownLatch closing = new CountDownLatch(1);
+    private final UpkeepThread thread = new UpkeepThread();
     private final HangGuard guard = new HangGuard("log-index-rebuild");
     private final AtomicLong passed = new AtomicLong();
 
@@ -34,20 +33,16 @@ final class IndexRebuild implements AutoCloseable {
     }
 
     void start() {
-        Thread.ofPlatform()
-                .name("log-index-rebuild")
-                .daemon()
-                .priority(Thread.MIN_PRIORITY)
-                .start(this::run);
+        thread.start("log-index-rebuild", this::run);
     }
 
     private void run() {
-        while (!waits(TimeUnit.MILLISECONDS.toNanos(CHECK_MS))) {
+        while (!thread.waits(TimeUnit.MILLISECONDS.toNanos(CHECK_MS))) {
             long begun = System.nanoTime();
             passed.set(0);
             AtomicInteger restored = new AtomicInteger();
             guard.forEach(replicas.get(), KeptReplica::isDiskHung, replica -> {
-                if (closing.getCount() > 0 && restore(replica)) {
+                if (thread.isOpen() && restore(replica)) {
                     restored.incrementAndGet();
                 }
             });
@@ -74,22 +69,12 @@ final class IndexRebuild implements AutoCloseable {
 
     private void pace(long bytes) {
         passed.addAndGet(bytes);
-        waits(TimeUnit.SECONDS.toNanos(1) * bytes / bytesPerSecond);
-    }
-
-    /** Waits; returns whether the host is closing. */
-    private boolean waits(long nanos) {
-        try {
-            return closing.await(nanos, TimeUnit.NANOSECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return true;
-        }
+        thread.waits(TimeUnit.SECONDS.toNanos(1) * bytes / bytesPerSecond);
     }
 
     /** Ends the thread after the restoration that is running. */
     @Override
     public void close() {
-        closing.countDown();
+        thread.close();
     }
 }

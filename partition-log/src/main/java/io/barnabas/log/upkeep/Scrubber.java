@@ -8,7 +8,6 @@ import io.barnabas.log.rules.ScrubSchedule.Candidate;
 import io.barnabas.tasks.InternalErrors;
 import java.util.Collection;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -34,14 +33,14 @@ final class Scrubber implements AutoCloseable {
     private final ScrubSchedule schedule;
     private final IoThrottle throttle;
     private final HangGuard guard = new HangGuard("log-scrubber");
-    private final CountDownLatch closing = new CountDownLatch(1);
+    private final UpkeepThread thread = new UpkeepThread();
 
     Scrubber(Supplier<? extends Collection<? extends KeptReplica>> replicas, ScrubConfig config, LongSupplier clockMs) {
         this.clockMs = clockMs;
         this.replicas = replicas;
         this.config = config;
         this.schedule = new ScrubSchedule(config.intervalMs());
-        this.throttle = new IoThrottle(config.bytesPerSecond(), System::nanoTime, this::waits);
+        this.throttle = new IoThrottle(config.bytesPerSecond(), System::nanoTime, thread::waits);
     }
 
     IoThrottle throttle() {
@@ -50,17 +49,13 @@ final class Scrubber implements AutoCloseable {
 
     void start() {
         if (config.bytesPerSecond() > 0) {
-            Thread.ofPlatform()
-                    .name("log-scrubber")
-                    .daemon()
-                    .priority(Thread.MIN_PRIORITY)
-                    .start(this::run);
+            thread.start("log-scrubber", this::run);
         }
     }
 
     private void run() {
         long wait = SHORTEST_WAIT_MS;
-        while (!waits(TimeUnit.MILLISECONDS.toNanos(Math.clamp(wait, SHORTEST_WAIT_MS, LONGEST_WAIT_MS)))) {
+        while (!thread.waits(TimeUnit.MILLISECONDS.toNanos(Math.clamp(wait, SHORTEST_WAIT_MS, LONGEST_WAIT_MS)))) {
             List<Candidate<KeptReplica>> candidates = replicas.get().stream()
                     .filter(replica -> replica.scrub().hasRecords() && !replica.isDiskHung())
                     .map(replica -> new Candidate<>(replica, replica.scrub().scrubbedAtMs()))
@@ -68,7 +63,7 @@ final class Scrubber implements AutoCloseable {
             long now = clockMs.getAsLong();
             for (KeptReplica replica : schedule.due(candidates, now)) {
                 guard.run(replica, replica::isDiskHung, () -> scrub(replica));
-                if (waits(TimeUnit.MILLISECONDS.toNanos(SHORTEST_WAIT_MS))) {
+                if (thread.waits(TimeUnit.MILLISECONDS.toNanos(SHORTEST_WAIT_MS))) {
                     return;
                 }
             }
@@ -83,29 +78,19 @@ final class Scrubber implements AutoCloseable {
             if (!InternalErrors.reportIfUnexpected("scrubbing " + replica, e)) {
                 LOG.warn("{}: scrubbing failed and will be retried", replica, e);
             }
-            waits(TimeUnit.MILLISECONDS.toNanos(LONGEST_WAIT_MS));
+            thread.waits(TimeUnit.MILLISECONDS.toNanos(LONGEST_WAIT_MS));
         }
     }
 
     /** Counts bytes that were read; returns whether to go on. */
     private boolean read(long bytes) {
         throttle.used(bytes);
-        return closing.getCount() > 0;
-    }
-
-    /** Waits; returns whether the host is closing. */
-    private boolean waits(long nanos) {
-        try {
-            return closing.await(nanos, TimeUnit.NANOSECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return true;
-        }
+        return thread.isOpen();
     }
 
     /** Ends the check that is running, and the thread. */
     @Override
     public void close() {
-        closing.countDown();
+        thread.close();
     }
 }
