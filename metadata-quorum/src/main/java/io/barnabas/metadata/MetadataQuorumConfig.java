@@ -43,31 +43,6 @@ public record MetadataQuorumConfig(
         }
     }
 
-    /** Configures a node that knows no other nodes than the voters. */
-    public MetadataQuorumConfig(
-            int nodeId,
-            SortedMap<Integer, String> voters,
-            String address,
-            Path storage,
-            RaftProperties raft,
-            Parameters parameters,
-            Duration proposalTimeout,
-            Duration nodeTimeout,
-            Consumer<String> storageFailed) {
-        this(
-                nodeId,
-                voters,
-                address,
-                storage,
-                raft,
-                parameters,
-                proposalTimeout,
-                nodeTimeout,
-                storageFailed,
-                KnownPeers.NONE,
-                new TaskRunner());
-    }
-
     /** Whether this node votes if the cluster is new. */
     boolean isVoter() {
         return voters.containsKey(nodeId);

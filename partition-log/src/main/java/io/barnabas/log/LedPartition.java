@@ -24,13 +24,7 @@ public record LedPartition(
      * @param offset the offset up to which its disk has the log; -1 when that is unknown
      * @param leaderOffset the same for the leader's disk
      */
-    public record Follower(boolean isAlive, boolean keepsUp, boolean lacksRoom, long offset, long leaderOffset) {
-
-        /** Creates a follower that has room, and all that the leader has stored. */
-        public Follower(boolean isAlive, boolean keepsUp) {
-            this(isAlive, keepsUp, false, 0, 0);
-        }
-    }
+    public record Follower(boolean isAlive, boolean keepsUp, boolean lacksRoom, long offset, long leaderOffset) {}
 
     public LedPartition {
         followers = Map.copyOf(followers);

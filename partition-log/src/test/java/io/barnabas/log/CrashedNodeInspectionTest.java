@@ -177,7 +177,7 @@ class CrashedNodeInspectionTest {
 
     private static Verified verify(Path path) throws IOException {
         List<Finding> findings = new ArrayList<>();
-        return new Verified(findings, LogInspection.at(path).verify(findings::add));
+        return new Verified(findings, LogInspection.at(path).verify(findings::add, _ -> {}));
     }
 
     private static List<String> dump(Path path, String kind, String field) throws IOException {

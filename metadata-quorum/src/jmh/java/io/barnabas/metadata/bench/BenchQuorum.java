@@ -1,9 +1,9 @@
 package io.barnabas.metadata.bench;
 
-import io.barnabas.tasks.TaskRunner;
-import io.barnabas.metadata.StateBudget;
+import io.barnabas.metadata.KnownPeers;
 import io.barnabas.metadata.MetadataQuorumConfig;
 import io.barnabas.metadata.RatisMetadataQuorum;
+import io.barnabas.metadata.StateBudget;
 import io.barnabas.metadata.group.GroupCoordinator;
 import io.barnabas.metadata.group.GroupCoordinatorConfig;
 import io.barnabas.metadata.group.NodeGroupCoordinator;
@@ -16,6 +16,7 @@ import io.barnabas.metadata.rules.group.GroupSettings;
 import io.barnabas.metadata.rules.image.Endpoint;
 import io.barnabas.metadata.rules.image.GroupShards;
 import io.barnabas.metadata.rules.transaction.TransactionSettings;
+import io.barnabas.tasks.TaskRunner;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Path;
@@ -107,7 +108,9 @@ final class BenchQuorum implements AutoCloseable {
                         new Parameters(),
                         Duration.ofSeconds(15),
                         Duration.ofSeconds(3),
-                        reason -> System.err.println("storage failed: " + reason))));
+                        reason -> System.err.println("storage failed: " + reason),
+                        KnownPeers.NONE,
+                        new TaskRunner())));
     }
 
     private void join(int id) throws Exception {
@@ -135,9 +138,10 @@ final class BenchQuorum implements AutoCloseable {
                                 () -> GroupSettings.DEFAULT,
                                 TransactionSettings.DEFAULT,
                                 System::currentTimeMillis,
- () -> true,
                                 () -> true,
-                                new StateBudget(Runtime.getRuntime().maxMemory(), nodes.get(id)::image), new TaskRunner()),
+                                () -> true,
+                                new StateBudget(Runtime.getRuntime().maxMemory(), nodes.get(id)::image),
+                                new TaskRunner()),
                         (shard, term, ending) -> CompletableFuture.completedFuture(null)));
     }
 

@@ -26,6 +26,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,7 +53,8 @@ public final class CleanerThread implements AutoCloseable {
     private final Executor workers;
     private final Map<String, Long> restUntilMs = new ConcurrentHashMap<>();
     private final Thread thread;
-    private volatile CleanerStatus status = CleanerStatus.NONE;
+    private final AtomicLong cleanings = new AtomicLong();
+    private final AtomicLong failures = new AtomicLong();
 
     /**
      * @param threads how many logs may be cleaned at a time
@@ -87,7 +89,7 @@ public final class CleanerThread implements AutoCloseable {
 
     /** The work done so far. */
     public CleanerStatus status() {
-        return status;
+        return new CleanerStatus(cleanings.get(), failures.get());
     }
 
     private void run() {
@@ -198,9 +200,7 @@ public final class CleanerThread implements AutoCloseable {
 
     private void cleaned(CleanableLog log, CleanPlan plan, LogCleaner.Report report, long startMs) {
         long end = time.nowMs();
-        synchronized (this) {
-            status = status.plus(report, end, end - startMs);
-        }
+        cleanings.incrementAndGet();
         LOG.info(
                 "{}: cleaned offsets {} to {} in {} passes and {} ms: kept {} of {} records and {} of {}"
                         + " bytes, in {} of {} segments",
@@ -218,9 +218,7 @@ public final class CleanerThread implements AutoCloseable {
     }
 
     private void failed(CleanableLog log, long nowMs) {
-        synchronized (this) {
-            status = status.plusFailure();
-        }
+        failures.incrementAndGet();
         restUntilMs.put(log.name(), nowMs + FAILED_BACKOFFS * config.get().backoffMs());
     }
 

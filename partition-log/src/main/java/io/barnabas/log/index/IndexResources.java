@@ -37,11 +37,6 @@ public final class IndexResources implements AutoCloseable {
         return Math.max(64 << 10, writeBufferBytes / 4);
     }
 
-    /** Bytes in use by blocks and write buffers. */
-    public long usedBytes() {
-        return cache.getUsage();
-    }
-
     @Override
     public void close() {
         buffers.close();

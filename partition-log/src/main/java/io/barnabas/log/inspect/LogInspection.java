@@ -58,12 +58,11 @@ public final class LogInspection {
         return bytes;
     }
 
-    /** Verifies all logs, and passes each finding to {@code findings} at once. */
-    public Outcome verify(Consumer<Finding> findings) throws IOException {
-        return verify(findings, _ -> {});
-    }
-
-    /** @param progress is given the bytes of segments that have been read so far, after each batch */
+    /**
+     * Verifies all logs, and passes each finding to {@code findings} at once.
+     *
+     * @param progress is given the bytes of segments that have been read so far, after each batch
+     */
     public Outcome verify(Consumer<Finding> findings, LongConsumer progress) throws IOException {
         try (DirectoryState state = readState()) {
             state.damage().forEach(findings);

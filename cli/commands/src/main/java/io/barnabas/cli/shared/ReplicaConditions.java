@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -26,20 +25,6 @@ public final class ReplicaConditions {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private ReplicaConditions() {}
-
-    /** Returns the conditions of a topic's replicas on one node, by partition; empty when the node does not answer. */
-    public static Map<Integer, ReplicaCondition> of(
-            ClusterClient cluster, String topic, List<Integer> partitions, Node node) {
-        DescribeLogDirsRequestData request = ReplicaCondition.request(partitions.stream()
-                .map(number -> new TopicPartition(topic, number))
-                .toList());
-        Map<Integer, ReplicaCondition> conditions = new HashMap<>();
-        ask(cluster, request, node)
-                .map(ReplicaConditions::in)
-                .orElse(Map.of())
-                .forEach((id, condition) -> conditions.put(id.partition(), condition));
-        return conditions;
-    }
 
     /** Returns the conditions of all replicas on one node; empty when the node does not answer. */
     public static Map<TopicPartition, ReplicaCondition> all(ClusterClient cluster, Node node) {

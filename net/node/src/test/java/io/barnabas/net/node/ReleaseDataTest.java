@@ -124,7 +124,7 @@ class ReleaseDataTest {
 
     private void verifyLogs() throws IOException {
         List<OfflineLogs.Fault> faults = new ArrayList<>();
-        OfflineLogs.Verdict verdict = OfflineLogs.at(directory.resolve("data")).verify(faults::add);
+        OfflineLogs.Verdict verdict = OfflineLogs.at(directory.resolve("data")).verify(faults::add, _ -> {});
         assertThat(faults).isEmpty();
         // One for each topic; 'none' has three.
         assertThat(verdict.replicas()).isEqualTo(CODECS.size() + 3 + 2);

@@ -56,13 +56,7 @@ public sealed interface Event {
      *
      * @param truncations those of this generation and of earlier ones
      */
-    record MembersChanged(Members members, List<Truncation> truncations) implements Event {
-
-        /** For a partition that was never truncated. */
-        public MembersChanged(Members members) {
-            this(members, List.of());
-        }
-    }
+    record MembersChanged(Members members, List<Truncation> truncations) implements Event {}
 
     /** {@code min.insync.replicas} has changed. */
     record MinInsyncReplicasChanged(int minInsyncReplicas) implements Event {}

@@ -49,7 +49,7 @@ final class FairRounds {
                     random,
                     sabotage);
             Arrays.fill(streams[i], NO_STREAM);
-            happen(i, new Event.MembersChanged(world.members));
+            happen(i, new Event.MembersChanged(world.members, List.of()));
             happen(i, new Event.MinInsyncReplicasChanged(minInsyncReplicas));
         }
     }

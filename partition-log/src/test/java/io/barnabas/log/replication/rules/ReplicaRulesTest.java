@@ -348,7 +348,8 @@ class ReplicaRulesTest {
         state = ReplicaRules.step(state, new Event.Flushed(0, 2, 0)).state();
         state = hear(state, second, new Message.Follow(0, 1, 0, 0, 2));
         assertThat(state.highWatermark()).isEqualTo(2);
-        state = ReplicaRules.step(state, new Event.MembersChanged(new Members(2, current, Set.of(third), Set.of())))
+        state = ReplicaRules.step(
+                        state, new Event.MembersChanged(new Members(2, current, Set.of(third), Set.of()), List.of()))
                 .state();
         state = hear(state, second, new Message.Follow(0, 2, 0, 2, 2));
 

@@ -26,11 +26,6 @@ public final class LagWindow {
      */
     public record Sample(long timeMs, OptionalLong committed, long unreadable, long end) {
 
-        /** Creates a sample of a partition that has all records from the group's position on. */
-        public Sample(long timeMs, OptionalLong committed, long end) {
-            this(timeMs, committed, 0, end);
-        }
-
         /** The number of records that are still to be read; 0 without a position. */
         public long lag() {
             return committed.isEmpty() ? 0 : Math.max(end - committed.getAsLong() - unreadable, 0);

@@ -17,7 +17,7 @@ class LagWindowTest {
             String[] parts = sample.split("/");
             OptionalLong committed =
                     parts[0].equals("-") ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(parts[0]));
-            window.add(new LagWindow.Sample(timeMs, committed, Long.parseLong(parts[1])));
+            window.add(new LagWindow.Sample(timeMs, committed, 0, Long.parseLong(parts[1])));
             timeMs += 1_000;
         }
         return window.verdict();
@@ -68,8 +68,8 @@ class LagWindowTest {
     @Test
     void samplesMayComeLessOftenThanTheWindowIsLong() {
         LagWindow window = new LagWindow(1_000);
-        window.add(new LagWindow.Sample(0, OptionalLong.of(1), 5));
-        window.add(new LagWindow.Sample(10_000, OptionalLong.of(1), 5));
+        window.add(new LagWindow.Sample(0, OptionalLong.of(1), 0, 5));
+        window.add(new LagWindow.Sample(10_000, OptionalLong.of(1), 0, 5));
 
         assertThat(window.verdict()).isEqualTo(LagWindow.Verdict.STALLED);
     }

@@ -84,12 +84,11 @@ public final class OfflineLogs {
         return inspection.segmentBytes();
     }
 
-    /** Verifies all logs, and passes each finding to {@code faults} at once. */
-    public Verdict verify(Consumer<Fault> faults) throws IOException {
-        return verify(faults, _ -> {});
-    }
-
-    /** @param progress is given the bytes of segments that have been read so far, after each batch */
+    /**
+     * Verifies all logs, and passes each finding to {@code faults} at once.
+     *
+     * @param progress is given the bytes of segments that have been read so far, after each batch
+     */
     public Verdict verify(Consumer<Fault> faults, LongConsumer progress) throws IOException {
         int[] damages = {0};
         LogInspection.Outcome outcome = inspection.verify(

@@ -56,7 +56,7 @@ class IsrChangeTest {
     private IsrChange step(int leader) {
         Map<Integer, Follower> followers = new HashMap<>();
         for (int node = 1; node <= NODES; node++) {
-            followers.put(node, new Follower(!behind.contains(node), !behind.contains(node)));
+            followers.put(node, new Follower(!behind.contains(node), !behind.contains(node), false, 0, 0));
         }
         followers.remove(leader);
         boolean canEnd = !partition().members().next().isEmpty();
@@ -172,7 +172,7 @@ class IsrChangeTest {
             assertThat(IsrChange.alone(partition(), 1, behind::contains))
                     .isEqualTo(new IsrChange.Change(Kind.TAKE_BACK, List.of()));
             LedPartition waiting = new LedPartition(
-                    1, partition().members().generation(), false, Map.of(2, new Follower(false, false)));
+                    1, partition().members().generation(), false, Map.of(2, new Follower(false, false, false, 0, 0)));
             assertThat(IsrChange.of(partition(), 1, waiting, image::isLive, behind::contains))
                     .isEqualTo(new IsrChange.Change(Kind.TAKE_BACK, List.of()));
             settle(1);

@@ -25,8 +25,8 @@ import org.junit.jupiter.api.Test;
 
 class PreferredLeaderRuleTest {
 
-    private static final Follower WELL = new Follower(true, true);
-    private static final Follower SILENT = new Follower(false, true);
+    private static final Follower WELL = new Follower(true, true, false, 0, 0);
+    private static final Follower SILENT = new Follower(false, true, false, 0, 0);
     private static final PartitionInfo PARTITION = new PartitionInfo(0, List.of(1, 2, 3), 2, 5);
 
     private MetadataImage image = MetadataImage.EMPTY;

@@ -71,7 +71,7 @@ class RedundancyTest {
                 .findFirst()
                 .orElse(inSync().getFirst());
         Map<Integer, LedPartition.Follower> followers = new HashMap<>();
-        complete.forEach(node -> followers.put(node, new LedPartition.Follower(true, true)));
+        complete.forEach(node -> followers.put(node, new LedPartition.Follower(true, true, false, 0, 0)));
         do {
             long generation = partition().members().generation();
             LedPartition led = new LedPartition(1, generation, true, followers);
