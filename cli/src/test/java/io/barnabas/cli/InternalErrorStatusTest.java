@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.barnabas.cli.link.TestCluster;
 import io.barnabas.seeds.PlantsInternalError;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.IOException;
@@ -19,7 +18,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class InternalErrorStatusTest {
 
     @RegisterExtension
-    static final TestCluster CLUSTER = new TestCluster(2);
+    static final ClusterFixture CLUSTER = new ClusterFixture(2);
 
     @Test
     void aBugOnAnEventLoopIsInTheStatusAndTheMetrics() throws IOException {

@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.barnabas.cli.ClusterFixture;
 import io.barnabas.cli.Run;
-import io.barnabas.cli.link.TestCluster;
 import io.barnabas.net.common.schedule.ScheduleHeaders;
 import java.io.IOException;
 import java.net.URI;
@@ -41,11 +41,11 @@ import org.junit.jupiter.api.util.DefaultLocale;
 class DelayedDeliveryTest {
 
     @RegisterExtension
-    static final TestCluster CLUSTER = new TestCluster(3);
+    static final ClusterFixture CLUSTER = new ClusterFixture(3);
 
     /** Only the first node of a cluster has a listener with logins. */
     @RegisterExtension
-    static final TestCluster SECURE = new TestCluster(1);
+    static final ClusterFixture SECURE = new ClusterFixture(1);
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final ObjectMapper JSON = new ObjectMapper();

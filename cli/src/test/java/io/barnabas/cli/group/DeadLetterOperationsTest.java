@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.barnabas.cli.AsciiDigits;
+import io.barnabas.cli.ClusterFixture;
 import io.barnabas.cli.Run;
-import io.barnabas.cli.link.TestCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -28,10 +28,10 @@ import org.junit.jupiter.api.io.TempDir;
 class DeadLetterOperationsTest {
 
     @RegisterExtension
-    static final TestCluster CLUSTER = new TestCluster(1);
+    static final ClusterFixture CLUSTER = new ClusterFixture(1);
 
     @RegisterExtension
-    static final TestCluster STANDBY = new TestCluster(1);
+    static final ClusterFixture STANDBY = new ClusterFixture(1);
 
     @Test
     void aHoldIsReportedAndMirroredSurvivesARestartAndEndsWithItsCause() throws Exception {

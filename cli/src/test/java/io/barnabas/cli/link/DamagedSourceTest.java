@@ -3,6 +3,7 @@ package io.barnabas.cli.link;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.barnabas.cli.ClusterFixture;
 import io.barnabas.log.directory.PartitionProperties;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,10 +34,10 @@ class DamagedSourceTest {
     private static final TopicPartition SHORT = new TopicPartition("short", 0);
 
     @RegisterExtension
-    static final TestCluster SOURCE = new TestCluster(1);
+    static final ClusterFixture SOURCE = new ClusterFixture(1);
 
     @RegisterExtension
-    static final TestCluster STANDBY = new TestCluster(1);
+    static final ClusterFixture STANDBY = new ClusterFixture(1);
 
     @Test
     void theStandbyDeletesNothingAndForgetsNothing() throws Exception {

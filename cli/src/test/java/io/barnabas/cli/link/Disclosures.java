@@ -8,6 +8,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.AppenderBase;
+import io.barnabas.cli.ClusterFixture;
 import io.barnabas.seeds.LiveFiles;
 import java.io.IOException;
 import java.io.InputStream;
@@ -44,7 +45,7 @@ final class Disclosures implements AutoCloseable {
     }
 
     /** Returns the texts by their origin. */
-    Map<String, String> of(TestCluster cluster, Path directory) throws Exception {
+    Map<String, String> of(ClusterFixture cluster, Path directory) throws Exception {
         Map<String, String> texts = new TreeMap<>();
         for (String command : List.of("link list --output json", "link status --output json", "export")) {
             texts.put(command, cluster.run(command).toString());
@@ -64,7 +65,7 @@ final class Disclosures implements AutoCloseable {
         return texts;
     }
 
-    private static String bundle(TestCluster cluster, Path file) throws IOException {
+    private static String bundle(ClusterFixture cluster, Path file) throws IOException {
         cluster.succeed("bundle " + file + " --dir " + cluster.files().directory());
         StringBuilder text = new StringBuilder();
         try (ZipInputStream zip = new ZipInputStream(Files.newInputStream(file))) {
@@ -75,7 +76,7 @@ final class Disclosures implements AutoCloseable {
         return text.toString();
     }
 
-    private static String backup(TestCluster cluster, Path bucket) throws IOException {
+    private static String backup(ClusterFixture cluster, Path bucket) throws IOException {
         cluster.succeed("config set nodes storage.url=" + bucket);
         try {
             Path file = await().atMost(Duration.ofMinutes(1))

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.barnabas.cli.ClusterFixture;
 import io.barnabas.cli.Run;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -39,10 +40,10 @@ import org.junit.jupiter.api.util.DefaultLocale;
 class FailoverTest {
 
     @RegisterExtension
-    static final TestCluster SOURCE = new TestCluster(1);
+    static final ClusterFixture SOURCE = new ClusterFixture(1);
 
     @RegisterExtension
-    static final TestCluster STANDBY = new TestCluster(3);
+    static final ClusterFixture STANDBY = new ClusterFixture(3);
 
     @Test
     void aFailoverNeedsNeitherTheSourceNorAllNodes() throws Exception {

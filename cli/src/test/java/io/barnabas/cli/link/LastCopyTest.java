@@ -3,6 +3,7 @@ package io.barnabas.cli.link;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.barnabas.cli.ClusterFixture;
 import io.barnabas.cli.Run;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,10 +44,10 @@ class LastCopyTest {
     static Path bucket;
 
     @RegisterExtension
-    static final TestCluster SOURCE = new TestCluster(1);
+    static final ClusterFixture SOURCE = new ClusterFixture(1);
 
     @RegisterExtension
-    static final TestCluster STANDBY = new TestCluster(1);
+    static final ClusterFixture STANDBY = new ClusterFixture(1);
 
     @BeforeAll
     static void createBuckets() throws Exception {
@@ -217,7 +218,7 @@ class LastCopyTest {
     }
 
     /** Accepts all jobs up to the last one except job 1, and returns those that were delivered. */
-    private static List<String> work(TestCluster cluster, String last) {
+    private static List<String> work(ClusterFixture cluster, String last) {
         List<String> delivered = new ArrayList<>();
         Map<String, Object> settings = Map.of(
                 "bootstrap.servers",
@@ -263,7 +264,7 @@ class LastCopyTest {
         return partition;
     }
 
-    private static long offset(TestCluster cluster, TopicPartition id, OffsetSpec which) throws Exception {
+    private static long offset(ClusterFixture cluster, TopicPartition id, OffsetSpec which) throws Exception {
         return cluster.admin()
                 .listOffsets(Map.of(id, which))
                 .partitionResult(id)

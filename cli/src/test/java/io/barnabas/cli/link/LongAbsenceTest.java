@@ -3,6 +3,7 @@ package io.barnabas.cli.link;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.barnabas.cli.ClusterFixture;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +31,7 @@ class LongAbsenceTest {
     private static final TopicPartition PARTITION = new TopicPartition("accounts", 0);
 
     @RegisterExtension
-    static final TestCluster CLUSTER = new TestCluster(3);
+    static final ClusterFixture CLUSTER = new ClusterFixture(3);
 
     @Test
     void consumersReadTheSameWhenTheNodeLeadsAgain() throws Exception {

@@ -7,6 +7,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
+import io.barnabas.cli.ClusterFixture;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,14 +42,14 @@ class LostPrimaryTest {
     static Path bucket;
 
     @RegisterExtension
-    static final TestCluster OLD = new TestCluster(1);
+    static final ClusterFixture OLD = new ClusterFixture(1);
 
     @RegisterExtension
-    static final TestCluster PRIMARY = new TestCluster(1);
+    static final ClusterFixture PRIMARY = new ClusterFixture(1);
 
     @Test
     void theOldClusterStillHasEveryRecord() throws Exception {
-        for (TestCluster cluster : List.of(OLD, PRIMARY)) {
+        for (ClusterFixture cluster : List.of(OLD, PRIMARY)) {
             cluster.succeed("config set nodes storage.url=" + bucket
                     + " storage.backup.interval.ms=1000 storage.backup.retention.ms=0");
         }

@@ -3,6 +3,7 @@ package io.barnabas.cli.link;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.barnabas.cli.ClusterFixture;
 import java.time.Duration;
 import java.util.Map;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -20,10 +21,10 @@ class MissedTombstoneTest {
     private static final TopicPartition USERS = new TopicPartition("users", 0);
 
     @RegisterExtension
-    static final TestCluster SOURCE = new TestCluster(1);
+    static final ClusterFixture SOURCE = new ClusterFixture(1);
 
     @RegisterExtension
-    static final TestCluster STANDBY = new TestCluster(1);
+    static final ClusterFixture STANDBY = new ClusterFixture(1);
 
     @Test
     void aGapIsReportedAlsoIfTheSourceShortenedItsRetentionMeanwhile() throws Exception {

@@ -3,6 +3,7 @@ package io.barnabas.cli.link;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.barnabas.cli.ClusterFixture;
 import io.barnabas.log.directory.PartitionProperties;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,10 +31,10 @@ class RecoveredPrimaryTest {
     private static final List<TopicPartition> BOTH = List.of(DAMAGED, INTACT);
 
     @RegisterExtension
-    static final TestCluster OLD = new TestCluster(1);
+    static final ClusterFixture OLD = new ClusterFixture(1);
 
     @RegisterExtension
-    static final TestCluster PRIMARY = new TestCluster(1);
+    static final ClusterFixture PRIMARY = new ClusterFixture(1);
 
     @Test
     void onlyTheRecordsOfTheIntactTopicAreErased() throws Exception {

@@ -3,6 +3,7 @@ package io.barnabas.cli.link;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.barnabas.cli.ClusterFixture;
 import io.barnabas.cli.Run;
 import io.barnabas.net.node.Node;
 import io.barnabas.net.node.settings.NodeConfig;
@@ -21,10 +22,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class RecoveredSourceTest {
 
     @RegisterExtension
-    static final TestCluster SOURCE = new TestCluster(3);
+    static final ClusterFixture SOURCE = new ClusterFixture(3);
 
     @RegisterExtension
-    static final TestCluster STANDBY = new TestCluster(1);
+    static final ClusterFixture STANDBY = new ClusterFixture(1);
 
     @Test
     void theStandbyKeepsWhatTheSourceLacksUntilItsSettingsAreConfirmed() throws Exception {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.barnabas.cli.ClusterFixture;
 import io.barnabas.cli.shared.ClientSettings;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -55,10 +56,10 @@ class ReverseTest {
     private static final String LARGE = "0123456789".repeat(1_800_000);
 
     @RegisterExtension
-    static final TestCluster PARIS = new TestCluster(3);
+    static final ClusterFixture PARIS = new ClusterFixture(3);
 
     @RegisterExtension
-    static final TestCluster LYON = new TestCluster(1);
+    static final ClusterFixture LYON = new ClusterFixture(1);
 
     @TempDir
     Path directory;
@@ -102,7 +103,7 @@ class ReverseTest {
         assertThat(LYON.run("link reverse dr").err()).contains("could save them: offsets 1 to 2 of both:0");
         assertThat(PARIS.read(LOST_ORDERS)).hasSize(6).endsWith("5=400");
         await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
-            for (TestCluster cluster : List.of(PARIS, LYON)) {
+            for (ClusterFixture cluster : List.of(PARIS, LYON)) {
                 assertThat(cluster.setAside()).isEmpty();
             }
         });
@@ -136,7 +137,7 @@ class ReverseTest {
     }
 
     /** Begins a reverse without waiting for its end, and restarts a cluster at whatever step it has reached. */
-    private static void interrupt(TestCluster primary, String options, TestCluster restarted) throws Exception {
+    private static void interrupt(ClusterFixture primary, String options, ClusterFixture restarted) throws Exception {
         assertThat(primary.run("link reverse dr --timeout 1ms" + options).toString())
                 .contains("Closed the topics");
         restarted.stop();
@@ -144,7 +145,7 @@ class ReverseTest {
     }
 
     /** Adds a user who may do everything, and returns the file with the login. */
-    private Path login(TestCluster cluster, String user) throws Exception {
+    private Path login(ClusterFixture cluster, String user) throws Exception {
         cluster.admin()
                 .alterUserScramCredentials(List.of(new UserScramCredentialUpsertion(
                         user, new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_512, 4096), "a-Secret")))
@@ -183,7 +184,7 @@ class ReverseTest {
                     .all()
                     .get();
             LYON.write(ORDERS, 100, 102);
-            for (TestCluster cluster : List.of(PARIS, LYON)) {
+            for (ClusterFixture cluster : List.of(PARIS, LYON)) {
                 cluster.create("both", 1);
                 cluster.write(BOTH, cluster == PARIS ? 0 : 10, cluster == PARIS ? 1 : 11);
             }
@@ -267,7 +268,7 @@ class ReverseTest {
         assertThat(saved.get(4).value()).isEqualTo("committed");
     }
 
-    private static KafkaProducer<String, String> producer(TestCluster cluster, Map<String, Object> settings) {
+    private static KafkaProducer<String, String> producer(ClusterFixture cluster, Map<String, Object> settings) {
         Map<String, Object> all = new HashMap<>(settings);
         all.put("bootstrap.servers", cluster.bootstrap());
         return new KafkaProducer<>(all, new StringSerializer(), new StringSerializer());

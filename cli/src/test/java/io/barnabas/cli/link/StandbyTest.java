@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.barnabas.cli.ClusterFixture;
 import io.barnabas.cli.Run;
 import io.barnabas.cli.shared.AdminApiClient;
 import io.barnabas.cli.shared.ClientSettings;
@@ -42,10 +43,10 @@ import org.junit.jupiter.api.util.DefaultLocale;
 class StandbyTest {
 
     @RegisterExtension
-    static final TestCluster SOURCE = new TestCluster(1);
+    static final ClusterFixture SOURCE = new ClusterFixture(1);
 
     @RegisterExtension
-    static final TestCluster STANDBY = new TestCluster(3);
+    static final ClusterFixture STANDBY = new ClusterFixture(3);
 
     @TempDir
     Path directory;
@@ -258,11 +259,11 @@ class StandbyTest {
         }
     }
 
-    private static String clusterId(TestCluster cluster) throws Exception {
+    private static String clusterId(ClusterFixture cluster) throws Exception {
         return cluster.admin().describeCluster().clusterId().get();
     }
 
-    private static void setFollows(TestCluster cluster, TopicPartition partition, String value) throws Exception {
+    private static void setFollows(ClusterFixture cluster, TopicPartition partition, String value) throws Exception {
         AlterConfigOp set = new AlterConfigOp(new ConfigEntry("follows", value), AlterConfigOp.OpType.SET);
         cluster.admin()
                 .incrementalAlterConfigs(

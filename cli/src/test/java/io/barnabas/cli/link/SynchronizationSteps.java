@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.barnabas.cli.ClusterFixture;
 import io.barnabas.cli.Run;
 import io.barnabas.cli.shared.ClientSettings;
 import java.nio.file.Files;
@@ -26,7 +27,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.awaitility.core.ThrowingRunnable;
 
 /** The steps of {@link StandbyTest} for everything that a link mirrors besides records. The link's user is {@code syncer}. */
-record SynchronizationSteps(TestCluster source, TestCluster standby, Path directory) {
+record SynchronizationSteps(ClusterFixture source, ClusterFixture standby, Path directory) {
 
     static final String PASSWORD = "sync-Secret";
 
@@ -122,7 +123,7 @@ record SynchronizationSteps(TestCluster source, TestCluster standby, Path direct
         assertThat(run.out()).as("%s", run).contains(ORDERS.topic()).doesNotContain(GONE.topic());
     }
 
-    private Run runAs(String user, TestCluster cluster, String line) throws Exception {
+    private Run runAs(String user, ClusterFixture cluster, String line) throws Exception {
         Path login = Files.writeString(
                 directory.resolve("login.properties"),
                 ClientSettings.of(cluster.secureAddress(), cluster.authority(), user, PASSWORD));
@@ -239,7 +240,7 @@ record SynchronizationSteps(TestCluster source, TestCluster standby, Path direct
         return standby.run("link status sync").out().replaceAll("\\s+", " ");
     }
 
-    private int register(TestCluster cluster, String subject, String type) throws Exception {
+    private int register(ClusterFixture cluster, String subject, String type) throws Exception {
         Run run = runAs(AUTHOR, cluster, "schema register " + subject + " " + schema(type) + " --output json");
         assertThat(run.exit()).as("%s", run).isZero();
         return new ObjectMapper().readTree(run.out()).get("id").asInt();
@@ -249,13 +250,13 @@ record SynchronizationSteps(TestCluster source, TestCluster standby, Path direct
         return Files.writeString(directory.resolve(type + ".avsc"), '"' + type + '"');
     }
 
-    static void commit(TestCluster cluster, String group, Map<TopicPartition, Long> offsets) throws Exception {
+    static void commit(ClusterFixture cluster, String group, Map<TopicPartition, Long> offsets) throws Exception {
         Map<TopicPartition, OffsetAndMetadata> commits = new HashMap<>();
         offsets.forEach((partition, offset) -> commits.put(partition, new OffsetAndMetadata(offset)));
         cluster.admin().alterConsumerGroupOffsets(group, commits).all().get();
     }
 
-    static Map<TopicPartition, Long> offsets(TestCluster cluster, String group) throws Exception {
+    static Map<TopicPartition, Long> offsets(ClusterFixture cluster, String group) throws Exception {
         Map<TopicPartition, Long> offsets = new HashMap<>();
         cluster.admin()
                 .listConsumerGroupOffsets(group)

@@ -3,6 +3,7 @@ package io.barnabas.cli.link;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.barnabas.cli.ClusterFixture;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -32,14 +33,14 @@ class TieredMirrorTest {
     static Path bucket;
 
     @RegisterExtension
-    static final TestCluster SOURCE = new TestCluster(1);
+    static final ClusterFixture SOURCE = new ClusterFixture(1);
 
     @RegisterExtension
-    static final TestCluster STANDBY = new TestCluster(1);
+    static final ClusterFixture STANDBY = new ClusterFixture(1);
 
     @Test
     void mirroringResumesSoonWhenTheLastRecordsAreInManyObjects() throws Exception {
-        for (TestCluster cluster : List.of(SOURCE, STANDBY)) {
+        for (ClusterFixture cluster : List.of(SOURCE, STANDBY)) {
             cluster.succeed("config set nodes storage.url=" + bucket + " storage.backup.interval.ms=1000");
         }
         SOURCE.succeed("topic create clicks --partitions 1 --config remote.storage.enable=true"

@@ -3,7 +3,7 @@ package io.barnabas.cli.quorum;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.barnabas.cli.link.TestCluster;
+import io.barnabas.cli.ClusterFixture;
 import io.barnabas.cli.local.LocalNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +18,7 @@ class OutdatedVoterStatusTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     @RegisterExtension
-    static final TestCluster CLUSTER = new TestCluster(3);
+    static final ClusterFixture CLUSTER = new ClusterFixture(3);
 
     @Test
     void statusNamesTheVoterThatKeepsTheQuorumFromElectingALeader() throws Exception {

@@ -3,8 +3,8 @@ package io.barnabas.cli.quorum;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.barnabas.cli.ClusterFixture;
 import io.barnabas.cli.Run;
-import io.barnabas.cli.link.TestCluster;
 import io.barnabas.cli.local.LocalNode;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
@@ -22,7 +22,7 @@ class RecordsWithoutMetadataTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     @RegisterExtension
-    static final TestCluster NODE = new TestCluster(1);
+    static final ClusterFixture NODE = new ClusterFixture(1);
 
     @Test
     void theNodeWaitsAndANewClusterCanRestoreItsRecords() throws Exception {

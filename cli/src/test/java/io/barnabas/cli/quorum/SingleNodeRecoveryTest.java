@@ -3,8 +3,8 @@ package io.barnabas.cli.quorum;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.barnabas.cli.ClusterFixture;
 import io.barnabas.cli.Run;
-import io.barnabas.cli.link.TestCluster;
 import io.barnabas.log.directory.PartitionProperties;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,7 +30,7 @@ class SingleNodeRecoveryTest {
     private static final String HOLD = "quorum confirm-settings";
 
     @RegisterExtension
-    static final TestCluster NODE = new TestCluster(1);
+    static final ClusterFixture NODE = new ClusterFixture(1);
 
     @BeforeAll
     static void useBucket() throws IOException {

@@ -1,6 +1,6 @@
 package io.barnabas.cli.quorum;
 
-import io.barnabas.cli.link.TestCluster;
+import io.barnabas.cli.ClusterFixture;
 import io.barnabas.cli.local.LocalNode;
 import io.barnabas.net.node.Node;
 import io.barnabas.net.node.recovery.RecoveryProgress;
@@ -24,7 +24,7 @@ final class WaitingNode implements AutoCloseable {
     }
 
     /** Returns the errors of a {@code status} that asks this node, which must be the first: only that one has HTTPS. */
-    String status(TestCluster cluster) throws IOException {
+    String status(ClusterFixture cluster) throws IOException {
         Path tls = Files.writeString(
                 cluster.authority().resolveSibling("tls.properties"),
                 "security.protocol=SSL\nssl.truststore.type=PEM\nssl.truststore.location=" + cluster.authority());

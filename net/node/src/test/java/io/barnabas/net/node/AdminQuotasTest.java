@@ -46,11 +46,11 @@ class AdminQuotasTest {
     /** A rate at which one partition is a debt for far longer than the test. */
     private static final double SLOW = 0.001;
 
-    private static LocalNodes nodes;
+    private static TestCluster nodes;
 
     @BeforeAll
     static void start(@TempDir Path directory) throws Exception {
-        nodes = new LocalNodes(
+        nodes = new TestCluster(
                 directory, 1, Map.of("controller.quota.window.num", "1", "auto.create.topics.enable", "true"));
         nodes.startAll();
     }

@@ -48,17 +48,17 @@ class BalancePageClusterTest {
     private Path directory;
 
     private final HttpClient http = HttpClient.newHttpClient();
-    private LocalNodes nodes;
+    private TestCluster nodes;
     private Admin admin;
 
     @BeforeEach
     void start() throws Exception {
-        nodes = new LocalNodes(
+        nodes = new TestCluster(
                 directory,
                 2,
                 1,
                 Map.of(
-                        "http.listener", "127.0.0.1:" + LocalNodes.PORT,
+                        "http.listener", "127.0.0.1:" + TestCluster.PORT,
                         "balance.mode", "off",
                         "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
                         "allow.everyone.if.no.acl.found", "true"));

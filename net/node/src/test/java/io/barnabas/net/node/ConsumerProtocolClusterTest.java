@@ -57,12 +57,12 @@ class ConsumerProtocolClusterTest {
     @TempDir
     static Path directory;
 
-    private static LocalNodes nodes;
+    private static TestCluster nodes;
     private static Admin admin;
 
     @BeforeAll
     static void start() throws Exception {
-        nodes = new LocalNodes(
+        nodes = new TestCluster(
                 directory,
                 1,
                 Map.of("group.initial.rebalance.delay.ms", "300", "group.consumer.heartbeat.interval.ms", "200"));

@@ -52,11 +52,11 @@ class DelegationTokensClusterTest {
     private static final String SECRET = "a key that no log may show";
     private static final Map<String, Admin> USERS = new HashMap<>();
 
-    private static LocalNodes nodes;
+    private static TestCluster nodes;
 
     @BeforeAll
     static void start(@TempDir Path directory) throws Exception {
-        nodes = new LocalNodes(
+        nodes = new TestCluster(
                 directory,
                 3,
                 Map.of(

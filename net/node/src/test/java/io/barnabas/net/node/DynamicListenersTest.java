@@ -54,7 +54,7 @@ class DynamicListenersTest {
     @TempDir
     static Path directory;
 
-    private static LocalNodes nodes;
+    private static TestCluster nodes;
     private static Admin admin;
     private static int plain;
     private static int outer;
@@ -68,7 +68,7 @@ class DynamicListenersTest {
         outer = ports.get(1);
         inner = ports.get(2);
         http = ports.get(3);
-        nodes = new LocalNodes(
+        nodes = new TestCluster(
                 directory,
                 1,
                 Map.of(

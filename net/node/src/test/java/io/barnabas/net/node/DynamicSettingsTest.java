@@ -39,13 +39,13 @@ class DynamicSettingsTest {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-    private static LocalNodes nodes;
+    private static TestCluster nodes;
     private static Admin admin;
     private static KafkaProducer<String, String> producer;
 
     @BeforeAll
     static void start(@TempDir Path directory) throws Exception {
-        nodes = new LocalNodes(directory, 2, 1, Map.of("log.retention.check.interval.ms", "200"));
+        nodes = new TestCluster(directory, 2, 1, Map.of("log.retention.check.interval.ms", "200"));
         nodes.startAll();
         Map<String, Object> client = Map.of("bootstrap.servers", nodes.bootstrap());
         admin = Admin.create(client);

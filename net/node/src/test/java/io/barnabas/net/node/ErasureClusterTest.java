@@ -37,7 +37,7 @@ class ErasureClusterTest {
 
     @Test
     void aDiskThatReturnsServesItsOnlyReplicaAndErasesTheRest() throws Exception {
-        try (LocalNodes nodes = new LocalNodes(directory, 2, 1, Map.of("balance.mode", "off"));
+        try (TestCluster nodes = new TestCluster(directory, 2, 1, Map.of("balance.mode", "off"));
                 Admin admin = Admin.create(Map.of("bootstrap.servers", nodes.bootstrap()))) {
             nodes.startAll();
             for (TopicPartition partition : List.of(ONLY, DELETED)) {
@@ -69,7 +69,7 @@ class ErasureClusterTest {
 
     @Test
     void aClusterThatIsFoundedAgainWithItsIdKeepsTheOldRecords() throws Exception {
-        try (LocalNodes nodes = new LocalNodes(directory, 1)) {
+        try (TestCluster nodes = new TestCluster(directory, 1)) {
             nodes.startAll();
             nodes.produce(ONLY, 0, 3);
             nodes.stop(1);
@@ -94,7 +94,7 @@ class ErasureClusterTest {
     @Test
     void aReplacedReplicaIsKeptIfAnOutdatedDiskHasMadeTheOthersLoseItsRecords() throws Exception {
         Map<String, String> settings = Map.of("balance.mode", "off", "replica.lag.time.max.ms", "600000");
-        try (LocalNodes nodes = new LocalNodes(directory, 3, 1, settings);
+        try (TestCluster nodes = new TestCluster(directory, 3, 1, settings);
                 Admin admin = Admin.create(Map.of("bootstrap.servers", nodes.bootstrap()))) {
             nodes.startAll();
             admin.createTopics(List.of(new NewTopic(ONLY.topic(), Map.of(0, List.of(3, 2, 1)))

@@ -49,7 +49,7 @@ class FindingNodesTest {
     @Test
     @Execution(ExecutionMode.CONCURRENT)
     void nodesAreFoundWhereverTheyMove() throws Exception {
-        try (LocalNodes nodes = new LocalNodes(directory, 4, 3, ANY_HTTP_PORT)) {
+        try (TestCluster nodes = new TestCluster(directory, 4, 3, ANY_HTTP_PORT)) {
             nodes.startAll();
             createOrders(nodes, 3, 4, 1);
             awaitStoredAddresses(nodes, 1, 2, 3, 4);
@@ -82,8 +82,8 @@ class FindingNodesTest {
     @Test
     @Execution(ExecutionMode.CONCURRENT)
     void copiesDoNotDisturbTheirOriginals() throws Exception {
-        try (LocalNodes nodes = new LocalNodes(directory.resolve("original"), 3, ANY_HTTP_PORT);
-                LocalNodes copies = new LocalNodes(directory.resolve("copy"), 3, ANY_HTTP_PORT)) {
+        try (TestCluster nodes = new TestCluster(directory.resolve("original"), 3, ANY_HTTP_PORT);
+                TestCluster copies = new TestCluster(directory.resolve("copy"), 3, ANY_HTTP_PORT)) {
             nodes.startAll();
             createOrders(nodes, 1, 2, 3);
             nodes.stopAll();
@@ -120,7 +120,7 @@ class FindingNodesTest {
     @Test
     @Execution(ExecutionMode.CONCURRENT)
     void theFounderIsANodeLikeAnyOther() throws Exception {
-        try (LocalNodes nodes = new LocalNodes(
+        try (TestCluster nodes = new TestCluster(
                 directory, 4, 1, Map.of("default.replication.factor", "1", "http.listener", "127.0.0.1:0"))) {
             nodes.start(1, 2);
             awaitStoredAddresses(nodes, 1, 2);
@@ -209,7 +209,7 @@ class FindingNodesTest {
     @Test
     @Execution(ExecutionMode.CONCURRENT)
     void aClusterThatWasFoundedAgainStopsAndDoesNotMixWithTheFirst() throws Exception {
-        try (LocalNodes nodes = new LocalNodes(
+        try (TestCluster nodes = new TestCluster(
                 directory, 3, 1, Map.of("default.replication.factor", "1", "http.listener", "127.0.0.1:0"))) {
             nodes.startAll();
             try (Admin admin = admin(nodes, 2)) {
@@ -231,13 +231,13 @@ class FindingNodesTest {
     }
 
     /** Formats an empty disk as {@code quorum format} does. */
-    private static void replaceDisk(LocalNodes nodes, int id) throws Exception {
+    private static void replaceDisk(TestCluster nodes, int id) throws Exception {
         FileUtils.deleteFully(nodes.config(id).metadataDir());
         DataDirectories.format(nodes.config(id), nodes.clusterId());
         new PeersFile(nodes.config(id).metadataDir()).create();
     }
 
-    private static void assertReturnsAsVoter(LocalNodes nodes, int id) throws Exception {
+    private static void assertReturnsAsVoter(TestCluster nodes, int id) throws Exception {
         nodes.start(id);
         Path mark = nodes.config(id).metadataDir().resolve("metadata-membership");
         eventually().until(() -> Files.readString(mark).equals("MEMBER\n"));
@@ -267,7 +267,7 @@ class FindingNodesTest {
                 .toList();
     }
 
-    private static void createOrders(LocalNodes nodes, Integer... replicas) throws Exception {
+    private static void createOrders(TestCluster nodes, Integer... replicas) throws Exception {
         try (Admin admin = admin(nodes, 1)) {
             create(admin, ORDERS.topic(), replicas);
         }
@@ -275,7 +275,7 @@ class FindingNodesTest {
     }
 
     /** Writes the next record, and checks that all are there and that clients are sent to the present addresses. */
-    private static void assertReplicates(LocalNodes nodes, int next) throws Exception {
+    private static void assertReplicates(TestCluster nodes, int next) throws Exception {
         nodes.produce(ORDERS, next, next + 1);
         assertThat(nodes.readAll(ORDERS))
                 .isEqualTo(IntStream.rangeClosed(0, next).mapToObj(i -> "v" + i).toList());
@@ -299,7 +299,7 @@ class FindingNodesTest {
     }
 
     /** Gives a node a Raft address, and new ports for clients and partitions. */
-    private static void move(LocalNodes nodes, int id, String raft, String voters) throws Exception {
+    private static void move(TestCluster nodes, int id, String raft, String voters) throws Exception {
         nodes.change(
                 id,
                 Map.of(
@@ -313,7 +313,7 @@ class FindingNodesTest {
                         newAddress()));
     }
 
-    private static String raft(LocalNodes nodes, int id) {
+    private static String raft(TestCluster nodes, int id) {
         return nodes.config(id).raft().metadataAddress().toString();
     }
 

@@ -38,10 +38,10 @@ class FollowerFetchingTest {
             throws Exception {
         Map<String, String> racks = Map.of(
                 "broker.rack",
-                "rack-" + LocalNodes.ID,
+                "rack-" + TestCluster.ID,
                 "replica.selector.class",
                 "org.apache.kafka.common.replica.RackAwareReplicaSelector");
-        try (LocalNodes nodes = new LocalNodes(directory, 3, racks)) {
+        try (TestCluster nodes = new TestCluster(directory, 3, racks)) {
             nodes.startAll();
             try (Admin admin = Admin.create(Map.of("bootstrap.servers", nodes.bootstrap()))) {
                 admin.createTopics(List.of(new NewTopic("orders", Map.of(0, List.of(1, 2, 3)))))
@@ -66,7 +66,7 @@ class FollowerFetchingTest {
         assertThat(read).containsExactly("v0", "committed", "v1");
     }
 
-    private static KafkaConsumer<String, String> consumer(LocalNodes nodes) {
+    private static KafkaConsumer<String, String> consumer(TestCluster nodes) {
         KafkaConsumer<String, String> consumer = new KafkaConsumer<>(
                 Map.of(
                         "bootstrap.servers", nodes.bootstrap(),
@@ -80,7 +80,7 @@ class FollowerFetchingTest {
         return consumer;
     }
 
-    private static void abortOneAndCommitOne(LocalNodes nodes) throws Exception {
+    private static void abortOneAndCommitOne(TestCluster nodes) throws Exception {
         try (KafkaProducer<String, String> producer = new KafkaProducer<>(
                 Map.of("bootstrap.servers", nodes.bootstrap(), "transactional.id", "t"),
                 new StringSerializer(),

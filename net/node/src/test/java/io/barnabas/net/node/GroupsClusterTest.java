@@ -64,7 +64,7 @@ class GroupsClusterTest {
         private volatile int generation;
         private volatile boolean stopping;
 
-        Member(LocalNodes nodes, String protocol, Map<String, Integer> seen) {
+        Member(TestCluster nodes, String protocol, Map<String, Integer> seen) {
             this.seen = seen;
             this.consumer = new KafkaConsumer<>(
                     Map.of(
@@ -128,7 +128,7 @@ class GroupsClusterTest {
         Map<String, Integer> seen = new ConcurrentHashMap<>();
         Map<String, String> settings =
                 Map.of("group.initial.rebalance.delay.ms", "500", "group.consumer.heartbeat.interval.ms", "500");
-        try (LocalNodes nodes = new LocalNodes(directory, 3, settings)) {
+        try (TestCluster nodes = new TestCluster(directory, 3, settings)) {
             nodes.startAll();
             try (Admin admin = Admin.create(Map.of("bootstrap.servers", nodes.bootstrap()))) {
                 createTopic(admin);
@@ -173,7 +173,7 @@ class GroupsClusterTest {
 
     @Test
     void committedOffsetsSurviveARestartOfAll() throws Exception {
-        try (LocalNodes nodes = new LocalNodes(directory, 3)) {
+        try (TestCluster nodes = new TestCluster(directory, 3)) {
             nodes.startAll();
             try (Admin admin = Admin.create(Map.of("bootstrap.servers", nodes.bootstrap()))) {
                 createTopic(admin);
@@ -213,7 +213,7 @@ class GroupsClusterTest {
                 .doesNotHaveDuplicates();
     }
 
-    private static void produce(LocalNodes nodes, int first) {
+    private static void produce(TestCluster nodes, int first) {
         try (KafkaProducer<String, String> producer = new KafkaProducer<>(
                 Map.of("bootstrap.servers", nodes.bootstrap()), new StringSerializer(), new StringSerializer())) {
             for (int i = first; i < first + RECORDS; i++) {

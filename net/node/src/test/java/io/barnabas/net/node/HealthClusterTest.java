@@ -34,11 +34,11 @@ class HealthClusterTest {
 
     @Test
     void theVerdictFollowsWhatReplicasDo() throws Exception {
-        try (LocalNodes nodes = new LocalNodes(
+        try (TestCluster nodes = new TestCluster(
                         directory,
                         3,
                         1,
-                        Map.of("balance.mode", "off", "http.listener", "127.0.0.1:" + LocalNodes.PORT));
+                        Map.of("balance.mode", "off", "http.listener", "127.0.0.1:" + TestCluster.PORT));
                 HttpClient http = HttpClient.newHttpClient()) {
             nodes.startAll();
             try (Admin admin = Admin.create(Map.of("bootstrap.servers", nodes.bootstrap()))) {

@@ -72,7 +72,7 @@ class KerberosTest {
 
     private static SimpleKdcServer kdc;
     private static String host;
-    private static LocalNodes nodes;
+    private static TestCluster nodes;
 
     @BeforeAll
     static void start() throws Exception {
@@ -130,7 +130,7 @@ class KerberosTest {
 
     @Test
     void anyPrincipalOfTheKeytabServesButOnlyUsersThatARuleFits() throws Exception {
-        try (LocalNodes strict = node(Map.of(JAAS, entry("kafka", "*"), RULES, "RULE:[1:$1](anna)"))) {
+        try (TestCluster strict = node(Map.of(JAAS, entry("kafka", "*"), RULES, "RULE:[1:$1](anna)"))) {
             strict.startAll();
             assertThat(userOf(strict, "anna", "kafka")).isEqualTo("User:anna");
             assertThatThrownBy(() -> userOf(strict, "ETL/worker", "kafka"))
@@ -259,14 +259,14 @@ class KerberosTest {
                 .hasMessageContaining(cause);
     }
 
-    private static LocalNodes node(Map<String, String> more) throws Exception {
+    private static TestCluster node(Map<String, String> more) throws Exception {
         Map<String, String> settings = new HashMap<>(Map.of(
                 "listener.security.protocol.map", "PLAINTEXT:SASL_PLAINTEXT",
                 "sasl.enabled.mechanisms", "GSSAPI",
                 "delegation.token.secret.key", "key"));
         settings.put(JAAS, entry("kafka", "kafka/" + host + "@" + REALM));
         settings.putAll(more);
-        return new LocalNodes(Files.createTempDirectory(directory, "cluster"), 1, settings);
+        return new TestCluster(Files.createTempDirectory(directory, "cluster"), 1, settings);
     }
 
     private static KafkaSocket handshake(int version) throws IOException {
@@ -281,7 +281,7 @@ class KerberosTest {
     }
 
     /** Logs in with the stock client, which learns its user as the owner of a new delegation token. */
-    private static String userOf(LocalNodes cluster, String principal, String service) throws Exception {
+    private static String userOf(TestCluster cluster, String principal, String service) throws Exception {
         try (Admin admin = Admin.create(Map.of(
                 "bootstrap.servers",
                 cluster.bootstrap(),

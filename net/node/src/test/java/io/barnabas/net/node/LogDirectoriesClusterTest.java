@@ -47,7 +47,7 @@ class LogDirectoriesClusterTest {
 
     @Test
     void replicasMoveUnderLoadAndADiskThatIsAwayTakesOnlyItsOwn() throws Exception {
-        try (LocalNodes nodes = new LocalNodes(directory, 3, Map.of("log.dirs", "disk-1,disk-2"))) {
+        try (TestCluster nodes = new TestCluster(directory, 3, Map.of("log.dirs", "disk-1,disk-2"))) {
             nodes.startAll();
             Set<String> acknowledged = Collections.synchronizedSet(new TreeSet<>());
             try (Admin admin = admin(nodes)) {
@@ -96,7 +96,7 @@ class LogDirectoriesClusterTest {
     }
 
     /** Every replica of every node goes to the other directory of its node, while records are written. */
-    private static void moveAllUnderLoad(LocalNodes nodes, Admin admin, Set<String> acknowledged) throws Exception {
+    private static void moveAllUnderLoad(TestCluster nodes, Admin admin, Set<String> acknowledged) throws Exception {
         AtomicBoolean stop = new AtomicBoolean();
         CompletableFuture<Void> load =
                 CompletableFuture.runAsync(() -> write(nodes, acknowledged, stop), Thread::startVirtualThread);
@@ -124,7 +124,7 @@ class LogDirectoriesClusterTest {
         assertThat(places(admin)).isEqualTo(wanted);
     }
 
-    private static void write(LocalNodes nodes, Set<String> acknowledged, AtomicBoolean stop) {
+    private static void write(TestCluster nodes, Set<String> acknowledged, AtomicBoolean stop) {
         try (KafkaProducer<String, String> producer = producer(nodes)) {
             for (int i = 0; !stop.get(); i++) {
                 String value = "v-" + i;
@@ -162,7 +162,7 @@ class LogDirectoriesClusterTest {
         return places;
     }
 
-    private static List<String> readAll(LocalNodes nodes) {
+    private static List<String> readAll(TestCluster nodes) {
         List<String> values = new ArrayList<>();
         try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(
                 Map.of("bootstrap.servers", nodes.bootstrap(), "auto.offset.reset", "earliest"),
@@ -179,11 +179,11 @@ class LogDirectoriesClusterTest {
         return values;
     }
 
-    private static Admin admin(LocalNodes nodes) {
+    private static Admin admin(TestCluster nodes) {
         return Admin.create(Map.of("bootstrap.servers", nodes.bootstrap()));
     }
 
-    private static KafkaProducer<String, String> producer(LocalNodes nodes) {
+    private static KafkaProducer<String, String> producer(TestCluster nodes) {
         return new KafkaProducer<>(
                 Map.of("bootstrap.servers", nodes.bootstrap(), "acks", "all", "linger.ms", "1"),
                 new StringSerializer(),

@@ -49,7 +49,7 @@ class LostAcknowledgementTest {
     void anAcknowledgementThatNoNodeHasSeenFailsAsUnknownAndItsRecordComesAgain(@TempDir Path directory)
             throws Exception {
         try (ServerSocket relay = new ServerSocket(0, 50, LOOPBACK);
-                LocalNodes nodes = new LocalNodes(
+                TestCluster nodes = new TestCluster(
                         directory,
                         1,
                         Map.of(
@@ -82,7 +82,7 @@ class LostAcknowledgementTest {
         }
     }
 
-    private static void beginAtTheFirstRecord(LocalNodes nodes) throws Exception {
+    private static void beginAtTheFirstRecord(TestCluster nodes) throws Exception {
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", nodes.bootstrap()))) {
             AlterConfigOp earliest =
                     new AlterConfigOp(new ConfigEntry("share.auto.offset.reset", "earliest"), AlterConfigOp.OpType.SET);

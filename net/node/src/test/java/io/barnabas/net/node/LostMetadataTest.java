@@ -51,7 +51,7 @@ class LostMetadataTest {
 
     @Test
     void itGrantsNoVoteUntilTheOthersHaveLetItInAgain() throws Exception {
-        try (LocalNodes nodes = new LocalNodes(directory, 3, Map.of("default.replication.factor", "1"));
+        try (TestCluster nodes = new TestCluster(directory, 3, Map.of("default.replication.factor", "1"));
                 Admin admin = Admin.create(Map.of("bootstrap.servers", nodes.bootstrap()))) {
             nodes.startAll();
             create(admin, "before");
@@ -91,7 +91,7 @@ class LostMetadataTest {
 
     @Test
     void aDamagedFileIsNamedInsteadOfStarting() throws Exception {
-        try (LocalNodes nodes = new LocalNodes(directory, 1)) {
+        try (TestCluster nodes = new TestCluster(directory, 1)) {
             nodes.startAll();
             nodes.stop(1);
             Path vote;
@@ -137,7 +137,7 @@ class LostMetadataTest {
         private final String id;
         private final RaftServer server;
 
-        Candidate(LocalNodes nodes, int id) throws IOException {
+        Candidate(TestCluster nodes, int id) throws IOException {
             this.id = Integer.toString(id);
             NodeConfig config = nodes.config(id);
             RaftProperties raft = RaftSettings.metadata(config.raft());
@@ -154,7 +154,7 @@ class LostMetadataTest {
             server.start();
         }
 
-        void assertNoVoteOf(LocalNodes nodes, int voter, long term) {
+        void assertNoVoteOf(TestCluster nodes, int voter, long term) {
             RaftPeer peer = RaftPeer.newBuilder()
                     .setId(Integer.toString(voter))
                     .setAddress(nodes.config(voter).raft().metadataAddress().toString())

@@ -42,7 +42,7 @@ class MajorityLossTest {
 
     @Test
     void aPartitionComesBackFromOneReplicaAndThoseGivenUpDoNotMeddle() throws Exception {
-        try (LocalNodes nodes = new LocalNodes(directory, 5)) {
+        try (TestCluster nodes = new TestCluster(directory, 5)) {
             nodes.startAll();
             try (Admin admin = Admin.create(Map.of("bootstrap.servers", nodes.bootstrap()))) {
                 await().atMost(TIMEOUT)
@@ -92,7 +92,7 @@ class MajorityLossTest {
     /** As with Kafka, all replicas but one may be lost, one after the other. */
     @Test
     void aPartitionGoesOnWithItsLastReplica() throws Exception {
-        try (LocalNodes nodes = new LocalNodes(directory, 5, Map.of("replica.lag.time.max.ms", "1000"))) {
+        try (TestCluster nodes = new TestCluster(directory, 5, Map.of("replica.lag.time.max.ms", "1000"))) {
             nodes.startAll();
             try (Admin admin = Admin.create(Map.of("bootstrap.servers", nodes.bootstrap()))) {
                 await().atMost(TIMEOUT)
@@ -123,7 +123,7 @@ class MajorityLossTest {
     void oneOfTwoGoesOnAtOnceWithoutTheOther() throws Exception {
         TopicPartition led = new TopicPartition("pairs", 0);
         TopicPartition followed = new TopicPartition("pairs", 1);
-        try (LocalNodes nodes = new LocalNodes(directory, 3, Map.of("replica.lag.time.max.ms", "600000"))) {
+        try (TestCluster nodes = new TestCluster(directory, 3, Map.of("replica.lag.time.max.ms", "600000"))) {
             nodes.startAll();
             try (Admin admin = Admin.create(Map.of("bootstrap.servers", nodes.bootstrap()))) {
                 await().atMost(TIMEOUT)
@@ -173,7 +173,7 @@ class MajorityLossTest {
                 .get(partition.partition());
     }
 
-    private static boolean isSetAside(LocalNodes nodes, int id) throws Exception {
+    private static boolean isSetAside(TestCluster nodes, int id) throws Exception {
         try (Stream<Path> entries = Files.list(nodes.config(id).metadataDir().resolve("partitions"))) {
             return entries.map(entry -> entry.toString().endsWith(".recovered.aside"))
                     .toList()

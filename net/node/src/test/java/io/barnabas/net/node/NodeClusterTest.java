@@ -48,7 +48,7 @@ class NodeClusterTest {
     @Test
     void recordsSurviveALeaderThatLeavesAndARestartOfAll() throws Exception {
         List<String> sent = new ArrayList<>();
-        try (LocalNodes nodes = new LocalNodes(directory, 3)) {
+        try (TestCluster nodes = new TestCluster(directory, 3)) {
             nodes.startAll();
             try (Admin admin = admin(nodes);
                     KafkaProducer<String, String> producer = producer(nodes)) {
@@ -91,7 +91,7 @@ class NodeClusterTest {
 
     @Test
     void aDeletedTopicLeavesNoFilesAndItsNameCanBeUsedAgain() throws Exception {
-        try (LocalNodes nodes = new LocalNodes(directory, 3)) {
+        try (TestCluster nodes = new TestCluster(directory, 3)) {
             nodes.startAll();
             try (Admin admin = admin(nodes);
                     KafkaProducer<String, String> producer = producer(nodes)) {
@@ -125,7 +125,7 @@ class NodeClusterTest {
 
     @Test
     void aNodeAloneServesATopicOfOneReplica() throws Exception {
-        try (LocalNodes nodes = new LocalNodes(directory, 1)) {
+        try (TestCluster nodes = new TestCluster(directory, 1)) {
             nodes.startAll();
             List<String> sent = new ArrayList<>();
             try (Admin admin = admin(nodes);
@@ -143,7 +143,7 @@ class NodeClusterTest {
 
     @Test
     void topicsCanBeCreatedSoonAfterTheLeaderOfTheMetadataLeft() throws Exception {
-        try (LocalNodes nodes = new LocalNodes(directory, 3)) {
+        try (TestCluster nodes = new TestCluster(directory, 3)) {
             nodes.startAll();
             try (Admin admin = admin(nodes)) {
                 int leaving = admin.describeMetadataQuorum().quorumInfo().get().leaderId();
@@ -166,7 +166,7 @@ class NodeClusterTest {
         }
     }
 
-    private long replicaDirectories(LocalNodes nodes) throws Exception {
+    private long replicaDirectories(TestCluster nodes) throws Exception {
         long count = 0;
         for (int id = 1; id <= 3; id++) {
             try (Stream<Path> entries =
@@ -201,7 +201,7 @@ class NodeClusterTest {
         }
     }
 
-    private static List<String> readAll(LocalNodes nodes) {
+    private static List<String> readAll(TestCluster nodes) {
         Map<String, Object> settings = Map.of(
                 "bootstrap.servers", nodes.bootstrap(),
                 "auto.offset.reset", "earliest",
@@ -227,11 +227,11 @@ class NodeClusterTest {
         }
     }
 
-    private static Admin admin(LocalNodes nodes) {
+    private static Admin admin(TestCluster nodes) {
         return Admin.create(Map.of("bootstrap.servers", nodes.bootstrap()));
     }
 
-    private static KafkaProducer<String, String> producer(LocalNodes nodes) {
+    private static KafkaProducer<String, String> producer(TestCluster nodes) {
         Map<String, Object> settings = Map.of(
                 "bootstrap.servers", nodes.bootstrap(),
                 "acks", "all",

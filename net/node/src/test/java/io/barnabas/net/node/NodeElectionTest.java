@@ -42,7 +42,7 @@ class NodeElectionTest {
 
     @Test
     void leadsGoWhereTheyAreWantedAndStayAwayFromADrainedNode() throws Exception {
-        try (LocalNodes nodes = new LocalNodes(directory, 3, Map.of("auto.leader.rebalance.enable", "false"));
+        try (TestCluster nodes = new TestCluster(directory, 3, Map.of("auto.leader.rebalance.enable", "false"));
                 Admin admin = startAndCreate(nodes)) {
             setDrained(admin, 2, AlterConfigOp.OpType.SET);
             await().atMost(TIMEOUT).until(() -> leaders(admin).stream().noneMatch(id -> id == 2));
@@ -59,7 +59,7 @@ class NodeElectionTest {
 
     @Test
     void leadsGoBackToThePreferredReplicaByThemselves() throws Exception {
-        try (LocalNodes nodes = new LocalNodes(directory, 3, Map.of("leader.imbalance.check.interval.seconds", "1"));
+        try (TestCluster nodes = new TestCluster(directory, 3, Map.of("leader.imbalance.check.interval.seconds", "1"));
                 Admin admin = startAndCreate(nodes)) {
             await().atMost(TIMEOUT).until(() -> leaders(admin).stream().allMatch(id -> id == 2));
             nodes.stop(2);
@@ -69,7 +69,7 @@ class NodeElectionTest {
         }
     }
 
-    private static Admin startAndCreate(LocalNodes nodes) throws Exception {
+    private static Admin startAndCreate(TestCluster nodes) throws Exception {
         nodes.startAll();
         Admin admin = Admin.create(Map.of("bootstrap.servers", nodes.bootstrap()));
         await().atMost(TIMEOUT)

@@ -48,7 +48,7 @@ class NodeStartTest {
     /** Groups and partitions may be its own from then on, and stand still until clients reach it. */
     @Test
     void aNodeAnswersClientsAsSoonAsOthersNameIt() throws Exception {
-        try (LocalNodes nodes = new LocalNodes(directory, 2, 1, Map.of())) {
+        try (TestCluster nodes = new TestCluster(directory, 2, 1, Map.of())) {
             nodes.start(1);
             CompletableFuture<Void> starting =
                     CompletableFuture.runAsync(() -> nodes.start(2), Thread::startVirtualThread);
@@ -80,7 +80,7 @@ class NodeStartTest {
     @Test
     void aNodeThatNoQuorumAnswersRefusesClients() throws Exception {
         int console = OwnPorts.take(1).getFirst();
-        try (LocalNodes nodes = new LocalNodes(directory, 3, Map.of("http.listener", "127.0.0.1:" + console));
+        try (TestCluster nodes = new TestCluster(directory, 3, Map.of("http.listener", "127.0.0.1:" + console));
                 HttpClient http = HttpClient.newHttpClient()) {
             Thread starting = Thread.ofVirtual()
                     .uncaughtExceptionHandler((thread, interrupted) -> {})
@@ -110,7 +110,7 @@ class NodeStartTest {
     /** The start is held while it reads a file, which is a named pipe here. */
     @Test
     void aStopLeavesTheDirectoriesLockedUntilTheStartHasEnded() throws Exception {
-        try (LocalNodes nodes = new LocalNodes(directory, 1)) {
+        try (TestCluster nodes = new TestCluster(directory, 1)) {
             Path data = nodes.config(1).metadataDir();
             Path pipe = data.resolve("recovery-pending");
             assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor())
@@ -131,7 +131,7 @@ class NodeStartTest {
 
     @Test
     void anInterruptedThreadWaitsForTheStop() throws Exception {
-        try (LocalNodes nodes = new LocalNodes(directory, 1)) {
+        try (TestCluster nodes = new TestCluster(directory, 1)) {
             nodes.start(1);
 
             Thread.currentThread().interrupt();
@@ -142,7 +142,7 @@ class NodeStartTest {
         }
     }
 
-    private static String address(LocalNodes nodes, int id) {
+    private static String address(TestCluster nodes, int id) {
         return nodes.config(id).listeners().getFirst().address().toString();
     }
 
@@ -156,7 +156,7 @@ class NodeStartTest {
         assertThat(settings).containsKeys("replica.lag.time.max.ms", "balance.interval.ms");
         settings.put("default.replication.factor", "2");
         settings.put("min.insync.replicas", "2");
-        try (LocalNodes nodes = new LocalNodes(directory, 2, settings)) {
+        try (TestCluster nodes = new TestCluster(directory, 2, settings)) {
             nodes.startAll();
             TopicPartition partition = new TopicPartition("orders", 0);
             nodes.produce(partition, 0, 10);

@@ -74,7 +74,7 @@ class OffsetsTopicClusterTest {
                 Integer.toString(PARTITIONS),
                 "group.consumer.heartbeat.interval.ms",
                 "500");
-        try (LocalNodes nodes = new LocalNodes(directory, 3, settings)) {
+        try (TestCluster nodes = new TestCluster(directory, 3, settings)) {
             nodes.startAll();
             try (Admin admin = Admin.create(Map.of("bootstrap.servers", nodes.bootstrap()));
                     KafkaConsumer<ByteBuffer, ByteBuffer> reader = reader(nodes)) {
@@ -119,7 +119,7 @@ class OffsetsTopicClusterTest {
         }
     }
 
-    private static void assertIsInternalAndReadOnly(LocalNodes nodes, Admin admin) throws Exception {
+    private static void assertIsInternalAndReadOnly(TestCluster nodes, Admin admin) throws Exception {
         assertThat(admin.listTopics().names().get()).containsExactly("orders");
         assertThat(admin.listTopics(new ListTopicsOptions().listInternal(true))
                         .names()
@@ -167,7 +167,7 @@ class OffsetsTopicClusterTest {
         return admin.describeTopics(List.of(VIEW)).allTopicNames().get().get(VIEW);
     }
 
-    private static KafkaConsumer<ByteBuffer, ByteBuffer> reader(LocalNodes nodes) {
+    private static KafkaConsumer<ByteBuffer, ByteBuffer> reader(TestCluster nodes) {
         return new KafkaConsumer<>(
                 Map.of(
                         "bootstrap.servers", nodes.bootstrap(),

@@ -30,7 +30,7 @@ final class ProduceRelay implements Closeable {
     private volatile Loss loss = Loss.NONE;
 
     /** Creates the relay of a node that has not started yet. */
-    ProduceRelay(LocalNodes nodes, int node) throws Exception {
+    ProduceRelay(TestCluster nodes, int node) throws Exception {
         nodes.change(node, Map.of("advertised.listeners", "PLAINTEXT://127.0.0.1:" + server.getLocalPort()));
         int port = nodes.config(node).listeners().getFirst().address().port();
         Thread.startVirtualThread(() -> accept(port));

@@ -19,7 +19,7 @@ import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
 import org.awaitility.core.ConditionFactory;
 
-/** Checks of the metadata quorum of {@link LocalNodes}. */
+/** Checks of the metadata quorum of {@link TestCluster}. */
 final class QuorumChecks {
 
     private QuorumChecks() {}
@@ -32,7 +32,7 @@ final class QuorumChecks {
     }
 
     /** Returns a client that knows only one node to begin with. */
-    static Admin admin(LocalNodes nodes, int id) {
+    static Admin admin(TestCluster nodes, int id) {
         return Admin.create(Map.of(
                 "bootstrap.servers",
                 nodes.config(id).listeners().getFirst().address().toString()));
@@ -57,7 +57,7 @@ final class QuorumChecks {
     }
 
     /** Waits until each of these nodes has stored a settled configuration with just them, at their present addresses. */
-    static void awaitStoredAddresses(LocalNodes nodes, Integer... ids) {
+    static void awaitStoredAddresses(TestCluster nodes, Integer... ids) {
         Map<String, String> expected = Stream.of(ids)
                 .collect(Collectors.toMap(
                         Object::toString,

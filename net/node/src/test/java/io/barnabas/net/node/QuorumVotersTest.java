@@ -32,7 +32,7 @@ class QuorumVotersTest {
     @Test
     void aFourthNodeTakesTheVoteOfOneThatIsGone() throws Exception {
         Map<String, String> oneReplica = Map.of("default.replication.factor", "1");
-        try (LocalNodes nodes = new LocalNodes(directory, 4, 3, oneReplica)) {
+        try (TestCluster nodes = new TestCluster(directory, 4, 3, oneReplica)) {
             nodes.startAll();
             try (Admin admin = Admin.create(Map.of("bootstrap.servers", nodes.bootstrap()))) {
                 await().atMost(TIMEOUT)

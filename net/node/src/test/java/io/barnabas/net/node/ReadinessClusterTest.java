@@ -35,10 +35,10 @@ class ReadinessClusterTest {
     @Test
     void aNodeThatLeftTheIsrIsReadyOnlyWhenItIsBackInIt() throws Exception {
         Map<String, String> settings = Map.of(
-                "http.listener", "127.0.0.1:" + LocalNodes.PORT,
+                "http.listener", "127.0.0.1:" + TestCluster.PORT,
                 "replica.lag.time.max.ms", "1000",
                 "replica.catchup.bytes.per.second", "1048576");
-        try (LocalNodes nodes = new LocalNodes(directory, 3, settings);
+        try (TestCluster nodes = new TestCluster(directory, 3, settings);
                 HttpClient http = HttpClient.newHttpClient()) {
             nodes.startAll();
             try (Admin admin = Admin.create(Map.of("bootstrap.servers", nodes.bootstrap()));

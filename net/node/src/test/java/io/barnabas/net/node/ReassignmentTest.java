@@ -46,7 +46,7 @@ class ReassignmentTest {
 
     @Test
     void aPartitionMovesWhileItIsWrittenAndLosesNothing() throws Exception {
-        try (LocalNodes nodes = new LocalNodes(directory, 4);
+        try (TestCluster nodes = new TestCluster(directory, 4);
                 Admin admin = startAndCreate(nodes, List.of(1, 2, 3));
                 Load load = new Load(nodes)) {
             load.await(200);
@@ -72,7 +72,7 @@ class ReassignmentTest {
 
     @Test
     void aMoveWaitsForANodeThatIsDownAndCanBeCancelled() throws Exception {
-        try (LocalNodes nodes = new LocalNodes(directory, 4);
+        try (TestCluster nodes = new TestCluster(directory, 4);
                 Admin admin = startAndCreate(nodes, List.of(1, 2, 3));
                 Load load = new Load(nodes)) {
             load.await(100);
@@ -103,7 +103,7 @@ class ReassignmentTest {
         }
     }
 
-    private static Admin startAndCreate(LocalNodes nodes, List<Integer> replicas) throws Exception {
+    private static Admin startAndCreate(TestCluster nodes, List<Integer> replicas) throws Exception {
         nodes.startAll();
         Admin admin = Admin.create(Map.of("bootstrap.servers", nodes.bootstrap()));
         await().atMost(TIMEOUT)
@@ -142,7 +142,7 @@ class ReassignmentTest {
                 .getFirst();
     }
 
-    private static long replicaDirectories(LocalNodes nodes, int id) throws Exception {
+    private static long replicaDirectories(TestCluster nodes, int id) throws Exception {
         Path partitions = nodes.config(id).metadataDir().resolve("partitions");
         if (!Files.exists(partitions)) {
             return 0;
@@ -159,7 +159,7 @@ class ReassignmentTest {
         private final AtomicBoolean stopped = new AtomicBoolean();
         private final Thread writer;
 
-        Load(LocalNodes nodes) {
+        Load(TestCluster nodes) {
             writer = Thread.ofVirtual().start(() -> write(nodes.bootstrap()));
         }
 

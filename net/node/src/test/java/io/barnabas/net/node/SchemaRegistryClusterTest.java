@@ -63,19 +63,19 @@ class SchemaRegistryClusterTest {
     private static final String VALIDATED = "confluent.value.schema.validation";
 
     private static final RegistryClient CLIENT = new RegistryClient();
-    private static LocalNodes nodes;
+    private static TestCluster nodes;
     private static Admin admin;
 
     @BeforeAll
     static void start(@TempDir Path directory) throws Exception {
-        nodes = new LocalNodes(
+        nodes = new TestCluster(
                 directory,
                 3,
                 Map.of(
                         "schema.registry.listener",
-                        "127.0.0.1:" + LocalNodes.PORT,
+                        "127.0.0.1:" + TestCluster.PORT,
                         "http.listener",
-                        "127.0.0.1:" + LocalNodes.PORT));
+                        "127.0.0.1:" + TestCluster.PORT));
         nodes.startAll();
         admin = Admin.create(Map.of("bootstrap.servers", nodes.bootstrap()));
     }

@@ -68,7 +68,7 @@ final class SecureNode implements AutoCloseable {
     private final HttpServer provider =
             HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     private final String issuer = "http://127.0.0.1:" + provider.getAddress().getPort();
-    private final LocalNodes nodes;
+    private final TestCluster nodes;
 
     SecureNode(Path directory) throws Exception {
         provider.createContext("/", this::provide);
@@ -103,7 +103,7 @@ final class SecureNode implements AutoCloseable {
         settings.put("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
         settings.put("super.users", "User:admin");
         settings.put("broker.session.timeout.ms", "60000");
-        nodes = new LocalNodes(directory, 1, settings);
+        nodes = new TestCluster(directory, 1, settings);
         FirstUsers.add(nodes.config(1).metadataDir(), "admin", PASSWORD);
         nodes.startAll();
         await().atMost(Duration.ofMinutes(1))

@@ -34,8 +34,8 @@ class SecureRegistryTest {
                 "listener.security.protocol.map", "PLAINTEXT:SASL_PLAINTEXT",
                 "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
                 "super.users", "User:admin",
-                "schema.registry.listener", "127.0.0.1:" + LocalNodes.PORT);
-        try (LocalNodes nodes = new LocalNodes(directory, 2, settings);
+                "schema.registry.listener", "127.0.0.1:" + TestCluster.PORT);
+        try (TestCluster nodes = new TestCluster(directory, 2, settings);
                 RegistryClient client = new RegistryClient()) {
             FirstUsers.add(nodes.config(1).metadataDir(), "admin", "password");
             FirstUsers.add(nodes.config(2).metadataDir(), "anna", "password");

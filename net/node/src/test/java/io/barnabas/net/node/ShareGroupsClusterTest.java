@@ -59,12 +59,12 @@ class ShareGroupsClusterTest {
     @TempDir
     static Path directory;
 
-    private static LocalNodes nodes;
+    private static TestCluster nodes;
     private static Admin admin;
 
     @BeforeAll
     static void start() throws Exception {
-        nodes = new LocalNodes(directory, 3, Map.of("group.share.heartbeat.interval.ms", "500"));
+        nodes = new TestCluster(directory, 3, Map.of("group.share.heartbeat.interval.ms", "500"));
         nodes.startAll();
         admin = Admin.create(Map.of("bootstrap.servers", nodes.bootstrap()));
     }

@@ -44,14 +44,14 @@ class SiteOfThreeNodesTest {
     static Path directory;
 
     private static final HttpClient CLIENT = HttpClient.newHttpClient();
-    private static LocalNodes nodes;
+    private static TestCluster nodes;
     private static int port;
 
     @BeforeAll
     static void start() throws Exception {
         port = OwnPorts.take(1).getFirst();
         // The first node that comes gets the port, the others do without.
-        nodes = new LocalNodes(directory, 3, Map.of("http.listener", "127.0.0.1:" + port));
+        nodes = new TestCluster(directory, 3, Map.of("http.listener", "127.0.0.1:" + port));
         nodes.startAll();
         Map<String, Object> servers = Map.of("bootstrap.servers", nodes.bootstrap());
         try (Admin admin = Admin.create(servers);

@@ -36,7 +36,8 @@ class StalledNodeTest {
     /** The test holds a monitor of the state machine: one that each sync needs, or one that each offset commit needs. */
     @Test
     void isFencedAndNamedUntilItRecovers() throws Exception {
-        try (LocalNodes nodes = new LocalNodes(directory, 3, Map.of("http.listener", "127.0.0.1:" + LocalNodes.PORT))) {
+        try (TestCluster nodes =
+                new TestCluster(directory, 3, Map.of("http.listener", "127.0.0.1:" + TestCluster.PORT))) {
             nodes.startAll();
             try (Admin admin = Admin.create(Map.of("bootstrap.servers", nodes.bootstrap()))) {
                 admin.createTopics(List.of(new NewTopic("orders", 1, (short) 3)))
@@ -51,7 +52,7 @@ class StalledNodeTest {
         }
     }
 
-    private static void stall(LocalNodes nodes, String monitor, boolean isLeader) throws Exception {
+    private static void stall(TestCluster nodes, String monitor, boolean isLeader) throws Exception {
         int leader =
                 await().atMost(TIMEOUT).until(() -> quorum(nodes, 1).status().leader(), id -> id > 0);
         int stalled = isLeader ? leader : leader % 3 + 1;
@@ -78,7 +79,7 @@ class StalledNodeTest {
     }
 
     /** Commits for so many groups that each node coordinates some. */
-    private static void commitOffsets(LocalNodes nodes, int via) {
+    private static void commitOffsets(TestCluster nodes, int via) {
         String address = nodes.config(via).listeners().getFirst().address().toString();
         await().atMost(TIMEOUT).ignoreExceptions().untilAsserted(() -> {
             try (Admin admin = Admin.create(Map.of(
@@ -94,7 +95,7 @@ class StalledNodeTest {
         });
     }
 
-    private static MetadataQuorum quorum(LocalNodes nodes, int id) throws ReflectiveOperationException {
+    private static MetadataQuorum quorum(TestCluster nodes, int id) throws ReflectiveOperationException {
         return (MetadataQuorum) field(nodes.node(id), "startup.cluster.membership.quorum");
     }
 
@@ -108,7 +109,7 @@ class StalledNodeTest {
         return value;
     }
 
-    private static String get(LocalNodes nodes, int id, String path) throws Exception {
+    private static String get(TestCluster nodes, int id, String path) throws Exception {
         try (HttpClient http = HttpClient.newHttpClient()) {
             HttpResponse<String> response = http.send(
                     HttpRequest.newBuilder(URI.create(

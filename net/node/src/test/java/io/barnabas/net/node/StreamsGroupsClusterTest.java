@@ -54,14 +54,14 @@ class StreamsGroupsClusterTest {
     private final List<KafkaStreams> instances = new ArrayList<>();
     private final List<String> counted = new ArrayList<>();
     private final List<String> expected = new ArrayList<>();
-    private LocalNodes nodes;
+    private TestCluster nodes;
     private Admin admin;
     private KafkaProducer<String, String> producer;
     private KafkaConsumer<String, String> results;
 
     @BeforeEach
     void startNodes() throws Exception {
-        nodes = new LocalNodes(
+        nodes = new TestCluster(
                 directory,
                 3,
                 Map.of(

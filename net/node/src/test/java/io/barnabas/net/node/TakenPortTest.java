@@ -22,7 +22,7 @@ class TakenPortTest {
     @Test
     @Timeout(value = 10, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void aNodeThatClientsCannotReachDoesNotJoin() throws Exception {
-        try (LocalNodes nodes = new LocalNodes(directory, 3)) {
+        try (TestCluster nodes = new TestCluster(directory, 3)) {
             NodeConfig config = nodes.config(1);
             int port = config.listeners().getFirst().address().port();
             try (ServerSocket taken = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {

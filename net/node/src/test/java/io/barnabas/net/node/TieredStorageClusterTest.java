@@ -54,11 +54,11 @@ class TieredStorageClusterTest {
     void clientsSeeOneLogAndNoSettingCutsItOffByMistake() throws Exception {
         Map<String, String> racks = Map.of(
                 "broker.rack",
-                "rack-" + LocalNodes.ID,
+                "rack-" + TestCluster.ID,
                 "replica.selector.class",
                 "org.apache.kafka.common.replica.RackAwareReplicaSelector");
         Path bucket = directory.resolve("a bucket");
-        try (LocalNodes nodes = new LocalNodes(directory, 3, racks)) {
+        try (TestCluster nodes = new TestCluster(directory, 3, racks)) {
             nodes.startAll();
             try (Admin admin = Admin.create(Map.of("bootstrap.servers", nodes.bootstrap()))) {
                 admin.createTopics(List.of(new NewTopic("orders", Map.of(0, List.of(1, 2, 3)))
@@ -105,7 +105,7 @@ class TieredStorageClusterTest {
         }
     }
 
-    private void produce(LocalNodes nodes) {
+    private void produce(TestCluster nodes) {
         try (KafkaProducer<String, String> producer = new KafkaProducer<>(
                 Map.of("bootstrap.servers", nodes.bootstrap()), new StringSerializer(), new StringSerializer())) {
             ALL.forEach(i -> producer.send(new ProducerRecord<>("orders", 0, firstMs + i, "k", "x".repeat(100_000))));
@@ -113,7 +113,7 @@ class TieredStorageClusterTest {
     }
 
     /** The consumer validates its position by an epoch of old records, and is in the rack of a follower. */
-    private static void readAcrossAChangeOfLeader(LocalNodes nodes) {
+    private static void readAcrossAChangeOfLeader(TestCluster nodes) {
         List<Long> read = new ArrayList<>();
         try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(
                 Map.of(
@@ -146,7 +146,7 @@ class TieredStorageClusterTest {
         assertThat(read).isEqualTo(ALL);
     }
 
-    private static void readAsAQueue(LocalNodes nodes, Admin admin) throws Exception {
+    private static void readAsAQueue(TestCluster nodes, Admin admin) throws Exception {
         set(admin, new ConfigResource(ConfigResource.Type.GROUP, "queue"), "share.auto.offset.reset", "earliest");
         Set<Long> read = new TreeSet<>();
         try (KafkaShareConsumer<String, String> consumer = new KafkaShareConsumer<>(

@@ -60,7 +60,7 @@ import org.slf4j.LoggerFactory;
 class TokenUsersClusterTest {
 
     private static PublicJsonWebKey key;
-    private static LocalNodes nodes;
+    private static TestCluster nodes;
 
     /** Logs in with the JAAS option {@code token}. */
     public static final class GivenToken implements JwtRetriever {
@@ -81,7 +81,7 @@ class TokenUsersClusterTest {
     static void start(@TempDir Path directory) throws Exception {
         key = EcJwkGenerator.generateJwk(EllipticCurves.P256);
         Path keys = Files.writeString(directory.resolve("jwks.json"), new JsonWebKeySet(key).toJson());
-        nodes = new LocalNodes(
+        nodes = new TestCluster(
                 directory,
                 1,
                 Map.of(

@@ -68,13 +68,13 @@ class TopicSettingsTest {
     @TempDir
     Path directory;
 
-    private LocalNodes nodes;
+    private TestCluster nodes;
     private Admin admin;
     private KafkaProducer<String, String> producer;
 
     @BeforeEach
     void start() throws Exception {
-        nodes = new LocalNodes(directory, 1);
+        nodes = new TestCluster(directory, 1);
         nodes.startAll();
         admin = Admin.create(Map.of("bootstrap.servers", nodes.bootstrap()));
         producer = new KafkaProducer<>(
@@ -288,7 +288,7 @@ class TopicSettingsTest {
     void aTopicMayTakeLargerRecordsThanItsNodesOtherwiseDo() throws Exception {
         byte[] picture = new byte[15_000_000];
         new Random(1).nextBytes(picture);
-        try (LocalNodes three = new LocalNodes(directory.resolve("three"), 3)) {
+        try (TestCluster three = new TestCluster(directory.resolve("three"), 3)) {
             three.startAll();
             Map<String, Object> config = Map.of(
                     "bootstrap.servers",

@@ -33,7 +33,7 @@ class TopicsWhileAwayTest {
 
     @Test
     void serveAtOnceAndAreWholeWhenTheNodeIsBack() throws Exception {
-        try (LocalNodes nodes = new LocalNodes(directory, 3);
+        try (TestCluster nodes = new TestCluster(directory, 3);
                 Admin admin = Admin.create(Map.of("bootstrap.servers", nodes.bootstrap()))) {
             nodes.startAll();
             nodes.stop(3);

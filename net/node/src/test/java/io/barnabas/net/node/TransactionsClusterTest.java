@@ -50,12 +50,12 @@ class TransactionsClusterTest {
     @TempDir
     static Path directory;
 
-    private static LocalNodes nodes;
+    private static TestCluster nodes;
     private static Admin admin;
 
     @BeforeAll
     static void start() throws Exception {
-        nodes = new LocalNodes(directory, 3);
+        nodes = new TestCluster(directory, 3);
         nodes.startAll();
         admin = Admin.create(Map.of("bootstrap.servers", nodes.bootstrap()));
     }

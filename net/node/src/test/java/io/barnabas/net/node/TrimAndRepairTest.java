@@ -47,7 +47,7 @@ class TrimAndRepairTest {
 
     @Test
     void recordsAreDeletedAndADamagedReplicaIsRepaired() throws Exception {
-        try (LocalNodes nodes = new LocalNodes(directory, 3);
+        try (TestCluster nodes = new TestCluster(directory, 3);
                 Admin admin = startAndConnect(nodes)) {
             admin.createTopics(
                             List.of(new NewTopic(PARTITION.topic(), 1, (short) 3).configs(Map.of("segment.ms", "20"))))
@@ -105,7 +105,7 @@ class TrimAndRepairTest {
                 .getFirst();
     }
 
-    private static Admin startAndConnect(LocalNodes nodes) {
+    private static Admin startAndConnect(TestCluster nodes) {
         nodes.startAll();
         return Admin.create(Map.of("bootstrap.servers", nodes.bootstrap()));
     }
@@ -119,7 +119,7 @@ class TrimAndRepairTest {
     }
 
     /** Takes a segment from the middle of a stopped node's log. */
-    private static void removeSegment(LocalNodes nodes, int node) throws IOException {
+    private static void removeSegment(TestCluster nodes, int node) throws IOException {
         Path data = nodes.config(node).logDirs().getFirst();
         try (Stream<Path> files = Files.walk(data.resolve("partitions"))) {
             List<Path> segments = files.filter(file -> file.toString().endsWith(".log"))
@@ -129,7 +129,7 @@ class TrimAndRepairTest {
         }
     }
 
-    private static Optional<ReplicaCondition> condition(LocalNodes nodes, int node) {
+    private static Optional<ReplicaCondition> condition(TestCluster nodes, int node) {
         HostPort address = nodes.config(node).listeners().getFirst().address();
         try (KafkaConnection connection =
                 new KafkaConnection(new Node(node, address.host(), address.port()), Map.of(), Duration.ofSeconds(5))) {

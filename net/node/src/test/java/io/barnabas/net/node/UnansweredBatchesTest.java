@@ -41,7 +41,7 @@ class UnansweredBatchesTest {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
-    private static LocalNodes nodes;
+    private static TestCluster nodes;
     private static ProduceRelay first;
     private static ProduceRelay second;
     private static Admin admin;
@@ -49,7 +49,7 @@ class UnansweredBatchesTest {
     @BeforeAll
     static void start(@TempDir Path directory) throws Exception {
         // The producer's metadata requests would create a topic again as soon as it is deleted.
-        nodes = new LocalNodes(directory, 2, Map.of("auto.create.topics.enable", "false"));
+        nodes = new TestCluster(directory, 2, Map.of("auto.create.topics.enable", "false"));
         first = new ProduceRelay(nodes, 1);
         second = new ProduceRelay(nodes, 2);
         nodes.startAll();

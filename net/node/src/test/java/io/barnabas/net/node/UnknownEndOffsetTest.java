@@ -43,7 +43,7 @@ class UnknownEndOffsetTest {
     @Test
     @Timeout(300)
     void itServesWhatItKnowsAndNamesNoLowerEnd(@TempDir Path directory) throws Exception {
-        try (LocalNodes nodes = new LocalNodes(directory, 2, 1, Map.of("replica.lag.time.max.ms", "1000"))) {
+        try (TestCluster nodes = new TestCluster(directory, 2, 1, Map.of("replica.lag.time.max.ms", "1000"))) {
             nodes.startAll();
             try (Admin admin = Admin.create(Map.of("bootstrap.servers", nodes.bootstrap()))) {
                 NewTopic topic =

@@ -1,9 +1,7 @@
-package io.barnabas.cli.link;
+package io.barnabas.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.cli.InProcessNode;
-import io.barnabas.cli.Run;
 import io.barnabas.cli.local.LocalCluster;
 import io.barnabas.cli.local.LocalNode;
 import io.barnabas.cli.local.ReservedPorts;
@@ -42,7 +40,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * A cluster in this process for the tests of one class. Clients without a login may do everything. The first node has a second
  * listener with TLS and passwords, whose users may do only what ACLs allow.
  */
-public final class TestCluster implements BeforeAllCallback {
+public final class ClusterFixture implements BeforeAllCallback {
 
     private final int size;
     private final Map<Integer, Node> running = new ConcurrentHashMap<>();
@@ -51,7 +49,7 @@ public final class TestCluster implements BeforeAllCallback {
     private int securePort;
     private Admin admin;
 
-    public TestCluster(int size) {
+    public ClusterFixture(int size) {
         this.size = size;
     }
 
@@ -145,7 +143,7 @@ public final class TestCluster implements BeforeAllCallback {
     }
 
     /** Returns the directories of the logs that are set aside, whether they are reported or not. */
-    List<Path> setAside() throws IOException {
+    public List<Path> setAside() throws IOException {
         return LiveFiles.in(directory).stream()
                 .filter(file -> file.toString().endsWith(".aside"))
                 .toList();
@@ -180,7 +178,7 @@ public final class TestCluster implements BeforeAllCallback {
         return run.err();
     }
 
-    void create(String topic, int partitions) throws Exception {
+    public void create(String topic, int partitions) throws Exception {
         admin.createTopics(List.of(new NewTopic(topic, partitions, (short) size)))
                 .all()
                 .get();

@@ -25,7 +25,7 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /** A cluster of nodes in this process, on free ports of the loopback address, each with a directory of its own. */
-final class LocalNodes implements AutoCloseable {
+final class TestCluster implements AutoCloseable {
 
     /** Stands for the number of each node in the value of a setting. */
     static final String ID = "{id}";
@@ -37,17 +37,17 @@ final class LocalNodes implements AutoCloseable {
     private final Map<Integer, NodeConfig> configs = new TreeMap<>();
     private final Map<Integer, Node> running = new HashMap<>();
 
-    LocalNodes(Path directory, int count) throws Exception {
+    TestCluster(Path directory, int count) throws Exception {
         this(directory, count, Map.of());
     }
 
     /** With settings of all nodes besides the usual ones, or instead of them. */
-    LocalNodes(Path directory, int count, Map<String, String> more) throws Exception {
+    TestCluster(Path directory, int count, Map<String, String> more) throws Exception {
         this(directory, count, count, more);
     }
 
     /** The first {@code voterCount} nodes vote in the metadata quorum, the others follow. */
-    LocalNodes(Path directory, int count, int voterCount, Map<String, String> more) throws Exception {
+    TestCluster(Path directory, int count, int voterCount, Map<String, String> more) throws Exception {
         List<Integer> ports = OwnPorts.take(3 * count);
         List<String> voters = new ArrayList<>();
         for (int id = 1; id <= voterCount; id++) {
