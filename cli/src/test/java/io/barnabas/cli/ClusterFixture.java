@@ -3,24 +3,18 @@ package io.barnabas.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.cli.local.LocalCluster;
-import io.barnabas.cli.local.LocalNode;
 import io.barnabas.cli.local.ReservedPorts;
 import io.barnabas.cli.shared.FileTree;
-import io.barnabas.net.node.Node;
-import io.barnabas.net.node.settings.NodeConfig;
+import io.barnabas.net.node.TestCluster;
 import io.barnabas.net.tls.Authority;
 import io.barnabas.seeds.LiveFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -37,20 +31,41 @@ import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * A cluster in this process for the tests of one class. Clients without a login may do everything. The first node has a second
- * listener with TLS and passwords, whose users may do only what ACLs allow.
+ * A {@link TestCluster} for the tests of one class, with the files and ports that {@code barnabas start} creates. Also runs
+ * commands on it, and writes and reads records.
  */
 public final class ClusterFixture implements BeforeAllCallback {
 
+    /** Groups with one member need not wait for more, nor seconds for their assignment. */
+    public static final Map<String, String> QUICK_GROUPS = Map.of(
+            "group.initial.rebalance.delay.ms", "0",
+            "group.consumer.heartbeat.interval.ms", "200",
+            "group.share.heartbeat.interval.ms", "200",
+            "group.streams.heartbeat.interval.ms", "200");
+
     private final int size;
-    private final Map<Integer, Node> running = new ConcurrentHashMap<>();
+    private final boolean hasLogins;
     private Path directory;
     private LocalCluster cluster;
+    private TestCluster nodes;
     private int securePort;
-    private Admin admin;
 
-    public ClusterFixture(int size) {
+    private ClusterFixture(int size, boolean hasLogins) {
         this.size = size;
+        this.hasLogins = hasLogins;
+    }
+
+    /** One node without TLS, logins or an authorizer. */
+    public static ClusterFixture ofOneNode() {
+        return new ClusterFixture(1, false);
+    }
+
+    /**
+     * Clients without a login may do everything. The first node has a second listener with TLS and passwords, whose users may
+     * do only what ACLs allow.
+     */
+    public static ClusterFixture withLogins(int size) {
+        return new ClusterFixture(size, true);
     }
 
     @Override
@@ -59,69 +74,36 @@ public final class ClusterFixture implements BeforeAllCallback {
         ExtensionContext.Store store = context.getStore(ExtensionContext.Namespace.create(this));
         ReservedPorts ports = ReservedPorts.forCluster(size);
         store.put("ports", ports);
-        ReservedPorts more = ReservedPorts.forCluster(1);
-        store.put("secure port", more);
-        securePort = more.first();
         directory = Files.createTempDirectory("barnabas");
         store.put("files", (AutoCloseable) () -> FileTree.delete(directory));
 
         cluster = LocalCluster.create(directory, size, ports.first());
-        InProcessNode.useQuickGroups(cluster);
-        addSecurity(ports.first());
-        store.put("nodes", (AutoCloseable) this::stop);
-        start();
-        admin = Admin.create(Map.of("bootstrap.servers", bootstrap()));
-        store.put("admin", (AutoCloseable) () -> admin.close(Duration.ZERO));
+        nodes = TestCluster.in(directory, size);
+        nodes.changeAll(QUICK_GROUPS);
+        if (hasLogins) {
+            ReservedPorts more = ReservedPorts.forCluster(1);
+            store.put("secure port", more);
+            securePort = more.first();
+            addSecurity();
+        }
+        store.put("nodes", nodes);
+        nodes.startAll();
     }
 
-    private void addSecurity(int firstPort) throws IOException {
+    private void addSecurity() throws IOException {
         Authority authority = Authority.create("test");
         Authority.Issued own = authority.issue("node-1", List.of(LocalCluster.HOST), Duration.ofDays(1));
         Files.writeString(authority(), authority.own().chain());
         Path identity = Files.writeString(directory.resolve("node.pem"), own.key() + own.chain());
-        configure(
-                cluster.node(1),
-                Map.of(
-                        "listeners",
-                        "PLAINTEXT://" + LocalCluster.HOST + ":" + firstPort + ",SASL_SSL://" + secureAddress(),
-                        "ssl.keystore.location",
-                        identity.toString()));
-        for (LocalNode node : cluster.nodes()) {
-            configure(
-                    node,
-                    Map.of(
-                            "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
-                            "super.users", "User:ANONYMOUS"));
-        }
+        String listeners = "PLAINTEXT://" + cluster.node(1).address() + ",SASL_SSL://" + secureAddress();
+        nodes.change(1, Map.of("listeners", listeners, "ssl.keystore.location", identity.toString()));
+        nodes.changeAll(Map.of(
+                "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+                "super.users", "User:ANONYMOUS"));
     }
 
-    private static void configure(LocalNode node, Map<String, String> settings) throws IOException {
-        Files.writeString(node.settings(), LocalCluster.lines(settings), StandardOpenOption.APPEND);
-    }
-
-    /** Starts the nodes that do not run, all at once, since each waits for a majority. */
-    public void start() throws Exception {
-        try (ExecutorService starts = Executors.newCachedThreadPool()) {
-            List<Future<Node>> started = cluster.nodes().stream()
-                    .filter(node -> !running.containsKey(node.id()))
-                    .map(node ->
-                            starts.submit(() -> running.put(node.id(), Node.start(NodeConfig.read(node.settings())))))
-                    .toList();
-            for (Future<Node> node : started) {
-                node.get();
-            }
-        }
-    }
-
-    public void stop(int node) {
-        running.remove(node).close();
-    }
-
-    /** Stops all nodes at once; {@link #start} starts them again. */
-    public void stop() {
-        try (ExecutorService stops = Executors.newCachedThreadPool()) {
-            List.copyOf(running.keySet()).forEach(node -> stops.execute(() -> stop(node)));
-        }
+    public TestCluster nodes() {
+        return nodes;
     }
 
     public String bootstrap() {
@@ -155,7 +137,7 @@ public final class ClusterFixture implements BeforeAllCallback {
 
     /** A client that is shared by all tests. */
     public Admin admin() {
-        return admin;
+        return nodes.admin();
     }
 
     /** Runs a command on this cluster; blanks separate its arguments. */
@@ -179,7 +161,7 @@ public final class ClusterFixture implements BeforeAllCallback {
     }
 
     public void create(String topic, int partitions) throws Exception {
-        admin.createTopics(List.of(new NewTopic(topic, partitions, (short) size)))
+        admin().createTopics(List.of(new NewTopic(topic, partitions, (short) size)))
                 .all()
                 .get();
     }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class InternalErrorStatusTest {
 
     @RegisterExtension
-    static final ClusterFixture CLUSTER = new ClusterFixture(2);
+    static final ClusterFixture CLUSTER = ClusterFixture.withLogins(2);
 
     @Test
     void aBugOnAnEventLoopIsInTheStatusAndTheMetrics() throws IOException {

@@ -36,7 +36,7 @@ class TerminalIT {
     private static final String ODD_GROUP = "my \"group's\" $(touch ran) `touch ran` !! * \\ ü;";
 
     @RegisterExtension
-    static final InProcessNode CLUSTER = new InProcessNode();
+    static final ClusterFixture CLUSTER = ClusterFixture.ofOneNode();
 
     @TempDir
     private Path directory;
@@ -54,7 +54,7 @@ class TerminalIT {
 
     private static String succeed(String input, String... words) {
         List<String> line = new ArrayList<>(List.of(words));
-        line.addAll(List.of("--bootstrap-server", CLUSTER.bootstrapServers()));
+        line.addAll(List.of("--bootstrap-server", CLUSTER.bootstrap()));
         Run run = Run.with(input, line.toArray(String[]::new));
         assertThat(run.exit()).as(line + ": " + run.err()).isZero();
         return run.out();
@@ -65,7 +65,7 @@ class TerminalIT {
         for (String topic : List.of("kept", "agreed", "piped")) {
             succeed("a\nb\n", "produce", topic);
         }
-        String delete = launcher() + " topic delete --bootstrap-server " + CLUSTER.bootstrapServers();
+        String delete = launcher() + " topic delete --bootstrap-server " + CLUSTER.bootstrap();
 
         String screen = onTerminal(
                 delete + " kept; echo exit $?; " + delete + " agreed; echo unread | { " + delete + " piped; cat; }",
@@ -74,7 +74,7 @@ class TerminalIT {
         assertThat(screen)
                 .containsSubsequence(
                         "This deletes topic kept with 1 partition and up to 2 records",
-                        "Cluster: " + CLUSTER.bootstrapServers(),
+                        "Cluster: " + CLUSTER.bootstrap(),
                         "Continue? [y/N]",
                         "nothing was changed",
                         "exit 1",
@@ -147,13 +147,13 @@ class TerminalIT {
             partition describe missing:                       |
             """)
     void namesComeFromTheClusterThatTheLineNames(String typed, String expected) {
-        assertThat(names(typed, "--bootstrap-server " + CLUSTER.bootstrapServers(), "2m"))
+        assertThat(names(typed, "--bootstrap-server " + CLUSTER.bootstrap(), "2m"))
                 .isEqualTo(expected == null ? "" : expected);
     }
 
     @Test
     void theClientsFileNamesTheClusterToo() throws IOException {
-        Path file = Files.writeString(directory.resolve("my file"), "bootstrap.servers=" + CLUSTER.bootstrapServers());
+        Path file = Files.writeString(directory.resolve("my file"), "bootstrap.servers=" + CLUSTER.bootstrap());
 
         assertThat(names("consume pay", "--client-config=" + Program.quoted(file), "2m"))
                 .isEqualTo("payments");
@@ -208,7 +208,7 @@ class TerminalIT {
                         "LC_ALL", "C.UTF-8",
                         "INPUTRC", "/dev/null",
                         "HISTFILE", directory.resolve("history").toString(),
-                        "BARNABAS_BOOTSTRAP", CLUSTER.bootstrapServers(),
+                        "BARNABAS_BOOTSTRAP", CLUSTER.bootstrap(),
                         "BARNABAS_COMPLETION_TIMEOUT", "2m"));
         Process terminal = builder.start();
         try {

@@ -45,12 +45,12 @@ class DryRunTest {
                 List.of(
                         "barnabas quorum format --config node.properties --join node1:9092",
                         "barnabas node start --config node.properties"));
-        machines.awaitServing();
+        machines.nodes().awaitServing();
     }
 
     @AfterAll
     static void stop() throws Exception {
-        machines.stopAll();
+        machines.nodes().stopAll();
     }
 
     private static Operator.Result bothRefused(String line, String reason) throws IOException {
@@ -172,10 +172,10 @@ class DryRunTest {
     /** Here because this cluster has a node without a vote, for which the manual's procedure ends with the start. */
     @Test
     void aNodeWithoutAVoteOnlyRestartsWithItsNewAddress() throws Exception {
-        machines.stop(2);
+        machines.nodes().stop(2);
         machines.edit(2, machines.address(2, Port.METADATA), machines.address(2, Port.OTHER_METADATA));
-        machines.start(2);
-        machines.awaitServing();
+        machines.nodes().launch(2);
+        machines.nodes().awaitServing();
         Records moved = Records.create(machines, "moved", COUNT, 2);
         assertThat(moved.read()).hasSize(COUNT);
         operator.run("barnabas topic delete moved");

@@ -11,7 +11,6 @@ import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.net.node.data.DataDirectories;
 import io.barnabas.net.node.data.FoundingFile;
 import io.barnabas.net.node.data.PeersFile;
-import io.barnabas.net.node.settings.NodeConfig;
 import io.barnabas.net.raft.PeerDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -44,25 +43,25 @@ class FoundedTwiceTest {
     @BeforeEach
     void start() throws Exception {
         machines = new Machines(directory, NODES.size(), Map.of());
-        clusterId = DataDirectories.identityOf(NodeConfig.read(machines.settings(1)))
+        clusterId = DataDirectories.identityOf(machines.nodes().config(1))
                 .orElseThrow()
                 .clusterId();
     }
 
     @AfterEach
     void stop() throws Exception {
-        machines.stopAll();
+        machines.nodes().stopAll();
     }
 
     @Test
     void disksThatReturnOneByOneTakeNothingFromTheSecondCluster() throws Exception {
         Records orders = Records.create(machines, "orders", 3, 1, 2, 3);
         String first = awaitCommonFoundingId();
-        machines.stopAll();
+        machines.nodes().stopAll();
         for (int node : NODES) {
             startOnEmptyDisk(node);
         }
-        machines.awaitServing();
+        machines.nodes().awaitServing();
         // The second log must be the longer one, so that Raft would append its last entries to the first.
         for (String topic : List.of("orders", "a", "b", "c", "d", "e", "f", "g")) {
             Records.create(machines, topic, 1, 1, 2, 3);
@@ -70,16 +69,16 @@ class FoundedTwiceTest {
         assertThat(awaitCommonFoundingId()).isNotEqualTo(first);
 
         for (int node : NODES) {
-            machines.stop(node);
+            machines.nodes().stop(node);
             Files.move(machines.data(node), directory.resolve("hidden-" + node));
             Files.move(unmounted(node), machines.data(node));
             if (node == 1) {
                 startAndAwaitRefusal(node);
             } else {
-                machines.start(node);
+                machines.nodes().launch(node);
             }
         }
-        machines.awaitServing();
+        machines.nodes().awaitServing();
 
         assertThat(orders.read()).containsExactly(0, 1, 2);
         try (Admin admin = new ClusterClient(machines.bootstrap()).admin()) {
@@ -90,16 +89,16 @@ class FoundedTwiceTest {
     @Test
     void nodesThatHaveWaitedForTheOldClusterTakePartInTheNewOne() throws Exception {
         String first = awaitCommonFoundingId();
-        machines.stop(2, 3);
+        machines.nodes().stop(2, 3);
         for (int node : List.of(2, 3)) {
             startOnEmptyDisk(node);
             await().atMost(Operator.TIMEOUT)
                     .until(() ->
                             new PeersFile(machines.data(node)).read().members().containsKey("1"));
         }
-        machines.stop(1);
+        machines.nodes().stop(1);
         startOnEmptyDisk(1);
-        machines.awaitServing();
+        machines.nodes().awaitServing();
 
         assertThat(awaitCommonFoundingId()).isNotEqualTo(first);
     }
@@ -119,7 +118,7 @@ class FoundedTwiceTest {
         transport.setLevel(Level.WARN);
         transport.addAppender(log);
         try {
-            machines.start(node);
+            machines.nodes().launch(node);
             await().atMost(Operator.TIMEOUT).untilTrue(isRefused);
         } finally {
             transport.detachAppender(log);
@@ -133,8 +132,8 @@ class FoundedTwiceTest {
 
     private void startOnEmptyDisk(int node) throws Exception {
         Files.move(machines.data(node), unmounted(node));
-        DataDirectories.format(NodeConfig.read(machines.settings(node)), clusterId);
-        machines.start(node);
+        DataDirectories.format(machines.nodes().config(node), clusterId);
+        machines.nodes().launch(node);
     }
 
     private String awaitCommonFoundingId() throws IOException {

@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.net.node.recovery.QuorumRecovery;
-import io.barnabas.net.node.settings.NodeConfig;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -37,14 +36,14 @@ class LateReturnRecoveryTest {
 
     @AfterEach
     void stop() throws Exception {
-        machines.stopAll();
+        machines.nodes().stopAll();
     }
 
     @Test
     void returnedNodesKeepRunningAndAReturnedDiskLimitsItsGroups() throws Exception {
         machines = new Machines(directory, 3, Map.of("balance.mode", "off", "log.dirs", "data,second"));
         operator = new Operator(machines);
-        Path disk = machines.home(1).resolve("second");
+        Path disk = machines.nodes().home(1).resolve("second");
         Records.create(machines, "orders", 5, 1);
         try (Admin admin = new ClusterClient(machines.bootstrap()).admin()) {
             admin.alterConsumerGroupOffsets("readers", Map.of(ORDERS, new OffsetAndMetadata(1_000)))
@@ -62,9 +61,9 @@ class LateReturnRecoveryTest {
         }
         // Node 1 has the offset once it serves a later topic.
         Records.create(machines, "later", 1, 1);
-        machines.stopAll();
+        machines.nodes().stopAll();
         Files.move(disk, directory.resolve("unmounted"));
-        try (QuorumRecovery interrupted = QuorumRecovery.open(NodeConfig.read(machines.settings(1)), Set.of(), false)) {
+        try (QuorumRecovery interrupted = QuorumRecovery.open(machines.nodes().config(1), Set.of(), false)) {
             interrupted.apply(interrupted.plan());
         }
 
@@ -73,8 +72,8 @@ class LateReturnRecoveryTest {
         assertThat(operator.refused(RECOVER + " --yes").text())
                 .contains("orders:0 cannot commit", "would skip new records");
         Files.move(directory.resolve("unmounted"), disk);
-        machines.start(1);
-        machines.awaitServing();
+        machines.nodes().launch(1);
+        machines.nodes().awaitServing();
         try (Admin admin = new ClusterClient(machines.bootstrap()).admin()) {
             assertThat(admin.listConsumerGroupOffsets("readers")
                             .partitionsToOffsetAndMetadata()
@@ -85,12 +84,12 @@ class LateReturnRecoveryTest {
 
     private void aDryRunLeavesTheExcludedNodesRunning() throws Exception {
         machines.useNode(2);
-        machines.start(2);
-        machines.start(3);
-        machines.awaitServing();
+        machines.nodes().launch(2);
+        machines.nodes().launch(3);
+        machines.nodes().awaitServing();
         assertThat(operator.type(1, RECOVER + " --dry-run").text()).contains("is running, although recovery 1");
         assertThat(Records.create(machines, "new", 1, 2, 3).read()).containsExactly(0);
-        machines.stopAll();
+        machines.nodes().stopAll();
         machines.useNode(1);
     }
 }

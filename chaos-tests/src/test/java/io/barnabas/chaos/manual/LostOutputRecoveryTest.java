@@ -40,7 +40,7 @@ class LostOutputRecoveryTest {
     @AfterEach
     void stop() throws Exception {
         members.forEach(member -> member.close(CloseOptions.timeout(Duration.ZERO)));
-        machines.stopAll();
+        machines.nodes().stopAll();
     }
 
     @Test
@@ -69,7 +69,7 @@ class LostOutputRecoveryTest {
         assertThat(offsetsRead(member("uncommitted", "consumer"), 3)).containsExactly(2L, 3L, 4L);
         // Node 1 has the offsets once it serves a later topic.
         Records.create(machines, "later", 1, 1);
-        machines.stopAll();
+        machines.nodes().stopAll();
 
         assertThat(operator.type(1, RECOVER + " --dry-run --output json").text())
                 .containsPattern("\"group\" ?: ?\"invoicing\"");
@@ -79,8 +79,8 @@ class LostOutputRecoveryTest {
                 .contains("group billing had read invoices:0 up to offset 5; its offset is reset to the end")
                 .contains("The cluster is recovered");
 
-        machines.start(1);
-        machines.awaitServing();
+        machines.nodes().launch(1);
+        machines.nodes().awaitServing();
         try (Admin admin = new ClusterClient(machines.bootstrap()).admin()) {
             assertThat(offsetsOf(admin, "invoicing")).isEqualTo(Map.of(ORDERS, new OffsetAndMetadata(2)));
             assertThat(offsetsOf(admin, "billing")).isEqualTo(Map.of(INVOICES, new OffsetAndMetadata(0)));

@@ -107,7 +107,7 @@ final class Operator {
             for (int node : nodes) {
                 printed.append(typeAll(node, step));
             }
-            machines.awaitServing();
+            machines.nodes().awaitServing();
         } finally {
             startup.detachAppender(log);
             startup.setLevel(null);
@@ -203,7 +203,7 @@ final class Operator {
         List<String> arguments = words.subList(1, words.size());
         if (words.equals(List.of("barnabas", "node", "start", "--config", local(machine, "node.properties")))) {
             // The command would take over this process.
-            machines.start(machine);
+            machines.nodes().launch(machine);
             return new Result(0, "");
         }
         return switch (words.getFirst()) {
@@ -216,7 +216,7 @@ final class Operator {
     private String local(int machine, String word) {
         return switch (word) {
             case "node.properties", Machine.SETTINGS ->
-                machines.settings(machine).toString();
+                machines.nodes().settings(machine).toString();
             case "1@node1:9192" -> "1@" + machines.address(1, Machines.Port.METADATA);
             case "node1:9092" -> machines.bootstrap();
             default ->

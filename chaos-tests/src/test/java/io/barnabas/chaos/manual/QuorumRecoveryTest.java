@@ -50,7 +50,7 @@ class QuorumRecoveryTest {
 
     @AfterEach
     void stop() throws Exception {
-        machines.stopAll();
+        machines.nodes().stopAll();
     }
 
     @Test
@@ -75,7 +75,7 @@ class QuorumRecoveryTest {
 
         restoreOldMetadataOfNode2();
         damaged.damage(2, 3);
-        machines.start(1);
+        machines.nodes().launch(1);
         Result older = await().atMost(Operator.TIMEOUT)
                 .pollInSameThread()
                 .until(() -> operator.type(2, RECOVER + " --dry-run"), result -> result.exit() == 1);
@@ -85,9 +85,9 @@ class QuorumRecoveryTest {
         // The lost machines are only switched off, since they are to come back later.
         steps.byHand("Switch off the lost machines");
         steps.byHand("On every surviving machine, mount all disks and start the node");
-        machines.start(2);
+        machines.nodes().launch(2);
         steps.byHand("On node1, stop the node");
-        machines.stop(1);
+        machines.nodes().stop(1);
         // The plan differs from the page's, which is for three nodes and which ClusterRecoveryPagesIT compares.
         List<String> dryRun = steps.step("On node1, see what survives").commands();
         await().atMost(Operator.TIMEOUT)
@@ -126,14 +126,14 @@ class QuorumRecoveryTest {
                                 .text())
                         .contains("late", "record 4."));
 
-        NodeConfig old = NodeConfig.read(machines.settings(3));
+        NodeConfig old = machines.nodes().config(3);
         assertThatThrownBy(() -> Node.start(old)).hasMessageContaining("node 3 was excluded from its cluster");
         assertThat(operator.type(4, RECOVER + " --yes").text()).contains("node 4 was excluded from its cluster");
 
         oldRecordsExpireOnlyAfter(steps.step("On node1, check the settings"));
         FileTree.delete(machines.data(3));
         operator.on(3, steps.step("On each replacement machine").commands());
-        machines.awaitServing();
+        machines.nodes().awaitServing();
         await().atMost(Operator.TIMEOUT).untilAsserted(() -> {
             assertThat(pair.isr()).containsExactly(1, 2, 3);
             assertThat(gone.isr()).containsExactly(1, 2, 3);
@@ -163,13 +163,13 @@ class QuorumRecoveryTest {
 
     /** Leaves node 1 with the newer metadata once that of node 2 is restored, and node 2 with the longer log. */
     private void loseMajority(Records wide) throws Exception {
-        machines.stop(2);
+        machines.nodes().stop(2);
         copy(machines.data(2).resolve("metadata"), directory.resolve("old-metadata"));
-        machines.start(2);
-        machines.awaitServing();
+        machines.nodes().launch(2);
+        machines.nodes().awaitServing();
         operator.repeat(List.of("barnabas status"));
 
-        machines.stop(1);
+        machines.nodes().stop(1);
         machines.useNode(2);
         new Records(machines, "wide", 0).write(COUNT, 2 * COUNT, 0);
         wide.awaitInSegment(2, 9);
@@ -178,7 +178,7 @@ class QuorumRecoveryTest {
         // Node 2 has applied the retention, since it has created a later topic.
         new Records(machines, "aged", 0).write(0, COUNT, 0, 1);
         machines.useNode(1);
-        machines.stopAll();
+        machines.nodes().stopAll();
     }
 
     private void restoreOldMetadataOfNode2() throws IOException {

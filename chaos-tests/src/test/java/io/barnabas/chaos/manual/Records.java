@@ -106,7 +106,7 @@ final class Records {
     /** Returns the first segment of a node's replica, in whichever of the machine's directories it is. */
     Path segment(int node) throws IOException {
         List<String> name = List.of("topic=" + partition.topic(), "partition=" + partition.partition());
-        for (Path file : LiveFiles.in(machines.home(node)).stream()
+        for (Path file : LiveFiles.in(machines.nodes().home(node)).stream()
                 .filter(path -> path.endsWith("partition.properties"))
                 .toList()) {
             if (Files.readAllLines(file).containsAll(name)) {
@@ -154,7 +154,7 @@ final class Records {
             for (int node = 1; node <= 3; node++) {
                 operator.type(1, "barnabas set-aside delete --yes --node " + node);
             }
-            return LiveFiles.in(machines.home(1).getParent()).stream()
+            return LiveFiles.in(machines.nodes().home(1).getParent()).stream()
                     .noneMatch(path -> path.endsWith("partition.properties"));
         });
     }

@@ -17,7 +17,6 @@ import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.FileTree;
 import io.barnabas.net.node.Node;
 import io.barnabas.net.node.data.DataDirectory;
-import io.barnabas.net.node.settings.NodeConfig;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -83,7 +82,7 @@ class RecoveryProceduresTest {
     @AfterAll
     static void stop() throws Exception {
         try {
-            machines.stopAll();
+            machines.nodes().stopAll();
         } finally {
             smallDisk.ifPresent(SmallDisk::close);
         }
@@ -109,18 +108,18 @@ class RecoveryProceduresTest {
     }
 
     private static void startAll(int... nodes) throws Exception {
-        IntStream.of(nodes).forEach(machines::start);
-        machines.awaitServing();
+        IntStream.of(nodes).forEach(machines.nodes()::launch);
+        machines.nodes().awaitServing();
     }
 
     /** Returns the last step, which succeeds only when no partition is offline. */
     private static Step replaceDisk(int node) throws Exception {
         Procedure steps = Procedure.of(DISK_FAILED);
         steps.byHand("On node3, stop the node, and mount the new");
-        machines.stop(node);
+        machines.nodes().stop(node);
         emptyDisk(machines.data(node));
         Symptom symptom = Symptom.of(DISK_FAILED);
-        assertThatThrownBy(() -> Node.start(NodeConfig.read(machines.settings(node))))
+        assertThatThrownBy(() -> Node.start(machines.nodes().config(node)))
                 .satisfies(failure -> symptom.assertIn(machines.asInManual(failure.getMessage())));
         operator.follow(node, steps.step("On node3, format the disk"));
         operator.followStart(steps.step("On node3, start the node"), node);
@@ -199,21 +198,21 @@ class RecoveryProceduresTest {
     @Test
     @TestsPage(ONE_OF_SEVERAL_DISKS_FAILED)
     void aReplacedDiskOfSeveralIsFilledByRepair() throws Exception {
-        Path second = machines.home(2).resolve("disk2");
-        machines.stop(2);
+        Path second = machines.nodes().home(2).resolve("disk2");
+        machines.nodes().stop(2);
         machines.edit(2, "log.dirs=data", "log.dirs=data,disk2");
         startAll(2);
         Records orders = Records.create(machines, "orders", COUNT, 1, 2, 3);
         moveToDirectory(second);
 
-        machines.stop(2);
+        machines.nodes().stop(2);
         emptyDisk(second);
         startAll(2);
         operator.awaitSymptom(ONE_OF_SEVERAL_DISKS_FAILED);
 
         Procedure steps = Procedure.of(ONE_OF_SEVERAL_DISKS_FAILED);
         steps.byHand("On node2, stop the node, and mount the new");
-        machines.stop(2);
+        machines.nodes().stop(2);
         operator.follow(2, steps.step("On node2, format the new disk"));
         operator.followStart(steps.step("On node2, start the node"), 2);
         Step list = steps.step("On node1, list the replicas");
@@ -229,7 +228,7 @@ class RecoveryProceduresTest {
         Records.deleteAll(machines, operator);
         Records single = Records.create(machines, "orders", COUNT, 2);
         moveToDirectory(second);
-        machines.stop(2);
+        machines.nodes().stop(2);
         FileTree.delete(second);
         machines.edit(2, "log.dirs=data,disk2", "log.dirs=data");
         startAll(2);
@@ -242,7 +241,7 @@ class RecoveryProceduresTest {
     @TestsPage(REPLICA_DAMAGED)
     void aDamagedReplicaIsRepaired() throws Exception {
         Records orders = Records.create(machines, "orders", COUNT, 1, 2, 3);
-        machines.stop(2);
+        machines.nodes().stop(2);
         Files.delete(orders.segment(2));
         startAll(2);
 
@@ -274,7 +273,7 @@ class RecoveryProceduresTest {
         Records orders = Records.create(machines, "orders", COUNT, 1, 2, 3);
         operator.run("barnabas topic create wide --partitions 12 --replication-factor 3");
         operator.repeat(STATUS);
-        machines.stop(2);
+        machines.nodes().stop(2);
         // Like the loss of a journal, this stops every replica of the log directory, and it needs no crash.
         FileTree.delete(machines.data(2).resolve("replicas"));
         startAll(2);
@@ -298,7 +297,7 @@ class RecoveryProceduresTest {
     @TestsPage(PARTITION_OFFLINE)
     void whenAllReplicasAreDamagedTheOneWithTheMostRecordsContinues() throws Exception {
         Records orders = Records.create(machines, "orders", COUNT, 1, 2, 3);
-        machines.stopAll();
+        machines.nodes().stopAll();
         Files.delete(orders.segment(1));
         orders.damage(2, 7);
         orders.damage(3, 3, 4, 5);
@@ -355,7 +354,7 @@ class RecoveryProceduresTest {
                 .ignoreExceptions()
                 .until(() -> Files.exists(new Records(machines, "wide", 11).segment(1)));
 
-        machines.stopAll();
+        machines.nodes().stopAll();
         emptyDisk(machines.data(2));
         emptyDisk(machines.data(3));
         damaged.damage(1, 7);
@@ -369,8 +368,8 @@ class RecoveryProceduresTest {
                             "barnabas quorum format --config node.properties --cluster-id " + clusterId,
                             "rsync -a --delete node1:/var/lib/barnabas/metadata /var/lib/barnabas/"));
         }
-        List.of(1, 2, 3).forEach(machines::start);
-        machines.awaitServing();
+        List.of(1, 2, 3).forEach(machines.nodes()::launch);
+        machines.nodes().awaitServing();
         Result status = operator.awaitFailure(STATUS, "partition recover");
         Result recoveredGone = operator.run("barnabas partition recover gone");
         assertThat(recoveredGone.commands())
@@ -426,7 +425,7 @@ class RecoveryProceduresTest {
             } else {
                 operator.follow(1, move);
             }
-            machines.stop(2);
+            machines.nodes().stop(2);
             operator.followStart(steps.step("On node2, restart the node"), 2);
             operator.followUntilShown(steps.step("On node1, repeat this command"));
             steps.end();
@@ -459,7 +458,7 @@ class RecoveryProceduresTest {
         String before = machines.address(3, Port.METADATA);
         String after = machines.address(3, Port.OTHER_METADATA);
 
-        machines.stop(3);
+        machines.nodes().stop(3);
         machines.edit(3, before, after);
         startAll(3);
 
@@ -470,7 +469,7 @@ class RecoveryProceduresTest {
                         .replaceAll("\\s+", " "))
                 .containsSubsequence(renewVote);
         operator.run(renewVote);
-        machines.stop(2);
+        machines.nodes().stop(2);
         operator.run("barnabas topic create needs-the-vote-of-node-3 --replication-factor 2");
         orders.write(COUNT, COUNT + 1, 0);
         startAll(2);
@@ -525,7 +524,7 @@ class RecoveryProceduresTest {
     void aNodeThatIsGoneIsReplacedAndItsOnlyReplicaIsGivenUp() throws Exception {
         Records replicated = Records.create(machines, "payments", COUNT, 3, 1, 2);
         Records single = Records.create(machines, "orders", COUNT, 3);
-        machines.stop(3);
+        machines.nodes().stop(3);
 
         machines.writeSettings(4);
         operator.on(4, List.of("barnabas quorum format --config node.properties --join node1:9092"));

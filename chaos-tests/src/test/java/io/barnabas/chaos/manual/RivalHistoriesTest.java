@@ -28,7 +28,7 @@ class RivalHistoriesTest {
 
     @AfterEach
     void stop() throws Exception {
-        machines.stopAll();
+        machines.nodes().stopAll();
     }
 
     @Test
@@ -37,14 +37,14 @@ class RivalHistoriesTest {
         machines = new Machines(directory, 2, Map.of("balance.mode", "off", "balance.interval.ms", "500"));
         Operator operator = new Operator(machines);
         Records orders = Records.create(machines, "orders", 5, 1, 2);
-        machines.stopAll();
+        machines.nodes().stopAll();
         List<String> recover = List.of("barnabas quorum recover --config node.properties");
         operator.on(1, recover);
         operator.on(2, recover);
         assertThat(operator.type(2, rejoinTo(1)).text()).contains("cannot reach node 1", "Nothing was changed");
-        machines.start(1);
-        machines.start(2);
-        machines.awaitServing();
+        machines.nodes().launch(1);
+        machines.nodes().launch(2);
+        machines.nodes().awaitServing();
         orders.write(10, 15, 0);
         machines.useNode(2);
         new Records(machines, "orders", 0).write(20, 25, 0);
@@ -56,7 +56,7 @@ class RivalHistoriesTest {
         assertThat(operator.on(1, side)).isNotEqualTo(operator.on(2, side));
         steps.byHand("Choose the side that continues");
         steps.byHand("Stop **all** nodes of the other side");
-        machines.stop(2);
+        machines.nodes().stop(2);
         assertThat(operator.type(2, rejoinTo(1) + " --dry-run --output json").text())
                 .contains("\"planned\"", "\"orders:0\"");
         assertThat(operator.on(1, side)).isNotEqualTo(operator.on(2, side));
@@ -73,7 +73,7 @@ class RivalHistoriesTest {
         assertThat(operator.run("barnabas status").text()).doesNotContain("rival history");
         assertThat(orders.read()).containsExactly(0, 1, 2, 3, 4, 10, 11, 12, 13, 14);
         assertThat(new Records(machines, "orders-rival", 0).read()).containsExactly(0, 1, 2, 3, 4, 20, 21, 22, 23, 24);
-        machines.stop(2);
+        machines.nodes().stop(2);
         assertThat(operator.type(2, rejoinTo(1)).text()).contains("node 2 already belongs");
     }
 

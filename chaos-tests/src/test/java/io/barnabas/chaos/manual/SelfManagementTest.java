@@ -72,7 +72,7 @@ class SelfManagementTest {
     @AfterAll
     static void stop() throws Exception {
         WRITES.set(false);
-        machines.stopAll();
+        machines.nodes().stopAll();
     }
 
     private static <T> FutureTask<T> inBackground(Callable<T> work) {
@@ -94,7 +94,7 @@ class SelfManagementTest {
                             "barnabas quorum format --config node.properties --join node1:9092",
                             "barnabas node start --config node.properties"));
         }
-        machines.awaitServing();
+        machines.nodes().awaitServing();
     }
 
     private static BalanceReport report() throws IOException {
@@ -210,7 +210,7 @@ class SelfManagementTest {
     void aLostVoterIsReplacedAndItsReplicasAreRebuilt() throws Exception {
         operator.run("barnabas config set nodes balance.mode=heal balance.heal.after.ms=2s");
         int lost = voters(report()).getLast();
-        machines.stop(lost);
+        machines.nodes().stop(lost);
 
         BalanceReport healed = awaitReport(report -> replicas(report).get(lost - 1) == 0
                 && !voters(report).contains(lost)
@@ -231,7 +231,7 @@ class SelfManagementTest {
                 .singleElement()
                 .asString()
                 .startsWith("1 ");
-        machines.stop(1);
+        machines.nodes().stop(1);
         assertThat(voters(awaitReport(report -> report.nodes().size() == 3))).hasSize(3);
         operator.repeat(List.of("barnabas status"));
 

@@ -29,7 +29,7 @@ class SetAsideProcedureTest {
             Operator operator = new Operator(machines);
             Records orders = Records.create(machines, "orders", 20, 3);
             List<Integer> written = orders.read();
-            machines.stop(3);
+            machines.nodes().stop(3);
             for (String command : List.of("list", "restore orders --as other", "delete orders --yes")) {
                 assertThat(operator.refused("barnabas set-aside " + command).text())
                         .contains("are unknown (node 3: ")
@@ -39,8 +39,8 @@ class SetAsideProcedureTest {
                     .contains("(none)");
             operator.repeat(List.of("barnabas partition move orders:0 --to 1 --no-wait"));
             operator.repeat(List.of("barnabas partition recover orders:0 --yes"));
-            machines.start(3);
-            machines.awaitServing();
+            machines.nodes().launch(3);
+            machines.nodes().awaitServing();
             await().atMost(Operator.TIMEOUT)
                     .pollInSameThread()
                     .untilAsserted(() -> Symptom.of(PAGE)
@@ -57,7 +57,7 @@ class SetAsideProcedureTest {
             assertThat(restored.read()).isEqualTo(written);
             assertThat(restored.isr()).containsExactly(1, 2, 3);
         } finally {
-            machines.stopAll();
+            machines.nodes().stopAll();
         }
     }
 
@@ -67,11 +67,11 @@ class SetAsideProcedureTest {
         try {
             Operator operator = new Operator(machines);
             Records.create(machines, "orders", 20, 3);
-            machines.stop(3);
+            machines.nodes().stop(3);
             operator.repeat(List.of("barnabas partition move orders:0 --to 1 --no-wait"));
             operator.repeat(List.of("barnabas partition recover orders:0 --yes"));
-            machines.start(3);
-            machines.awaitServing();
+            machines.nodes().launch(3);
+            machines.nodes().awaitServing();
             operator.repeat(List.of("barnabas set-aside delete orders --dry-run"));
 
             String decommission = "barnabas node decommission 3 --keep-running --yes";
@@ -79,7 +79,7 @@ class SetAsideProcedureTest {
             operator.run("barnabas set-aside delete orders --yes");
             operator.run(decommission);
         } finally {
-            machines.stopAll();
+            machines.nodes().stopAll();
         }
     }
 }

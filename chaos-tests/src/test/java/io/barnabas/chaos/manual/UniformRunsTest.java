@@ -126,7 +126,7 @@ class UniformRunsTest {
         if (member != null) {
             member.close(CloseOptions.timeout(Duration.ZERO));
         }
-        machines.stopAll();
+        machines.nodes().stopAll();
     }
 
     @Test
@@ -289,7 +289,7 @@ class UniformRunsTest {
     private static Result run(String line) {
         String[] words = Stream.of(line.split(" "))
                 .map(word -> switch (word) {
-                    case "CONFIG" -> machines.settings(1).toString();
+                    case "CONFIG" -> machines.nodes().settings(1).toString();
                     case "DATA" -> machines.data(1).toString();
                     case "PRODUCER" -> producerId;
                     default -> word.startsWith("DIR/") ? directory + word.substring("DIR".length()) : word;

@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.barnabas.net.node.data.DataDirectories;
 import io.barnabas.net.node.data.DataDirectory;
-import io.barnabas.net.node.settings.NodeConfig;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -29,19 +28,19 @@ class UnknownNodeRecoveryTest {
         try {
             Operator operator = new Operator(machines);
             machines.useNode(2);
-            machines.stop(1);
+            machines.nodes().stop(1);
             machines.writeSettings(4);
             DataDirectories.format(
-                    NodeConfig.read(machines.settings(4)),
+                    machines.nodes().config(4),
                     DataDirectory.identityOf(machines.data(2)).orElseThrow().clusterId());
-            machines.start(4);
-            machines.awaitServing();
+            machines.nodes().launch(4);
+            machines.nodes().awaitServing();
             machines.useNode(4);
             operator.repeat(List.of("barnabas quorum add-voter 4"));
             for (int node = 1; node <= 3; node++) {
                 operator.repeat(List.of("barnabas quorum remove-voter " + node + " --yes"));
             }
-            machines.stop(2, 3);
+            machines.nodes().stop(2, 3);
 
             await().atMost(Operator.TIMEOUT)
                     .pollInSameThread()
@@ -50,7 +49,7 @@ class UnknownNodeRecoveryTest {
                                             .text())
                             .contains("the metadata quorum has a leader, node 4"));
         } finally {
-            machines.stopAll();
+            machines.nodes().stopAll();
         }
     }
 }

@@ -7,8 +7,7 @@ import io.barnabas.cli.Run;
 import io.barnabas.cli.local.LocalCluster;
 import io.barnabas.cli.local.ReservedPorts;
 import io.barnabas.cli.shared.KnownClusters;
-import io.barnabas.net.node.Node;
-import io.barnabas.net.node.settings.NodeConfig;
+import io.barnabas.net.node.TestCluster;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
@@ -49,11 +48,12 @@ class ExportApplyTest {
     private static final class Cluster implements AutoCloseable {
         private final ReservedPorts ports = ReservedPorts.forCluster(1);
         private final LocalCluster local;
-        private final Node node;
+        private final TestCluster node;
 
         Cluster(Path directory) throws Exception {
             local = LocalCluster.create(directory, 1, ports.first(), true);
-            node = Node.start(NodeConfig.read(local.node(1).settings()));
+            node = TestCluster.in(directory, 1);
+            node.startAll();
         }
 
         Run run(Path login, String input, String line) {

@@ -41,11 +41,11 @@ import org.junit.jupiter.api.util.DefaultLocale;
 class DelayedDeliveryTest {
 
     @RegisterExtension
-    static final ClusterFixture CLUSTER = new ClusterFixture(3);
+    static final ClusterFixture CLUSTER = ClusterFixture.withLogins(3);
 
     /** Only the first node of a cluster has a listener with logins. */
     @RegisterExtension
-    static final ClusterFixture SECURE = new ClusterFixture(1);
+    static final ClusterFixture SECURE = ClusterFixture.withLogins(1);
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final ObjectMapper JSON = new ObjectMapper();

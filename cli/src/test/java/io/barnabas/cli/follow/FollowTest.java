@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.barnabas.cli.InProcessNode;
+import io.barnabas.cli.ClusterFixture;
 import io.barnabas.cli.Run;
 import io.barnabas.net.common.compare.rules.RecordTally;
 import java.io.StringWriter;
@@ -50,10 +50,10 @@ class FollowTest {
     private static final TopicPartition PAID = new TopicPartition("paid", 0);
 
     @RegisterExtension
-    static final InProcessNode OLD = new InProcessNode();
+    static final ClusterFixture OLD = ClusterFixture.ofOneNode();
 
     @RegisterExtension
-    static final InProcessNode NEW = new InProcessNode();
+    static final ClusterFixture NEW = ClusterFixture.ofOneNode();
 
     /** Runs first, since it copies all topics that the old cluster has. */
     @Test
@@ -234,8 +234,7 @@ class FollowTest {
             assertThatThrownBy(() -> write(NEW, replaced, 0, 1)).hasMessageContaining("barnabas follow --finish");
 
             for (TopicPartition partition : List.of(replaced, withoutId, shorter)) {
-                Run deletion =
-                        Run.of("topic", "delete", partition.topic(), "--bootstrap-server", NEW.bootstrapServers());
+                Run deletion = Run.of("topic", "delete", partition.topic(), "--bootstrap-server", NEW.bootstrap());
                 assertThat(deletion.exit()).as(deletion.toString()).isZero();
             }
             Run accepted = follow("--topic", "^events-", "--finish", "--accept-differences", "--compare-last", "2");
@@ -332,21 +331,18 @@ class FollowTest {
     }
 
     private static Run follow(StringWriter out, String... options) {
-        List<String> line = new ArrayList<>(
-                List.of("follow", OLD.bootstrapServers(), "--bootstrap-server", NEW.bootstrapServers()));
+        List<String> line = new ArrayList<>(List.of("follow", OLD.bootstrap(), "--bootstrap-server", NEW.bootstrap()));
         line.addAll(List.of(options));
         return Run.of(out, new StringWriter(), line.toArray(String[]::new));
     }
 
-    private static Admin admin(InProcessNode cluster) {
-        return Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers()));
+    private static Admin admin(ClusterFixture cluster) {
+        return Admin.create(Map.of("bootstrap.servers", cluster.bootstrap()));
     }
 
-    private static void write(InProcessNode cluster, TopicPartition to, int from, int end) throws Exception {
+    private static void write(ClusterFixture cluster, TopicPartition to, int from, int end) throws Exception {
         try (KafkaProducer<String, String> producer = new KafkaProducer<>(
-                Map.of("bootstrap.servers", cluster.bootstrapServers()),
-                new StringSerializer(),
-                new StringSerializer())) {
+                Map.of("bootstrap.servers", cluster.bootstrap()), new StringSerializer(), new StringSerializer())) {
             for (int i = from; i < end - 1; i++) {
                 producer.send(new ProducerRecord<>(to.topic(), to.partition(), "k" + i, "v" + i));
             }
@@ -356,9 +352,9 @@ class FollowTest {
     }
 
     /** Two payments, and one that is taken back. */
-    private static void pay(InProcessNode cluster) {
+    private static void pay(ClusterFixture cluster) {
         try (KafkaProducer<String, String> producer = new KafkaProducer<>(
-                Map.of("bootstrap.servers", cluster.bootstrapServers(), "transactional.id", "payer"),
+                Map.of("bootstrap.servers", cluster.bootstrap(), "transactional.id", "payer"),
                 new StringSerializer(),
                 new StringSerializer())) {
             producer.initTransactions();
@@ -375,11 +371,11 @@ class FollowTest {
         }
     }
 
-    private static List<List<Object>> read(InProcessNode cluster, TopicPartition partition) {
+    private static List<List<Object>> read(ClusterFixture cluster, TopicPartition partition) {
         try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(
                 Map.of(
                         "bootstrap.servers",
-                        cluster.bootstrapServers(),
+                        cluster.bootstrap(),
                         "isolation.level",
                         "read_committed",
                         "allow.auto.create.topics",

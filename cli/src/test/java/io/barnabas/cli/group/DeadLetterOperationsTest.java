@@ -8,9 +8,9 @@ import io.barnabas.cli.ClusterFixture;
 import io.barnabas.cli.Run;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.TopicPartition;
 import org.awaitility.core.ThrowingRunnable;
@@ -28,10 +28,10 @@ import org.junit.jupiter.api.io.TempDir;
 class DeadLetterOperationsTest {
 
     @RegisterExtension
-    static final ClusterFixture CLUSTER = new ClusterFixture(1);
+    static final ClusterFixture CLUSTER = ClusterFixture.withLogins(1);
 
     @RegisterExtension
-    static final ClusterFixture STANDBY = new ClusterFixture(1);
+    static final ClusterFixture STANDBY = ClusterFixture.withLogins(1);
 
     @Test
     void aHoldIsReportedAndMirroredSurvivesARestartAndEndsWithItsCause() throws Exception {
@@ -44,10 +44,9 @@ class DeadLetterOperationsTest {
         STANDBY.succeed("link create paris --topic fixed --from " + CLUSTER.bootstrap());
         eventually(() ->
                 assertThat(status()).contains("compaction are paused for 4 topics", "cannot be written to dlq.fixed"));
-        CLUSTER.stop();
-        Files.writeString(
-                CLUSTER.files().node(1).settings(), "log.retention.check.interval.ms=100\n", StandardOpenOption.APPEND);
-        CLUSTER.start();
+        CLUSTER.nodes().stopAll();
+        CLUSTER.nodes().change(1, Map.of("log.retention.check.interval.ms", "100"));
+        CLUSTER.nodes().startAll();
 
         held.forEach(queue -> CLUSTER.succeed("config set topic:" + queue + " retention.ms=1 --yes"));
         CLUSTER.succeed("topic create free --partitions 1 --config retention.ms=1");

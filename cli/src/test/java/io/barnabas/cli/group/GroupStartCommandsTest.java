@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.barnabas.cli.InProcessNode;
+import io.barnabas.cli.ClusterFixture;
 import io.barnabas.cli.Run;
 import io.barnabas.cli.shared.ClusterClient;
 import java.io.IOException;
@@ -30,10 +30,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class GroupStartCommandsTest {
 
     @RegisterExtension
-    static final InProcessNode CLUSTER = new InProcessNode();
+    static final ClusterFixture CLUSTER = ClusterFixture.ofOneNode();
 
     private static Run run(String input, String line) {
-        return Run.with(input, (line + " --bootstrap-server " + CLUSTER.bootstrapServers()).split(" "));
+        return Run.with(input, (line + " --bootstrap-server " + CLUSTER.bootstrap()).split(" "));
     }
 
     private static Run succeed(String input, String line) {
@@ -59,7 +59,7 @@ class GroupStartCommandsTest {
 
         assertThat(refused.exit()).isEqualTo(1);
         assertThat(refused.err()).contains("not a share group").doesNotContain("is new");
-        Pattern.compile("'barnabas ([^']+) --bootstrap-server " + CLUSTER.bootstrapServers() + "'")
+        Pattern.compile("'barnabas ([^']+) --bootstrap-server " + CLUSTER.bootstrap() + "'")
                 .matcher(refused.err())
                 .results()
                 .forEach(advice -> succeed(advice.group(1)));
@@ -81,7 +81,7 @@ class GroupStartCommandsTest {
     void markersAfterTheLastRecordAreNotLag() throws IOException {
         succeed("topic create paid -p 1");
         try (Producer<byte[], byte[]> producer =
-                new ClusterClient(CLUSTER.bootstrapServers()).producer(Map.of("transactional.id", "shop"))) {
+                new ClusterClient(CLUSTER.bootstrap()).producer(Map.of("transactional.id", "shop"))) {
             producer.initTransactions();
             for (int i = 0; i < 2; i++) {
                 producer.beginTransaction();
@@ -114,7 +114,7 @@ class GroupStartCommandsTest {
     }
 
     private static String metrics() throws IOException {
-        int port = URI.create("//" + CLUSTER.bootstrapServers()).getPort() - 2;
+        int port = URI.create("//" + CLUSTER.bootstrap()).getPort() - 2;
         try (InputStream in =
                 URI.create("http://127.0.0.1:" + port + "/metrics").toURL().openStream()) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);

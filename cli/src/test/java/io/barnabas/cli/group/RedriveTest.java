@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.barnabas.cli.InProcessNode;
+import io.barnabas.cli.ClusterFixture;
 import io.barnabas.cli.Run;
 import io.barnabas.cli.shared.AdminApiClient;
 import io.barnabas.cli.shared.ClusterClient;
@@ -56,10 +56,10 @@ class RedriveTest {
     private static final int COUNT = 1_200;
 
     @RegisterExtension
-    static final InProcessNode CLUSTER = new InProcessNode();
+    static final ClusterFixture CLUSTER = ClusterFixture.ofOneNode();
 
     private static Run run(String line) {
-        return Run.with("", (line + " --bootstrap-server " + CLUSTER.bootstrapServers()).split(" "));
+        return Run.with("", (line + " --bootstrap-server " + CLUSTER.bootstrap()).split(" "));
     }
 
     private static String done(String line) {
@@ -138,7 +138,7 @@ class RedriveTest {
     @Test
     void aBatchWhoseProgressWasNotCommittedIsNotWrittenAgain() {
         RedriveBatch batch = firstLetterOf("uncommitted", 16_000_000);
-        ClusterClient cluster = new ClusterClient(CLUSTER.bootstrapServers());
+        ClusterClient cluster = new ClusterClient(CLUSTER.bootstrap());
         try (Admin admin = cluster.admin();
                 RedriveConnection coordinator = new RedriveConnection(cluster, admin)) {
             // A group with a member refuses the commit.
@@ -166,7 +166,7 @@ class RedriveTest {
     void aFailedWriteIsFencedAndRepeated() {
         RedriveBatch batch = firstLetterOf("unwritten", 10);
         TopicPartition destination = new TopicPartition("unwritten", 0);
-        ClusterClient cluster = new ClusterClient(CLUSTER.bootstrapServers());
+        ClusterClient cluster = new ClusterClient(CLUSTER.bootstrap());
         try (Admin admin = cluster.admin();
                 RedriveConnection coordinator = new RedriveConnection(cluster, admin)) {
             // A wrong length gives a retriable error, which leaves the outcome open.
@@ -192,7 +192,7 @@ class RedriveTest {
                 done("topic delete " + name + " --yes");
             }
             done("topic create " + name + " --partitions 1");
-            assertThat(Run.with("job\n", "produce", name, "--bootstrap-server", CLUSTER.bootstrapServers())
+            assertThat(Run.with("job\n", "produce", name, "--bootstrap-server", CLUSTER.bootstrap())
                             .exit())
                     .isZero();
             done("take " + name + " --group " + name + " --max 1 --then reject");
@@ -219,9 +219,7 @@ class RedriveTest {
         done("config set group:racing errors.deadletterqueue.topic.name=dlq.racing");
         done("group reset-offsets racing --share --topic racing --to-earliest --yes");
         try (KafkaProducer<String, String> producer = new KafkaProducer<>(
-                Map.of("bootstrap.servers", CLUSTER.bootstrapServers()),
-                new StringSerializer(),
-                new StringSerializer())) {
+                Map.of("bootstrap.servers", CLUSTER.bootstrap()), new StringSerializer(), new StringSerializer())) {
             IntStream.range(0, COUNT).forEach(i -> producer.send(letter("racing", "racing", "key-" + i, "value")));
         }
 
@@ -247,9 +245,7 @@ class RedriveTest {
         done("config set group:" + name + " errors.deadletterqueue.topic.name=dlq." + name);
         done("group reset-offsets " + name + " --share --topic " + name + " --to-earliest --yes");
         try (KafkaProducer<String, String> producer = new KafkaProducer<>(
-                Map.of("bootstrap.servers", CLUSTER.bootstrapServers()),
-                new StringSerializer(),
-                new StringSerializer())) {
+                Map.of("bootstrap.servers", CLUSTER.bootstrap()), new StringSerializer(), new StringSerializer())) {
             IntStream.range(0, COUNT + 4)
                     .mapToObj(i -> switch (i) {
                         case 3 -> letter(name, "other-" + name, "forged", "value");
@@ -276,9 +272,7 @@ class RedriveTest {
         assertThat(JSON.readTree(done("group dead-letters " + name + " --output json")))
                 .hasSize(4);
         try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(
-                Map.of("bootstrap.servers", CLUSTER.bootstrapServers()),
-                new StringDeserializer(),
-                new StringDeserializer())) {
+                Map.of("bootstrap.servers", CLUSTER.bootstrap()), new StringDeserializer(), new StringDeserializer())) {
             Map<TopicPartition, Long> ends =
                     Map.of(new TopicPartition(name, 0), (long) COUNT, new TopicPartition("other-" + name, 0), 0L);
             assertThat(consumer.endOffsets(ends.keySet())).isEqualTo(ends);

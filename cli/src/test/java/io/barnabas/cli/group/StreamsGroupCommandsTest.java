@@ -3,7 +3,7 @@ package io.barnabas.cli.group;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.barnabas.cli.InProcessNode;
+import io.barnabas.cli.ClusterFixture;
 import io.barnabas.cli.Run;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,10 +23,10 @@ import org.junit.jupiter.api.io.TempDir;
 class StreamsGroupCommandsTest {
 
     @RegisterExtension
-    static final InProcessNode CLUSTER = new InProcessNode();
+    static final ClusterFixture CLUSTER = ClusterFixture.ofOneNode();
 
     private static Run run(String line) {
-        return Run.of((line + " --bootstrap-server " + CLUSTER.bootstrapServers()).split(" "));
+        return Run.of((line + " --bootstrap-server " + CLUSTER.bootstrap()).split(" "));
     }
 
     private static String out(String line) {
@@ -45,7 +45,7 @@ class StreamsGroupCommandsTest {
                 .foreach((key, value) -> {});
         StreamsConfig config = new StreamsConfig(Map.of(
                 "bootstrap.servers",
-                CLUSTER.bootstrapServers(),
+                CLUSTER.bootstrap(),
                 "application.id",
                 "app",
                 "group.protocol",

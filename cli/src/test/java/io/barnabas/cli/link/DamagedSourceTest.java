@@ -34,10 +34,10 @@ class DamagedSourceTest {
     private static final TopicPartition SHORT = new TopicPartition("short", 0);
 
     @RegisterExtension
-    static final ClusterFixture SOURCE = new ClusterFixture(1);
+    static final ClusterFixture SOURCE = ClusterFixture.withLogins(1);
 
     @RegisterExtension
-    static final ClusterFixture STANDBY = new ClusterFixture(1);
+    static final ClusterFixture STANDBY = ClusterFixture.withLogins(1);
 
     @Test
     void theStandbyDeletesNothingAndForgetsNothing() throws Exception {
@@ -60,9 +60,9 @@ class DamagedSourceTest {
         loseTheStartOfALog();
         returnFromAnOldDisk();
 
-        SOURCE.stop();
-        STANDBY.stop();
-        STANDBY.start();
+        SOURCE.nodes().stopAll();
+        STANDBY.nodes().stopAll();
+        STANDBY.nodes().startAll();
         String[] known = {"same names: payments", "has diverged from", "offsets 0 to 1 of short:0"};
         assertThat(status()).contains(known);
         assertThat(STANDBY.succeed("link failover paris --yes")).contains(known).doesNotContain("All records");
@@ -71,7 +71,7 @@ class DamagedSourceTest {
     }
 
     private static void loseTheStartOfALog() throws Exception {
-        SOURCE.stop();
+        SOURCE.nodes().stopAll();
         try (Stream<Path> replicas = Files.list(data().resolve("partitions"))) {
             for (Path replica : replicas.toList()) {
                 if (PartitionProperties.read(replica).topic().equals(EVENTS.topic())) {
@@ -79,7 +79,7 @@ class DamagedSourceTest {
                 }
             }
         }
-        SOURCE.start();
+        SOURCE.nodes().startAll();
         eventually(() -> SOURCE.succeed("partition recover events:0 --yes"));
 
         eventually(() -> assertThat(status()).contains("keeps until they expire: offsets 0 to 4 of events:0"));
@@ -94,24 +94,24 @@ class DamagedSourceTest {
     }
 
     private static void returnFromAnOldDisk() throws Exception {
-        SOURCE.stop();
+        SOURCE.nodes().stopAll();
         Path copy = data().resolveSibling("copy");
         try (Stream<Path> files = Files.walk(data())) {
             for (Path file : files.toList()) {
                 Files.copy(file, copy.resolve(data().relativize(file)));
             }
         }
-        SOURCE.start();
+        SOURCE.nodes().startAll();
         SOURCE.write(ORDERS, 5, 10);
         SynchronizationSteps.commit(SOURCE, "billing", Map.of(ORDERS, 7L, SHORT, 3L));
         SOURCE.succeed("acl add anna read topic:orders");
         SOURCE.succeed("config set topic:short retention.ms=-1");
         eventually(DamagedSourceTest::assertNewerState);
 
-        SOURCE.stop();
+        SOURCE.nodes().stopAll();
         Utils.delete(data().toFile());
         Files.move(copy, data());
-        SOURCE.start();
+        SOURCE.nodes().startAll();
         eventually(() -> assertThat(status())
                 .contains(
                         "has diverged from",

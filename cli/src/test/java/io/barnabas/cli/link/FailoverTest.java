@@ -40,10 +40,10 @@ import org.junit.jupiter.api.util.DefaultLocale;
 class FailoverTest {
 
     @RegisterExtension
-    static final ClusterFixture SOURCE = new ClusterFixture(1);
+    static final ClusterFixture SOURCE = ClusterFixture.withLogins(1);
 
     @RegisterExtension
-    static final ClusterFixture STANDBY = new ClusterFixture(3);
+    static final ClusterFixture STANDBY = ClusterFixture.withLogins(3);
 
     @Test
     void aFailoverNeedsNeitherTheSourceNorAllNodes() throws Exception {
@@ -58,8 +58,8 @@ class FailoverTest {
                 .contains("can fail over", "3 partitions", "What may be lost", "nothing was changed");
         assertThat(STANDBY.succeed("link list")).contains("active");
 
-        SOURCE.stop();
-        STANDBY.stop(3);
+        SOURCE.nodes().stopAll();
+        STANDBY.nodes().stop(3);
         try {
             JsonNode report = json("link failover plain");
             STANDBY.write(partition, 100, 101);
@@ -82,8 +82,8 @@ class FailoverTest {
             assertThat(repeated.path("outcome").asText()).isEqualTo("ALREADY_FAILED_OVER");
             assertThat(repeated.findValuesAsText("end")).containsExactly("20", "0", "0");
         } finally {
-            SOURCE.start();
-            STANDBY.start();
+            SOURCE.nodes().startAll();
+            STANDBY.nodes().startAll();
         }
     }
 
@@ -170,8 +170,12 @@ class FailoverTest {
             until(() -> !follows("drained").isEmpty() && !follows("staying").isEmpty());
             STANDBY.succeed("link update drained --topic drained");
             until(() -> follows("staying").isEmpty());
-            STANDBY.stop(
-                    STANDBY.admin().describeMetadataQuorum().quorumInfo().get().leaderId());
+            STANDBY.nodes()
+                    .stop(STANDBY.admin()
+                            .describeMetadataQuorum()
+                            .quorumInfo()
+                            .get()
+                            .leaderId());
             SOURCE.admin()
                     .alterConsumerGroupOffsets("readers", Map.of(partition, new OffsetAndMetadata(7)))
                     .all()
@@ -184,7 +188,7 @@ class FailoverTest {
             assertThat(report.path("missingOffsets").asLong(-1)).isZero();
             assertThat(report.path("notes").toString()).contains("12 records compared and equal");
         } finally {
-            STANDBY.start();
+            STANDBY.nodes().startAll();
         }
         assertThat(STANDBY.read(partition)).hasSize(12).isEqualTo(SOURCE.read(partition));
         assertThat(STANDBY.admin()

@@ -44,10 +44,10 @@ class LastCopyTest {
     static Path bucket;
 
     @RegisterExtension
-    static final ClusterFixture SOURCE = new ClusterFixture(1);
+    static final ClusterFixture SOURCE = ClusterFixture.withLogins(1);
 
     @RegisterExtension
-    static final ClusterFixture STANDBY = new ClusterFixture(1);
+    static final ClusterFixture STANDBY = ClusterFixture.withLogins(1);
 
     @BeforeAll
     static void createBuckets() throws Exception {
@@ -165,7 +165,7 @@ class LastCopyTest {
     void olderMetadataIsMirroredOnlyWhenTheOperatorAcceptsIt() throws Exception {
         TopicPartition rights = mirrored("rights", "");
         SOURCE.succeed("acl add revoked read topic:rights");
-        SOURCE.stop();
+        SOURCE.nodes().stopAll();
         Path data = SOURCE.files().nodes().getFirst().home().resolve("data");
         Path copy = data.resolveSibling("copy");
         try (Stream<Path> files = Files.walk(data)) {
@@ -173,18 +173,18 @@ class LastCopyTest {
                 Files.copy(file, copy.resolve(data.relativize(file)));
             }
         }
-        SOURCE.start();
+        SOURCE.nodes().startAll();
         SOURCE.admin().deleteAcls(List.of(AclBindingFilter.ANY)).all().get();
         SOURCE.succeed("acl add anna read topic:rights");
         eventually(
                 () -> assertThat(STANDBY.succeed("acl list")).contains("anna").doesNotContain("revoked"));
 
-        SOURCE.stop();
-        STANDBY.stop();
+        SOURCE.nodes().stopAll();
+        STANDBY.nodes().stopAll();
         Utils.delete(data.toFile());
         Files.move(copy, data);
-        SOURCE.start();
-        STANDBY.start();
+        SOURCE.nodes().startAll();
+        STANDBY.nodes().startAll();
         awaitStatus("rights", "has returned with older metadata", "These ACLs were deleted");
         assertThat(STANDBY.succeed("acl list")).contains("anna").doesNotContain("revoked");
 

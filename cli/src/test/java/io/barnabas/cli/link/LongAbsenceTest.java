@@ -31,7 +31,7 @@ class LongAbsenceTest {
     private static final TopicPartition PARTITION = new TopicPartition("accounts", 0);
 
     @RegisterExtension
-    static final ClusterFixture CLUSTER = new ClusterFixture(3);
+    static final ClusterFixture CLUSTER = ClusterFixture.withLogins(3);
 
     @Test
     void consumersReadTheSameWhenTheNodeLeadsAgain() throws Exception {
@@ -52,7 +52,7 @@ class LongAbsenceTest {
             producer.beginTransaction();
             producer.send(new ProducerRecord<>(PARTITION.topic(), "bob", "aborted"))
                     .get();
-            CLUSTER.stop(3);
+            CLUSTER.nodes().stop(3);
             producer.abortTransaction();
             // The marker outlives its records by two passes, so a second tombstone shows that it is gone too.
             for (int round = 0; round < 2; round++) {
@@ -65,7 +65,7 @@ class LongAbsenceTest {
             }
         }
 
-        CLUSTER.start();
+        CLUSTER.nodes().startAll();
         await().atMost(TIMEOUT).until(() -> {
             CLUSTER.admin()
                     .electLeaders(ElectionType.PREFERRED, Set.of(PARTITION))

@@ -42,10 +42,10 @@ class LostPrimaryTest {
     static Path bucket;
 
     @RegisterExtension
-    static final ClusterFixture OLD = new ClusterFixture(1);
+    static final ClusterFixture OLD = ClusterFixture.withLogins(1);
 
     @RegisterExtension
-    static final ClusterFixture PRIMARY = new ClusterFixture(1);
+    static final ClusterFixture PRIMARY = ClusterFixture.withLogins(1);
 
     @Test
     void theOldClusterStillHasEveryRecord() throws Exception {
@@ -88,8 +88,8 @@ class LostPrimaryTest {
         OLD.succeed("topic delete stock clicks");
         // After the restart, nothing is purged for an hour.
         awaitSweep();
-        OLD.stop();
-        OLD.start();
+        OLD.nodes().stopAll();
+        OLD.nodes().startAll();
 
         assertThat(OLD.run("status").out()).contains("has set aside 2 logs");
         OLD.succeed("set-aside restore stock --as stock");
@@ -106,7 +106,7 @@ class LostPrimaryTest {
             protected void append(ILoggingEvent event) {
                 if (event.getFormattedMessage().startsWith("link doomed: truncating")) {
                     commandEnded.join();
-                    PRIMARY.stop();
+                    PRIMARY.nodes().stopAll();
                 }
             }
         };

@@ -21,10 +21,10 @@ class MissedTombstoneTest {
     private static final TopicPartition USERS = new TopicPartition("users", 0);
 
     @RegisterExtension
-    static final ClusterFixture SOURCE = new ClusterFixture(1);
+    static final ClusterFixture SOURCE = ClusterFixture.withLogins(1);
 
     @RegisterExtension
-    static final ClusterFixture STANDBY = new ClusterFixture(1);
+    static final ClusterFixture STANDBY = ClusterFixture.withLogins(1);
 
     @Test
     void aGapIsReportedAlsoIfTheSourceShortenedItsRetentionMeanwhile() throws Exception {
@@ -34,7 +34,7 @@ class MissedTombstoneTest {
         SOURCE.write(USERS, 0, 1);
         STANDBY.succeed("link create paris --from " + SOURCE.bootstrap());
         await().atMost(TIMEOUT).until(() -> STANDBY.read(USERS).contains("0=0"));
-        STANDBY.stop();
+        STANDBY.nodes().stopAll();
 
         SOURCE.succeed("config set topic:users delete.retention.ms=100 --yes");
         try (var producer = new KafkaProducer<>(
@@ -46,7 +46,7 @@ class MissedTombstoneTest {
                 return SOURCE.read(USERS).stream().allMatch(record -> record.endsWith("=filler"));
             });
         }
-        STANDBY.start();
+        STANDBY.nodes().startAll();
 
         await().atMost(TIMEOUT)
                 .pollInterval(Duration.ofSeconds(1))

@@ -31,10 +31,10 @@ class RecoveredPrimaryTest {
     private static final List<TopicPartition> BOTH = List.of(DAMAGED, INTACT);
 
     @RegisterExtension
-    static final ClusterFixture OLD = new ClusterFixture(1);
+    static final ClusterFixture OLD = ClusterFixture.withLogins(1);
 
     @RegisterExtension
-    static final ClusterFixture PRIMARY = new ClusterFixture(1);
+    static final ClusterFixture PRIMARY = ClusterFixture.withLogins(1);
 
     @Test
     void onlyTheRecordsOfTheIntactTopicAreErased() throws Exception {
@@ -50,7 +50,7 @@ class RecoveredPrimaryTest {
             OLD.write(partition, 5, 7);
         }
         List<String> all = OLD.read(DAMAGED);
-        PRIMARY.stop();
+        PRIMARY.nodes().stopAll();
         try (Stream<Path> replicas =
                 Files.list(PRIMARY.files().nodes().getFirst().home().resolve("data/partitions"))) {
             for (Path replica : replicas.toList()) {
@@ -59,7 +59,7 @@ class RecoveredPrimaryTest {
                 }
             }
         }
-        PRIMARY.start();
+        PRIMARY.nodes().startAll();
         await().atMost(TIMEOUT).untilAsserted(() -> PRIMARY.succeed("partition recover damaged:0 --yes"));
 
         PRIMARY.succeed("link reverse paris --yes");

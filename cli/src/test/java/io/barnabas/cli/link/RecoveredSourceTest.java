@@ -5,8 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.barnabas.cli.ClusterFixture;
 import io.barnabas.cli.Run;
-import io.barnabas.net.node.Node;
-import io.barnabas.net.node.settings.NodeConfig;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -22,30 +20,29 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class RecoveredSourceTest {
 
     @RegisterExtension
-    static final ClusterFixture SOURCE = new ClusterFixture(3);
+    static final ClusterFixture SOURCE = ClusterFixture.withLogins(3);
 
     @RegisterExtension
-    static final ClusterFixture STANDBY = new ClusterFixture(1);
+    static final ClusterFixture STANDBY = ClusterFixture.withLogins(1);
 
     @Test
     void theStandbyKeepsWhatTheSourceLacksUntilItsSettingsAreConfirmed() throws Exception {
         STANDBY.succeed("link create paris --from " + SOURCE.bootstrap());
-        SOURCE.stop(1);
+        SOURCE.nodes().stop(1);
         eventually(() -> SOURCE.succeed("acl add anna read topic:orders"));
         eventually(() -> assertThat(STANDBY.succeed("acl list")).contains("anna"));
-        SOURCE.stop();
+        SOURCE.nodes().stopAll();
 
         Path settings = SOURCE.files().node(1).settings();
         Run recovery = Run.of("quorum", "recover", "--config", settings.toString(), "--yes");
         assertThat(recovery.exit()).as("%s", recovery).isZero();
-        try (Node _ = Node.start(NodeConfig.read(settings))) {
-            eventually(() ->
-                    assertThat(STANDBY.run("link status paris").out()).contains("These ACLs were deleted", "anna"));
-            assertThat(STANDBY.succeed("acl list")).contains("anna");
+        SOURCE.nodes().start(1);
+        eventually(
+                () -> assertThat(STANDBY.run("link status paris").out()).contains("These ACLs were deleted", "anna"));
+        assertThat(STANDBY.succeed("acl list")).contains("anna");
 
-            SOURCE.succeed("quorum confirm-settings --yes");
-            eventually(() -> assertThat(STANDBY.succeed("acl list")).doesNotContain("anna"));
-        }
+        SOURCE.succeed("quorum confirm-settings --yes");
+        eventually(() -> assertThat(STANDBY.succeed("acl list")).doesNotContain("anna"));
     }
 
     private static void eventually(ThrowingRunnable check) {

@@ -56,10 +56,10 @@ class ReverseTest {
     private static final String LARGE = "0123456789".repeat(1_800_000);
 
     @RegisterExtension
-    static final ClusterFixture PARIS = new ClusterFixture(3);
+    static final ClusterFixture PARIS = ClusterFixture.withLogins(3);
 
     @RegisterExtension
-    static final ClusterFixture LYON = new ClusterFixture(1);
+    static final ClusterFixture LYON = ClusterFixture.withLogins(1);
 
     @TempDir
     Path directory;
@@ -140,8 +140,8 @@ class ReverseTest {
     private static void interrupt(ClusterFixture primary, String options, ClusterFixture restarted) throws Exception {
         assertThat(primary.run("link reverse dr --timeout 1ms" + options).toString())
                 .contains("Closed the topics");
-        restarted.stop();
-        restarted.start();
+        restarted.nodes().stopAll();
+        restarted.nodes().startAll();
     }
 
     /** Adds a user who may do everything, and returns the file with the login. */

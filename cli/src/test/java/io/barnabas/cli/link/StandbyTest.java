@@ -43,10 +43,10 @@ import org.junit.jupiter.api.util.DefaultLocale;
 class StandbyTest {
 
     @RegisterExtension
-    static final ClusterFixture SOURCE = new ClusterFixture(1);
+    static final ClusterFixture SOURCE = ClusterFixture.withLogins(1);
 
     @RegisterExtension
-    static final ClusterFixture STANDBY = new ClusterFixture(3);
+    static final ClusterFixture STANDBY = ClusterFixture.withLogins(3);
 
     @TempDir
     Path directory;

@@ -33,10 +33,10 @@ class TieredMirrorTest {
     static Path bucket;
 
     @RegisterExtension
-    static final ClusterFixture SOURCE = new ClusterFixture(1);
+    static final ClusterFixture SOURCE = ClusterFixture.withLogins(1);
 
     @RegisterExtension
-    static final ClusterFixture STANDBY = new ClusterFixture(1);
+    static final ClusterFixture STANDBY = ClusterFixture.withLogins(1);
 
     @Test
     void mirroringResumesSoonWhenTheLastRecordsAreInManyObjects() throws Exception {
@@ -52,8 +52,8 @@ class TieredMirrorTest {
             soon().until(() -> offset(OffsetSpec.earliestPendingUpload()) == end);
         }
         soon().until(() -> offset(OffsetSpec.earliestLocal()) == OBJECTS);
-        STANDBY.stop();
-        STANDBY.start();
+        STANDBY.nodes().stopAll();
+        STANDBY.nodes().startAll();
 
         SOURCE.write(CLICKS, OBJECTS, OBJECTS + 1);
 

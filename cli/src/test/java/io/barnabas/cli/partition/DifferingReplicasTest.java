@@ -10,24 +10,16 @@ import io.barnabas.cli.local.LocalCluster;
 import io.barnabas.cli.local.LocalNode;
 import io.barnabas.cli.local.ReservedPorts;
 import io.barnabas.log.rules.BatchHeader;
-import io.barnabas.net.node.Node;
-import io.barnabas.net.node.settings.NodeConfig;
+import io.barnabas.net.node.TestCluster;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.apache.kafka.clients.admin.AbortTransactionSpec;
@@ -48,15 +40,16 @@ class DifferingReplicasTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final String FINDING = "The replicas of orders:0 differ";
 
-    private final Map<Integer, Node> nodes = new ConcurrentHashMap<>();
+    private TestCluster nodes;
     private LocalCluster cluster;
 
     @Test
     void aDifferenceIsReportedUntilItIsRepairedFromTheChosenSource(@TempDir Path directory) throws Exception {
         try (ReservedPorts ports = ReservedPorts.forCluster(3)) {
             cluster = LocalCluster.create(directory, 3, ports.first());
+            nodes = TestCluster.in(directory, 3);
             try {
-                start(1, 2, 3);
+                nodes.startAll();
                 createDifference();
                 awaitOutput("status", FINDING);
                 assertThat(awaitOutput("partition verify orders", "nodes 1, 2").out())
@@ -69,7 +62,7 @@ class DifferingReplicasTest {
                 assertThat(run("set-aside list").out().lines().filter(line -> line.contains("the replicas differed")))
                         .hasSize(2);
             } finally {
-                stop(1, 2, 3);
+                nodes.stopAll();
             }
         }
     }
@@ -85,7 +78,7 @@ class DifferingReplicasTest {
         assertThat(awaitOutput("partition verify orders", "has 3 equal replicas (offsets 0 to 0)")
                         .exit())
                 .isZero();
-        stop(1, 2, 3);
+        nodes.stopAll();
         for (LocalNode node : cluster.nodes()) {
             try (Stream<Path> files = Files.walk(node.home())) {
                 for (Path file : files.toList()) {
@@ -97,7 +90,7 @@ class DifferingReplicasTest {
                 }
             }
         }
-        start(1, 2, 3);
+        nodes.startAll();
     }
 
     private static void changeValue(Path segment) throws IOException {
@@ -122,8 +115,8 @@ class DifferingReplicasTest {
     }
 
     private void keepFindingWhileOnlyEqualReplicasRun() throws Exception {
-        stop(1, 2, 3);
-        start(1, 2);
+        nodes.stopAll();
+        nodes.start(1, 2);
         assertThat(awaitOutput("partition verify orders", "was not verified: the replica on node 3")
                         .exit())
                 .isOne();
@@ -131,7 +124,7 @@ class DifferingReplicasTest {
                         .exit())
                 .isOne();
         assertThat(run("status").out()).contains(FINDING);
-        start(3);
+        nodes.start(3);
         awaitOutput("partition repair orders:0 --source 3 --dry-run", "on nodes 1, 2 with a copy from node 3");
         assertThat(run("partition verify orders").exit()).isOne();
     }
@@ -169,29 +162,5 @@ class DifferingReplicasTest {
         return await().atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(500))
                 .until(() -> run(command), run -> (run.out() + run.err()).contains(text));
-    }
-
-    private void start(int... ids) throws Exception {
-        together(
-                ids,
-                id -> () -> nodes.put(
-                        id, Node.start(NodeConfig.read(cluster.node(id).settings()))));
-    }
-
-    private void stop(int... ids) throws Exception {
-        together(ids, id -> () -> {
-            try (Node node = nodes.remove(id)) {
-                return node;
-            }
-        });
-    }
-
-    private static void together(int[] ids, IntFunction<Callable<Node>> step) throws Exception {
-        try (ExecutorService threads = Executors.newCachedThreadPool()) {
-            for (Future<Node> done :
-                    threads.invokeAll(Arrays.stream(ids).mapToObj(step).toList())) {
-                done.get();
-            }
-        }
     }
 }

@@ -18,18 +18,18 @@ class OutdatedVoterStatusTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     @RegisterExtension
-    static final ClusterFixture CLUSTER = new ClusterFixture(3);
+    static final ClusterFixture CLUSTER = ClusterFixture.withLogins(3);
 
     @Test
     void statusNamesTheVoterThatKeepsTheQuorumFromElectingALeader() throws Exception {
         LocalNode second = CLUSTER.files().node(2);
         Path data = second.home().resolve("data");
-        CLUSTER.stop(2);
+        CLUSTER.nodes().stop(2);
         Path copy = SingleNodeRecoveryTest.copyOf(data);
-        CLUSTER.start();
-        CLUSTER.stop(3);
+        CLUSTER.nodes().startAll();
+        CLUSTER.nodes().stop(3);
         CLUSTER.succeed("topic create newer --partitions 1 --replication-factor 2");
-        CLUSTER.stop(2);
+        CLUSTER.nodes().stop(2);
         await().atMost(TIMEOUT).until(() -> CLUSTER.run("status").out().contains("majority-lost.md"));
         Utils.delete(data.toFile());
         Files.move(copy, data);
@@ -39,7 +39,7 @@ class OutdatedVoterStatusTest {
                     .untilAsserted(
                             () -> assertThat(CLUSTER.run("status").out()).contains("Node 2 runs on an outdated disk"));
 
-            CLUSTER.stop(1);
+            CLUSTER.nodes().stop(1);
             try (WaitingNode first = new WaitingNode(CLUSTER.files().node(1))) {
                 assertThat(CLUSTER.fail("status")).contains("no cluster answers", "add --http");
                 await().atMost(TIMEOUT)

@@ -22,7 +22,7 @@ class RecordsWithoutMetadataTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     @RegisterExtension
-    static final ClusterFixture NODE = new ClusterFixture(1);
+    static final ClusterFixture NODE = ClusterFixture.withLogins(1);
 
     @Test
     void theNodeWaitsAndANewClusterCanRestoreItsRecords() throws Exception {
@@ -30,7 +30,7 @@ class RecordsWithoutMetadataTest {
         String clusterId = NODE.admin().describeCluster().clusterId().get();
         NODE.succeed("topic create orders --partitions 1");
         NODE.write(new TopicPartition("orders", 0), 0, 3);
-        NODE.stop();
+        NODE.nodes().stopAll();
         for (String name : List.of("metadata", "metadata-membership", "metadata-peers")) {
             Utils.delete(node.home().resolve("data", name).toFile());
         }
@@ -44,10 +44,10 @@ class RecordsWithoutMetadataTest {
         Files.writeString(node.settings(), "log.dirs=new\n", StandardOpenOption.APPEND);
         Run format = Run.of("quorum", "format", "--config", node.settings().toString(), "--cluster-id=" + clusterId);
         assertThat(format.exit()).as("%s", format).isZero();
-        NODE.start();
-        NODE.stop();
+        NODE.nodes().startAll();
+        NODE.nodes().stopAll();
         Files.writeString(node.settings(), "log.dirs=new,data\n", StandardOpenOption.APPEND);
-        NODE.start();
+        NODE.nodes().startAll();
         await().atMost(TIMEOUT).until(() -> NODE.succeed("set-aside list").contains("orders:0"));
         NODE.succeed("set-aside restore orders --as restored");
 

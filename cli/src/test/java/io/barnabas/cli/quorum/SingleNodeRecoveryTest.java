@@ -30,7 +30,7 @@ class SingleNodeRecoveryTest {
     private static final String HOLD = "quorum confirm-settings";
 
     @RegisterExtension
-    static final ClusterFixture NODE = new ClusterFixture(1);
+    static final ClusterFixture NODE = ClusterFixture.withLogins(1);
 
     @BeforeAll
     static void useBucket() throws IOException {
@@ -43,14 +43,14 @@ class SingleNodeRecoveryTest {
     void aCopyContinuesWithItsUploadsAndWithNewProducerIds() throws Exception {
         TopicPartition plain = create("plain", false);
         TopicPartition tiered = create("tiered", true);
-        NODE.stop();
+        NODE.nodes().stopAll();
         Path copy = copyOf(data());
-        NODE.start();
+        NODE.nodes().startAll();
         NODE.write(plain, 5, 10);
         NODE.write(tiered, 5, 10);
         awaitUploaded(tiered, 10);
         long lostProducer = newestProducer(plain);
-        NODE.stop();
+        NODE.nodes().stopAll();
         Utils.delete(data().toFile());
         Files.move(copy, data());
 
@@ -64,7 +64,7 @@ class SingleNodeRecoveryTest {
                 .doesNotContain("not in the plan");
         assertThat(recovery.out()).contains("plain:0").doesNotContain("all acknowledged records");
 
-        NODE.start();
+        NODE.nodes().startAll();
         NODE.succeed("storage take-over --uploads keep --yes");
         NODE.write(plain, 10, 11);
         assertThat(newestProducer(plain)).isGreaterThan(lostProducer);
@@ -82,7 +82,7 @@ class SingleNodeRecoveryTest {
                         "readers", Map.of(plain, new OffsetAndMetadata(8), tiered, new OffsetAndMetadata(8)))
                 .all()
                 .get();
-        NODE.stop();
+        NODE.nodes().stopAll();
         try (Stream<Path> replicas = Files.list(data().resolve("partitions"))) {
             for (Path replica : replicas.toList()) {
                 if (PartitionProperties.read(replica).topic().startsWith("lost-")) {
@@ -90,7 +90,7 @@ class SingleNodeRecoveryTest {
                 }
             }
         }
-        NODE.start();
+        NODE.nodes().startAll();
 
         assertThat(offsetAfterRecovery(plain)).isEqualTo(5);
         assertThat(NODE.run("status").out()).doesNotContain(HOLD);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.barnabas.cli.InProcessNode;
+import io.barnabas.cli.ClusterFixture;
 import io.barnabas.cli.Run;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -29,12 +29,12 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class ChangingTopicsTest {
 
     @RegisterExtension
-    static final InProcessNode NODE = new InProcessNode();
+    static final ClusterFixture NODE = ClusterFixture.ofOneNode();
 
     private static final Duration DEADLINE = Duration.ofMinutes(1);
 
     private static String[] words(String line) {
-        return (line + " --brokers " + NODE.bootstrapServers()).split(" ");
+        return (line + " --brokers " + NODE.bootstrap()).split(" ");
     }
 
     private static void succeed(String input, String line) {
@@ -111,7 +111,7 @@ class ChangingTopicsTest {
     @Timeout(value = 1, unit = TimeUnit.MINUTES)
     void anHttpStreamReadsAddedPartitionsAndBreaksWhenItsTopicIsDeleted() throws IOException, InterruptedException {
         succeed("", "topic create live -p 1");
-        URI uri = URI.create(NODE.console() + "/api/v1/records?topic=live&from=end&follow=1");
+        URI uri = URI.create(NODE.openConsole() + "/api/v1/records?topic=live&from=end&follow=1");
         try (HttpClient client = HttpClient.newHttpClient();
                 Stream<String> body = client.send(
                                 HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofLines())

@@ -8,8 +8,7 @@ import io.barnabas.cli.Run;
 import io.barnabas.cli.local.LocalCluster;
 import io.barnabas.cli.local.ReservedPorts;
 import io.barnabas.cli.shared.ClusterClient;
-import io.barnabas.net.node.Node;
-import io.barnabas.net.node.settings.NodeConfig;
+import io.barnabas.net.node.TestCluster;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
@@ -19,15 +18,9 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -50,32 +43,24 @@ import org.junit.jupiter.api.io.TempDir;
 class FindCommandsTest {
 
     private static final long TIME = System.currentTimeMillis() - 600_000;
-    private static final String ACCESS_RULES = """
-            authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
-            allow.everyone.if.no.acl.found=true
-            """;
-    private static final List<Node> NODES = new ArrayList<>();
+    private static final Map<String, String> ACCESS_RULES = Map.of(
+            "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+            "allow.everyone.if.no.acl.found", "true");
 
     @TempDir
     private static Path directory;
 
     private static ReservedPorts ports;
     private static LocalCluster cluster;
+    private static TestCluster nodes;
 
     @BeforeAll
     static void start() throws Exception {
         ports = ReservedPorts.forCluster(3);
         cluster = LocalCluster.create(directory.resolve("cluster"), 3, ports.first());
-        List<Callable<Node>> starts = new ArrayList<>();
-        for (var node : cluster.nodes()) {
-            Files.writeString(node.settings(), ACCESS_RULES, StandardOpenOption.APPEND);
-            starts.add(() -> Node.start(NodeConfig.read(node.settings())));
-        }
-        try (ExecutorService threads = Executors.newCachedThreadPool()) {
-            for (Future<Node> started : threads.invokeAll(starts)) {
-                NODES.add(started.get());
-            }
-        }
+        nodes = TestCluster.in(cluster.directory(), 3);
+        nodes.changeAll(ACCESS_RULES);
+        nodes.startAll();
         succeed("topic create orders --partitions 3 --replication-factor 1");
         try (Producer<byte[], byte[]> producer = producer(Map.of())) {
             send(producer, record(0, 1, "anna", "first"));
@@ -91,7 +76,7 @@ class FindCommandsTest {
 
     @AfterAll
     static void stop() throws Exception {
-        NODES.parallelStream().forEach(Node::close);
+        nodes.close();
         ports.close();
     }
 
@@ -305,7 +290,7 @@ class FindCommandsTest {
                 .untilAsserted(() -> assertNoValue(run("get orders anna --timeout 2s"), 3, "fetch quota"));
         succeed("quota unset client:barnabas-cli consume");
 
-        NODES.removeLast().close();
+        nodes.stop(3);
 
         await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
             Run partial = run("find orders anna");

@@ -2,7 +2,7 @@ package io.barnabas.cli.records;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.cli.InProcessNode;
+import io.barnabas.cli.ClusterFixture;
 import io.barnabas.cli.Run;
 import java.util.Map;
 import java.util.UUID;
@@ -24,10 +24,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ForeignSpellingsTest {
 
     @RegisterExtension
-    static final InProcessNode NODE = new InProcessNode();
+    static final ClusterFixture NODE = ClusterFixture.ofOneNode();
 
     private static String succeed(String input, String line) {
-        Run run = Run.with(input, (line + " --brokers " + NODE.bootstrapServers()).split(" "));
+        Run run = Run.with(input, (line + " --brokers " + NODE.bootstrap()).split(" "));
         assertThat(run.exit()).as(line + ": " + run.err()).isZero();
         return run.out();
     }
@@ -90,7 +90,7 @@ class ForeignSpellingsTest {
     @Test
     void readCommittedHidesAbortedRecordsAndEndsAtAnOpenTransaction() {
         succeed("", "topic create paid -p 1");
-        Map<String, Object> config = Map.of("bootstrap.servers", NODE.bootstrapServers(), "transactional.id", "payer");
+        Map<String, Object> config = Map.of("bootstrap.servers", NODE.bootstrap(), "transactional.id", "payer");
         try (var producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
             producer.initTransactions();
             begin(producer, "aborted");

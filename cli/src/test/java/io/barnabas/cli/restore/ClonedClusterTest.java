@@ -45,7 +45,7 @@ class ClonedClusterTest {
                 succeed(winner.run(
                         "partition", "trim", "orders:0", "--before", Integer.toString(shared.size() + 1), "--yes"));
             }
-            original.start(false);
+            original.nodes().startAll();
             awaitStatus(original, "since this cluster last ran");
             assertThat(original.run("storage", "take-over", "--yes").err()).contains("--uploads discard");
             succeed(original.run("storage", "take-over", "--yes", "--uploads", "discard"));
@@ -106,7 +106,7 @@ class ClonedClusterTest {
                         .contains("several clusters", "(this cluster)");
             }
 
-            original.start(false);
+            original.nodes().startAll();
             awaitStatus(original, "since this cluster last ran");
             succeed(original.run("storage", "take-over", "--yes", "--uploads", "discard"));
             recover(original);

@@ -129,7 +129,8 @@ class ClusterRestoreTest {
             assertThat(unsecured.exit()).isOne();
 
             fresh.close();
-            fresh.start(true);
+            fresh.nodes().changeAll(OneNode.AUTHORIZER);
+            fresh.nodes().startAll();
             Run again = fresh.restore(store);
             assertThat(again.exit()).as(again.err()).isZero();
 

@@ -6,9 +6,7 @@ import io.barnabas.cli.Run;
 import io.barnabas.cli.local.ReservedPorts;
 import io.barnabas.net.common.kafkaclient.KafkaConnection;
 import io.barnabas.net.feature.backup.rules.BackupName;
-import io.barnabas.net.node.data.ClusterId;
-import io.barnabas.net.node.data.DataDirectories;
-import io.barnabas.net.node.settings.NodeConfig;
+import io.barnabas.net.node.TestCluster;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.net.URI;
@@ -47,66 +45,54 @@ import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** A cluster of one node in this process, with a listener for anybody, one for SCRAM, and the schema registry. */
+/**
+ * The steps of restore tests, on a {@link TestCluster} of one node with a listener for anybody, one for SCRAM, and the schema
+ * registry.
+ */
 final class OneNode implements AutoCloseable {
 
-    private final Path directory;
+    static final Map<String, String> AUTHORIZER = Map.of(
+            "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+            "super.users", "User:ANONYMOUS;User:root");
+
     /** Not released by {@link #close}: tests start the node again, or rely on nothing answering at its address. */
     private final ReservedPorts ports = ReservedPorts.successive(6);
 
-    private io.barnabas.net.node.Node node;
-    private Admin admin;
-    private int defaultReplicas = 1;
+    private final TestCluster nodes;
 
     OneNode(Path directory, boolean hasAuthorizer) throws Exception {
-        this.directory = directory;
-        DataDirectories.format(config(hasAuthorizer), ClusterId.random());
-        start(hasAuthorizer);
-    }
-
-    /** Starts a node on a copy of a directory. */
-    OneNode(Path copy) throws Exception {
-        this.directory = copy;
-        start(false);
-    }
-
-    private NodeConfig config(boolean hasAuthorizer) throws Exception {
-        Map<String, String> settings = new HashMap<>(Map.of(
-                "node.id",
-                "1",
-                "log.dirs",
-                "data",
-                "listeners",
-                "PLAINTEXT://" + address(0) + ",SASL_PLAINTEXT://" + address(1),
-                "quorum.voters",
-                "1@" + address(2),
-                "partition.raft.listener",
-                address(3),
-                "schema.registry.listener",
-                address(4),
-                "http.listener",
-                address(5),
-                "default.replication.factor",
-                Integer.toString(defaultReplicas),
-                "group.initial.rebalance.delay.ms",
-                "0",
-                "log.cleaner.backoff.ms",
-                "100"));
+        nodes = configure(directory);
         if (hasAuthorizer) {
-            settings.put("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
-            settings.put("super.users", "User:ANONYMOUS;User:root");
+            nodes.changeAll(AUTHORIZER);
         }
-        return NodeConfig.of(directory, settings);
+        nodes.format();
+        nodes.startAll();
     }
 
-    /** Applies from the next start on. */
-    void setDefaultReplicas(int count) {
-        defaultReplicas = count;
+    /** Starts a node on a copy of a directory, with ports of its own. */
+    OneNode(Path copy) throws Exception {
+        nodes = configure(copy);
+        nodes.startAll();
     }
 
-    void start(boolean hasAuthorizer) throws Exception {
-        node = io.barnabas.net.node.Node.start(config(hasAuthorizer));
-        admin = Admin.create(Map.of("bootstrap.servers", address(0)));
+    private TestCluster configure(Path directory) throws IOException {
+        TestCluster cluster = TestCluster.in(directory, 1);
+        cluster.changeAll(Map.ofEntries(
+                Map.entry("node.id", "1"),
+                Map.entry("log.dirs", "data"),
+                Map.entry("listeners", "PLAINTEXT://" + address(0) + ",SASL_PLAINTEXT://" + address(1)),
+                Map.entry("quorum.voters", "1@" + address(2)),
+                Map.entry("partition.raft.listener", address(3)),
+                Map.entry("schema.registry.listener", address(4)),
+                Map.entry("http.listener", address(5)),
+                Map.entry("default.replication.factor", "1"),
+                Map.entry("group.initial.rebalance.delay.ms", "0"),
+                Map.entry("log.cleaner.backoff.ms", "100")));
+        return cluster;
+    }
+
+    TestCluster nodes() {
+        return nodes;
     }
 
     private String address(int index) {
@@ -114,7 +100,7 @@ final class OneNode implements AutoCloseable {
     }
 
     Admin admin() {
-        return admin;
+        return nodes.admin();
     }
 
     Admin login(String user, String password) {
@@ -131,7 +117,7 @@ final class OneNode implements AutoCloseable {
     }
 
     void addUser(String user, String password) throws Exception {
-        admin.alterUserScramCredentials(List.of(new UserScramCredentialUpsertion(
+        admin().alterUserScramCredentials(List.of(new UserScramCredentialUpsertion(
                         user, new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_512, 4096), password)))
                 .all()
                 .get();
@@ -181,7 +167,7 @@ final class OneNode implements AutoCloseable {
     /** Runs a command as a user whose password is the user's name. */
     Run runAs(String user, String... command) throws IOException {
         Path login = Files.write(
-                directory.resolve(user + ".properties"),
+                nodes.home(1).resolve(user + ".properties"),
                 List.of(
                         "bootstrap.servers=" + address(1),
                         "security.protocol=SASL_PLAINTEXT",
@@ -208,14 +194,14 @@ final class OneNode implements AutoCloseable {
     }
 
     void set(ConfigResource resource, String key, String value) throws Exception {
-        admin.incrementalAlterConfigs(Map.of(
+        admin().incrementalAlterConfigs(Map.of(
                         resource, List.of(new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET))))
                 .all()
                 .get();
     }
 
     String setting(ConfigResource resource, String key) throws Exception {
-        return admin.describeConfigs(List.of(resource))
+        return admin().describeConfigs(List.of(resource))
                 .all()
                 .get()
                 .get(resource)
@@ -227,7 +213,7 @@ final class OneNode implements AutoCloseable {
     TopicPartition tiered(String name, int partitions, Map<String, String> more) throws Exception {
         Map<String, String> settings = new HashMap<>(more);
         settings.put("remote.storage.enable", "true");
-        admin.createTopics(List.of(new NewTopic(name, partitions, (short) 1).configs(settings)))
+        admin().createTopics(List.of(new NewTopic(name, partitions, (short) 1).configs(settings)))
                 .all()
                 .get();
         return new TopicPartition(name, 0);
@@ -285,20 +271,20 @@ final class OneNode implements AutoCloseable {
     }
 
     long offset(TopicPartition partition, OffsetSpec which) throws Exception {
-        return admin.listOffsets(Map.of(partition, which))
+        return admin().listOffsets(Map.of(partition, which))
                 .partitionResult(partition)
                 .get()
                 .offset();
     }
 
     void commit(String group, TopicPartition partition, long offset) throws Exception {
-        admin.alterConsumerGroupOffsets(group, Map.of(partition, new OffsetAndMetadata(offset, "mine ü")))
+        admin().alterConsumerGroupOffsets(group, Map.of(partition, new OffsetAndMetadata(offset, "mine ü")))
                 .all()
                 .get();
     }
 
     Map<TopicPartition, OffsetAndMetadata> positions(String group) throws Exception {
-        return admin.listConsumerGroupOffsets(group)
+        return admin().listConsumerGroupOffsets(group)
                 .partitionsToOffsetAndMetadata()
                 .get();
     }
@@ -333,7 +319,6 @@ final class OneNode implements AutoCloseable {
 
     @Override
     public void close() {
-        admin.close();
-        node.close();
+        nodes.close();
     }
 }

@@ -75,8 +75,8 @@ class SetAsideRestoreTest {
         FileTree.delete(journaled.resolve("log"));
         unwanted = setAside("twice", 4, 0);
         setAside("twice", 5, 1);
-        node.setDefaultReplicas(3);
-        node.start(true);
+        node.nodes().changeAll(Map.of("default.replication.factor", "3"));
+        node.nodes().startAll();
     }
 
     private static void write() throws Exception {
@@ -167,7 +167,7 @@ class SetAsideRestoreTest {
     void namesTheDamageAndRestoresTheRest() {
         assertThat(run(1, "restore damaged")).contains("not restored: damaged:0: offset 4: ", "Restored 3 records");
         assertThat(text(1, Run.of("log", "verify", damaged.toString()))).contains("batch at offset 4 is wrong");
-        text(0, Run.of("log", "verify", directory.resolve("data").toString()));
+        text(0, Run.of("log", "verify", node.nodes().home(1).resolve("data").toString()));
     }
 
     @Test

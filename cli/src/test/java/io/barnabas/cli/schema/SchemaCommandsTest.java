@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.barnabas.cli.InProcessNode;
+import io.barnabas.cli.ClusterFixture;
 import io.barnabas.cli.Run;
 import io.barnabas.cli.registry.FakeRegistry;
 import java.io.IOException;
@@ -33,7 +33,7 @@ class SchemaCommandsTest {
     private static final String OPTIONAL_NOTE = ",{\"name\":\"note\",\"type\":\"string\",\"default\":\"\"}";
 
     @RegisterExtension
-    static final InProcessNode CLUSTER = new InProcessNode();
+    static final ClusterFixture CLUSTER = ClusterFixture.ofOneNode();
 
     @TempDir
     private Path directory;
@@ -44,7 +44,7 @@ class SchemaCommandsTest {
     }
 
     private static Run run(String input, String line) {
-        return Run.with(input, (line + " --bootstrap-server " + CLUSTER.bootstrapServers()).split(" "));
+        return Run.with(input, (line + " --bootstrap-server " + CLUSTER.bootstrap()).split(" "));
     }
 
     private static String done(String input, String line) {

@@ -2,7 +2,7 @@ package io.barnabas.cli.schema;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.cli.InProcessNode;
+import io.barnabas.cli.ClusterFixture;
 import io.barnabas.cli.Run;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -12,10 +12,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("cluster")
 class SchemaValuesTest {
     @RegisterExtension
-    static final InProcessNode CLUSTER = new InProcessNode();
+    static final ClusterFixture CLUSTER = ClusterFixture.ofOneNode();
 
     private static Run run(String input, String line, int exit) {
-        Run run = Run.with(input, (line + " --bootstrap-server " + CLUSTER.bootstrapServers()).split(" "));
+        Run run = Run.with(input, (line + " --bootstrap-server " + CLUSTER.bootstrap()).split(" "));
         assertThat(run.exit()).as(line + ": " + run.err()).isEqualTo(exit);
         return run;
     }

@@ -2,7 +2,7 @@ package io.barnabas.cli.shared;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.cli.InProcessNode;
+import io.barnabas.cli.ClusterFixture;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
@@ -18,12 +18,12 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("cluster")
 class AllTopicsTest {
     @RegisterExtension
-    static final InProcessNode NODE = new InProcessNode();
+    static final ClusterFixture NODE = ClusterFixture.ofOneNode();
 
     @Test
     void aTopicThatIsDeletedAfterTheListingIsLeftOut() {
-        ClusterClient cluster = new ClusterClient(NODE.bootstrapServers());
-        try (Admin admin = new ForwardingAdmin(Map.of("bootstrap.servers", NODE.bootstrapServers())) {
+        ClusterClient cluster = new ClusterClient(NODE.bootstrap());
+        try (Admin admin = new ForwardingAdmin(Map.of("bootstrap.servers", NODE.bootstrap())) {
             @Override
             public DescribeTopicsResult describeTopics(TopicCollection topics, DescribeTopicsOptions options) {
                 cluster.get(deleteTopics(List.of("deleted")).all());

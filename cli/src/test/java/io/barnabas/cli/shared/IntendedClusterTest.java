@@ -2,7 +2,7 @@ package io.barnabas.cli.shared;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.cli.InProcessNode;
+import io.barnabas.cli.ClusterFixture;
 import io.barnabas.cli.Run;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,10 +25,10 @@ import picocli.CommandLine;
 class IntendedClusterTest {
 
     @RegisterExtension
-    static final InProcessNode OWN = new InProcessNode();
+    static final ClusterFixture OWN = ClusterFixture.ofOneNode();
 
     @RegisterExtension
-    static final InProcessNode OTHER = new InProcessNode();
+    static final ClusterFixture OTHER = ClusterFixture.ofOneNode();
 
     private static final String RECORD = "run 'barnabas status'";
 
@@ -41,7 +41,7 @@ class IntendedClusterTest {
 
     @BeforeEach
     void addProfile() {
-        succeed("profile add " + name + " --bootstrap-server " + OWN.bootstrapServers());
+        succeed("profile add " + name + " --bootstrap-server " + OWN.bootstrap());
     }
 
     @AfterEach
@@ -65,11 +65,10 @@ class IntendedClusterTest {
 
     @Test
     void anotherClusterIsRefusedUntilTheAdviceIsFollowed() throws IOException {
-        succeed("topic create precious -p 1 --bootstrap-server " + OTHER.bootstrapServers());
+        succeed("topic create precious -p 1 --bootstrap-server " + OTHER.bootstrap());
         pointProfileAt(
-                OTHER.bootstrapServers(),
-                Optional.of(Files.writeString(
-                        directory.resolve("login"), "schema.registry.url=" + OTHER.bootstrapServers())));
+                OTHER.bootstrap(),
+                Optional.of(Files.writeString(directory.resolve("login"), "schema.registry.url=" + OTHER.bootstrap())));
 
         for (String line : List.of(
                 "topic delete precious",
@@ -91,18 +90,18 @@ class IntendedClusterTest {
 
     @Test
     void anAddressThatAnotherClusterHasTakenIsLeftOut() {
-        pointProfileAt(OTHER.bootstrapServers() + "," + OWN.bootstrapServers(), Optional.empty());
+        pointProfileAt(OTHER.bootstrap() + "," + OWN.bootstrap(), Optional.empty());
 
         assertThat(CommandLine.populateCommand(new ClusterClient(), "--profile", name)
                         .bootstrapNodes())
                 .extracting(node -> node.host() + ":" + node.port())
-                .containsExactly(OWN.bootstrapServers());
+                .containsExactly(OWN.bootstrap());
     }
 
     @Test
     void adviceHasTheProfileButRecordsAndNamesStayAsTheyAre() {
         // As release 0.3.0 has written it.
-        profiles.replace(new Profile(name, OWN.bootstrapServers(), Optional.empty(), Optional.empty()));
+        profiles.replace(new Profile(name, OWN.bootstrap(), Optional.empty(), Optional.empty()));
         succeed("produce notes" + profile);
 
         assertThat(run("status --production" + profile).out()).contains("storage.url=URL" + profile + "'");
@@ -125,8 +124,7 @@ class IntendedClusterTest {
             })
     void theFileOfAnApplicationSuitsEveryClient(String settings) throws IOException {
         pointProfileAt(
-                OWN.bootstrapServers(),
-                Optional.of(Files.writeString(directory.resolve("app"), settings.replace(' ', '\n'))));
+                OWN.bootstrap(), Optional.of(Files.writeString(directory.resolve("app"), settings.replace(' ', '\n'))));
         succeed("produce " + name + profile);
         succeed("config set group:q" + name + " share.auto.offset.reset=earliest" + profile);
 

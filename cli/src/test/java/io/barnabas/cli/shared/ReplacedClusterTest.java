@@ -3,12 +3,11 @@ package io.barnabas.cli.shared;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.barnabas.cli.InProcessNode;
+import io.barnabas.cli.ClusterFixture;
 import io.barnabas.cli.Run;
 import io.barnabas.cli.local.LocalCluster;
 import io.barnabas.cli.local.ReservedPorts;
-import io.barnabas.net.node.Node;
-import io.barnabas.net.node.settings.NodeConfig;
+import io.barnabas.net.node.TestCluster;
 import java.io.InputStream;
 import java.io.StringWriter;
 import java.nio.channels.Channels;
@@ -29,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ReplacedClusterTest {
 
     @RegisterExtension
-    static final InProcessNode SOURCE = new InProcessNode();
+    static final ClusterFixture SOURCE = ClusterFixture.ofOneNode();
 
     private static final Duration DEADLINE = Duration.ofMinutes(2);
 
@@ -40,7 +39,7 @@ class ReplacedClusterTest {
 
     @Test
     void runningCommandsEndAndWriteNoRecordsThere() throws Exception {
-        succeed("topic create copied -p 1", SOURCE.bootstrapServers());
+        succeed("topic create copied -p 1", SOURCE.bootstrap());
         InputStream before = System.in;
         Pipe input = Pipe.open();
         try (ReservedPorts ports = ReservedPorts.forCluster(1);
@@ -49,7 +48,7 @@ class ReplacedClusterTest {
             System.setIn(Channels.newInputStream(input.source()));
             List<CompletableFuture<Run>> readers;
             CompletableFuture<Run> writer;
-            try (Node _ = startNode("own", ports)) {
+            try (TestCluster _ = startNode("own", ports)) {
                 succeed("profile add " + profile, address);
                 succeed("config set group:queue share.auto.offset.reset=earliest", address);
                 lines.write(StandardCharsets.UTF_8.encode("first\n"));
@@ -57,11 +56,11 @@ class ReplacedClusterTest {
                 readers = List.of(
                         start("consume orders --group billing", "first"),
                         start("take orders --group queue", "first"),
-                        start("follow --all " + SOURCE.bootstrapServers(), "all copied"));
+                        start("follow --all " + SOURCE.bootstrap(), "all copied"));
             }
             lines.write(StandardCharsets.UTF_8.encode("second\n"));
             lines.close();
-            try (Node _ = startNode("other", ports)) {
+            try (TestCluster _ = startNode("other", ports)) {
                 assertRefused(writer);
                 assertThat(writer.join().err()).contains("not stored: 1 of 2 records (line 2)");
                 readers.forEach(ReplacedClusterTest::assertRefused);
@@ -83,10 +82,12 @@ class ReplacedClusterTest {
         });
     }
 
-    private Node startNode(String name, ReservedPorts ports) throws Exception {
-        LocalCluster cluster = LocalCluster.create(directory.resolve(name), 1, ports.first());
-        InProcessNode.useQuickGroups(cluster);
-        return Node.start(NodeConfig.read(cluster.node(1).settings()));
+    private TestCluster startNode(String name, ReservedPorts ports) throws Exception {
+        LocalCluster.create(directory.resolve(name), 1, ports.first());
+        TestCluster node = TestCluster.in(directory.resolve(name), 1);
+        node.changeAll(ClusterFixture.QUICK_GROUPS);
+        node.startAll();
+        return node;
     }
 
     private CompletableFuture<Run> start(String line, String awaited) {

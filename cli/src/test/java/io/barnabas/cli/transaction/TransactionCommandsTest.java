@@ -3,7 +3,7 @@ package io.barnabas.cli.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.barnabas.cli.InProcessNode;
+import io.barnabas.cli.ClusterFixture;
 import io.barnabas.cli.Run;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,17 +32,17 @@ class TransactionCommandsTest {
     private static final TopicPartition PAID = new TopicPartition("paid", 0);
 
     @RegisterExtension
-    static final InProcessNode CLUSTER = new InProcessNode();
+    static final ClusterFixture CLUSTER = ClusterFixture.ofOneNode();
 
     @Test
     void aTransactionThatItsCoordinatorKnowsIsNotAbortedInOnePartition() throws Exception {
-        Map<String, Object> servers = Map.of("bootstrap.servers", CLUSTER.bootstrapServers());
+        Map<String, Object> servers = Map.of("bootstrap.servers", CLUSTER.bootstrap());
         try (Admin admin = Admin.create(servers)) {
             admin.createTopics(List.of(new NewTopic(PAID.topic(), 1, (short) 1)))
                     .all()
                     .get();
             try (KafkaProducer<String, String> producer = new KafkaProducer<>(
-                    Map.of("bootstrap.servers", CLUSTER.bootstrapServers(), "transactional.id", "payer"),
+                    Map.of("bootstrap.servers", CLUSTER.bootstrap(), "transactional.id", "payer"),
                     new StringSerializer(),
                     new StringSerializer())) {
                 producer.initTransactions();
@@ -61,14 +61,14 @@ class TransactionCommandsTest {
                         "--producer",
                         Long.toString(id),
                         "--bootstrap-server",
-                        CLUSTER.bootstrapServers());
+                        CLUSTER.bootstrap());
 
                 assertThat(abort.exit()).isEqualTo(1);
                 assertThat(abort.err()).contains("'barnabas transaction abort payer --bootstrap-server ");
                 producer.commitTransaction();
                 await().atMost(Duration.ofMinutes(3))
-                        .untilAsserted(() -> assertThat(Run.of(
-                                        "transaction", "hanging", "--bootstrap-server", CLUSTER.bootstrapServers()))
+                        .untilAsserted(() -> assertThat(
+                                        Run.of("transaction", "hanging", "--bootstrap-server", CLUSTER.bootstrap()))
                                 .satisfies(none -> assertThat(none.exit()).isZero())
                                 .satisfies(none -> assertThat(none.out()).doesNotContain("paid:0")));
             }

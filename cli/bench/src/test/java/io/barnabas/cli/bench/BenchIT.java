@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.barnabas.cli.InProcessNode;
+import io.barnabas.cli.ClusterFixture;
 import io.barnabas.cli.Run;
 import io.barnabas.cli.Shell;
 import io.barnabas.cli.bench.compare.BarnabasSystem;
@@ -20,6 +20,7 @@ import io.barnabas.cli.local.LocalNode;
 import io.barnabas.cli.local.NodeProcess;
 import io.barnabas.cli.local.ReservedPorts;
 import io.barnabas.cli.shared.ProgressWait;
+import io.barnabas.net.node.TestCluster;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -59,7 +60,7 @@ class BenchIT {
     @BeforeAll
     static void start() throws IOException {
         cluster = LocalCluster.create(scratch.resolve("cluster"), 3, PORTS.first());
-        InProcessNode.useQuickGroups(cluster);
+        TestCluster.in(cluster.directory(), 3).changeAll(ClusterFixture.QUICK_GROUPS);
         cluster.start(new ProgressWait(ProgressWait.USUAL, System.err::println));
     }
 

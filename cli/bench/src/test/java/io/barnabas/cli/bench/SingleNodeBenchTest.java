@@ -2,7 +2,7 @@ package io.barnabas.cli.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.cli.InProcessNode;
+import io.barnabas.cli.ClusterFixture;
 import io.barnabas.cli.Run;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -13,7 +13,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class SingleNodeBenchTest {
 
     @RegisterExtension
-    static final InProcessNode NODE = new InProcessNode();
+    static final ClusterFixture NODE = ClusterFixture.ofOneNode();
 
     @Test
     @Timeout(120)
@@ -30,7 +30,7 @@ class SingleNodeBenchTest {
                 "--guarantee",
                 "at_least_once",
                 "--bootstrap-server",
-                NODE.bootstrapServers());
+                NODE.bootstrap());
 
         assertThat(run.exit()).as(run.err()).isZero();
         assertThat(run.out()).contains("processed");

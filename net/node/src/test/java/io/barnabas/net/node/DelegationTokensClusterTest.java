@@ -120,8 +120,7 @@ class DelegationTokensClusterTest {
         cannotLogIn(client("SCRAM-SHA-256", id, token.hmacAsBase64String(), false));
         cannotLogIn(client("SCRAM-SHA-256", "admin", "password", true));
 
-        nodes.stop(3);
-        nodes.start(3);
+        nodes.restart(3);
         try (Admin worker = worker("SCRAM-SHA-256", token)) {
             assertThat(worker.describeLogDirs(List.of(3)).allDescriptions().get())
                     .hasSize(1);

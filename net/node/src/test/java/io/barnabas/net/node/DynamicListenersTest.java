@@ -101,8 +101,7 @@ class DynamicListenersTest {
         assertThat(subjectAt(http)).isEqualTo("CN=second");
         assertThat(subjectAt(inner)).isEqualTo("CN=common");
 
-        nodes.stop(1);
-        nodes.start(1);
+        nodes.restart(1);
         assertThat(subjectAt(outer)).isEqualTo("CN=second");
 
         alter(OpType.DELETE, STORE, "");

@@ -70,8 +70,7 @@ class DynamicSettingsTest {
         send("on-1", 60_000);
         await().atMost(TIMEOUT).untilAsserted(() -> assertTooLarge("on-1", 100_000));
 
-        nodes.stop(2);
-        nodes.start(2);
+        nodes.restart(2);
         assertTooLarge("on-2", 60_000);
 
         alter("", OpType.DELETE, "message.max.bytes", "");
@@ -107,7 +106,7 @@ class DynamicSettingsTest {
                 .untilAsserted(() -> assertThat(moving()).containsOnlyKeys(slow));
         alter(node, OpType.SET, rate, "1000000");
         await().atMost(TIMEOUT).untilAsserted(() -> assertThat(moving()).isEmpty());
-        assertThat(nodes.readAll(slow)).hasSize(10);
+        assertThat(TestRecords.readAll(nodes, slow)).hasSize(10);
     }
 
     @Test
@@ -122,7 +121,8 @@ class DynamicSettingsTest {
         }
 
         await().atMost(TIMEOUT)
-                .untilAsserted(() -> assertThat(nodes.readAll(partition)).containsExactly("2 days", "0 days"));
+                .untilAsserted(
+                        () -> assertThat(TestRecords.readAll(nodes, partition)).containsExactly("2 days", "0 days"));
     }
 
     private static Map<TopicPartition, ?> moving() throws Exception {

@@ -44,7 +44,7 @@ class ErasureClusterTest {
                 admin.createTopics(List.of(new NewTopic(partition.topic(), Map.of(0, List.of(2)))))
                         .all()
                         .get();
-                nodes.produce(partition, 0, 3);
+                TestRecords.produce(nodes, partition, 0, 3);
             }
             Path data = nodes.config(2).metadataDir();
             nodes.stop(2);
@@ -56,14 +56,14 @@ class ErasureClusterTest {
             Utils.delete(data.toFile());
             Files.move(realDisk, data);
             nodes.start(2);
-            assertThat(nodes.readAll(ONLY)).containsExactly("v0", "v1", "v2");
+            assertThat(TestRecords.readAll(nodes, ONLY)).containsExactly("v0", "v1", "v2");
 
             admin.alterPartitionReassignments(Map.of(ONLY, Optional.of(new NewPartitionReassignment(List.of(1)))))
                     .all()
                     .get();
             await().atMost(TIMEOUT)
                     .untilAsserted(() -> assertThat(replicasIn(data)).isEmpty());
-            assertThat(nodes.readAll(ONLY)).containsExactly("v0", "v1", "v2");
+            assertThat(TestRecords.readAll(nodes, ONLY)).containsExactly("v0", "v1", "v2");
         }
     }
 
@@ -71,7 +71,7 @@ class ErasureClusterTest {
     void aClusterThatIsFoundedAgainWithItsIdKeepsTheOldRecords() throws Exception {
         try (TestCluster nodes = new TestCluster(directory, 1)) {
             nodes.startAll();
-            nodes.produce(ONLY, 0, 3);
+            TestRecords.produce(nodes, ONLY, 0, 3);
             nodes.stop(1);
             Path data = nodes.config(1).metadataDir();
             Path old = Files.move(data, directory.resolve("old"));
@@ -101,13 +101,13 @@ class ErasureClusterTest {
                             .configs(Map.of("min.insync.replicas", "3"))))
                     .all()
                     .get();
-            nodes.produce(ONLY, 0, 3);
+            TestRecords.produce(nodes, ONLY, 0, 3);
             nodes.stopAll();
             for (int node : List.of(1, 2)) {
                 copy(nodes.config(node).metadataDir(), directory.resolve("snapshot-" + node));
             }
             nodes.startAll();
-            nodes.produce(ONLY, 3, 6);
+            TestRecords.produce(nodes, ONLY, 3, 6);
             nodes.stopAll();
             for (int node : List.of(1, 2)) {
                 for (String name : List.of("partitions", "replicas", "journal")) {
@@ -126,7 +126,7 @@ class ErasureClusterTest {
                             .reassignments()
                             .get()
                             .isEmpty());
-            assertThat(nodes.readAll(ONLY)).containsExactly("v0", "v1", "v2");
+            assertThat(TestRecords.readAll(nodes, ONLY)).containsExactly("v0", "v1", "v2");
 
             nodes.start(3);
 

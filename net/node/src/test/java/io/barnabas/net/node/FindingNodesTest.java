@@ -108,9 +108,9 @@ class FindingNodesTest {
             Files.delete(single.metadataDir().resolve("metadata-duplicate"));
             copies.change(3, ofCopies);
             copies.startAll();
-            copies.produce(ORDERS, 100, 102);
+            TestRecords.produce(copies, ORDERS, 100, 102);
             assertReplicates(nodes, 1);
-            assertThat(copies.readAll(ORDERS)).containsExactly("v0", "v100", "v101");
+            assertThat(TestRecords.readAll(copies, ORDERS)).containsExactly("v0", "v100", "v101");
             awaitStoredAddresses(copies, 1, 2, 3);
             awaitStoredAddresses(nodes, 1, 2, 3);
         }
@@ -271,13 +271,13 @@ class FindingNodesTest {
         try (Admin admin = admin(nodes, 1)) {
             create(admin, ORDERS.topic(), replicas);
         }
-        nodes.produce(ORDERS, 0, 1);
+        TestRecords.produce(nodes, ORDERS, 0, 1);
     }
 
     /** Writes the next record, and checks that all are there and that clients are sent to the present addresses. */
     private static void assertReplicates(TestCluster nodes, int next) throws Exception {
-        nodes.produce(ORDERS, next, next + 1);
-        assertThat(nodes.readAll(ORDERS))
+        TestRecords.produce(nodes, ORDERS, next, next + 1);
+        assertThat(TestRecords.readAll(nodes, ORDERS))
                 .isEqualTo(IntStream.rangeClosed(0, next).mapToObj(i -> "v" + i).toList());
         try (Admin admin = admin(nodes, 1)) {
             eventually()

@@ -48,7 +48,7 @@ class FollowerFetchingTest {
                         .all()
                         .get();
             }
-            nodes.produce(ORDERS, 0, 1);
+            TestRecords.produce(nodes, ORDERS, 0, 1);
             try (KafkaConsumer<String, String> consumer = consumer(nodes)) {
                 pollUntil(
                         consumer, () -> read.size() == 1 && metric(consumer, "preferred-read-replica", "orders") == 3);
@@ -59,7 +59,7 @@ class FollowerFetchingTest {
                 assertThat(metric(consumer, "incoming-byte-total", "node-1")).isLessThan(LARGE.length());
 
                 nodes.stop(3);
-                nodes.produce(ORDERS, 1, 2);
+                TestRecords.produce(nodes, ORDERS, 1, 2);
                 pollUntil(consumer, () -> read.size() >= 3);
             }
         }

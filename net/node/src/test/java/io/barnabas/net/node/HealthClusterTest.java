@@ -50,7 +50,7 @@ class HealthClusterTest {
                         .all()
                         .get();
             }
-            nodes.produce(new TopicPartition("single", 0), 0, 1);
+            TestRecords.produce(nodes, new TopicPartition("single", 0), 0, 1);
             Site site =
                     new Site(http, URI.create("http://" + nodes.config(1).http().listener()));
             await().atMost(TIMEOUT).untilAsserted(() -> assertThat(site.kinds()).containsExactly("few_voters"));
@@ -62,7 +62,7 @@ class HealthClusterTest {
                             () -> assertThat(site.causes()).containsExactly("nodes_down", "min_insync_replicas"));
             assertThat(site.kinds()).contains("node_down", "under_replicated");
 
-            Utils.delete(directory.resolve("node-3").toFile());
+            Utils.delete(nodes.config(3).metadataDir().toFile());
             DataDirectories.format(nodes.config(3), nodes.clusterId());
             nodes.start(3);
             await().atMost(TIMEOUT).untilAsserted(() -> {

@@ -60,7 +60,7 @@ class LostAcknowledgementTest {
             int port = nodes.config(1).listeners().getFirst().address().port();
             inBackground(() -> accept(relay, port));
             beginAtTheFirstRecord(nodes);
-            nodes.produce(new TopicPartition("jobs", 0), 0, 1);
+            TestRecords.produce(nodes, new TopicPartition("jobs", 0), 0, 1);
 
             try (KafkaShareConsumer<String, String> consumer = new KafkaShareConsumer<>(
                     Map.of(

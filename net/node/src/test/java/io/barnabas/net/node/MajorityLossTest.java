@@ -50,7 +50,7 @@ class MajorityLossTest {
                 admin.createTopics(List.of(new NewTopic(PARTITION.topic(), Map.of(0, List.of(1, 2, 3)))))
                         .all()
                         .get();
-                nodes.produce(PARTITION, 0, 50);
+                TestRecords.produce(nodes, PARTITION, 0, 50);
                 assertThat(elect(admin)).containsInstanceOf(ElectionNotNeededException.class);
 
                 nodes.stop(1);
@@ -61,7 +61,7 @@ class MajorityLossTest {
                 assertThat(partition(admin, PARTITION).replicas())
                         .extracting(Node::id)
                         .containsExactly(3);
-                nodes.produce(PARTITION, 50, 100);
+                TestRecords.produce(nodes, PARTITION, 50, 100);
 
                 // A majority of the group of before: it would elect a leader, and overrule the third.
                 nodes.start(1);
@@ -77,11 +77,11 @@ class MajorityLossTest {
                                 .reassignments()
                                 .get()
                                 .isEmpty());
-                nodes.produce(PARTITION, 100, 150);
+                TestRecords.produce(nodes, PARTITION, 100, 150);
                 nodes.stop(3);
                 await().atMost(TIMEOUT)
                         .untilAsserted(() -> assertThat(leader(admin)).isIn(1, 2));
-                assertThat(nodes.readAll(PARTITION))
+                assertThat(TestRecords.readAll(nodes, PARTITION))
                         .hasSize(150)
                         .startsWith("v0")
                         .endsWith("v149");
@@ -100,17 +100,17 @@ class MajorityLossTest {
                 admin.createTopics(List.of(new NewTopic(PARTITION.topic(), Map.of(0, List.of(1, 2, 3)))))
                         .all()
                         .get();
-                nodes.produce(PARTITION, 0, 20);
+                TestRecords.produce(nodes, PARTITION, 0, 20);
 
                 nodes.stop(1);
-                nodes.produce(PARTITION, 20, 40);
+                TestRecords.produce(nodes, PARTITION, 20, 40);
                 await().atMost(TIMEOUT)
                         .until(() -> partition(admin, PARTITION).elr().isEmpty());
                 nodes.stop(2);
-                nodes.produce(PARTITION, 40, 60);
+                TestRecords.produce(nodes, PARTITION, 40, 60);
 
                 assertThat(leader(admin)).isEqualTo(3);
-                assertThat(nodes.readAll(PARTITION))
+                assertThat(TestRecords.readAll(nodes, PARTITION))
                         .hasSize(60)
                         .startsWith("v0")
                         .endsWith("v59");
@@ -131,22 +131,22 @@ class MajorityLossTest {
                 admin.createTopics(List.of(new NewTopic(led.topic(), Map.of(0, List.of(1, 2), 1, List.of(2, 1)))))
                         .all()
                         .get();
-                nodes.produce(led, 0, 20);
-                nodes.produce(followed, 0, 20);
+                TestRecords.produce(nodes, led, 0, 20);
+                TestRecords.produce(nodes, followed, 0, 20);
 
                 nodes.stop(1);
-                nodes.produce(led, 20, 40);
-                nodes.produce(followed, 20, 40);
+                TestRecords.produce(nodes, led, 20, 40);
+                TestRecords.produce(nodes, followed, 20, 40);
                 nodes.start(1);
                 for (TopicPartition each : List.of(led, followed)) {
                     await().atMost(TIMEOUT)
                             .until(() -> partition(admin, each).isr().size() == 2);
                 }
                 nodes.stop(2);
-                nodes.produce(led, 40, 60);
+                TestRecords.produce(nodes, led, 40, 60);
 
-                assertThat(nodes.readAll(led)).hasSize(60).endsWith("v59");
-                assertThat(nodes.readAll(followed)).hasSize(40).endsWith("v39");
+                assertThat(TestRecords.readAll(nodes, led)).hasSize(60).endsWith("v59");
+                assertThat(TestRecords.readAll(nodes, followed)).hasSize(40).endsWith("v39");
             }
         }
     }

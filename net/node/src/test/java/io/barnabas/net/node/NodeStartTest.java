@@ -50,8 +50,7 @@ class NodeStartTest {
     void aNodeAnswersClientsAsSoonAsOthersNameIt() throws Exception {
         try (TestCluster nodes = new TestCluster(directory, 2, 1, Map.of())) {
             nodes.start(1);
-            CompletableFuture<Void> starting =
-                    CompletableFuture.runAsync(() -> nodes.start(2), Thread::startVirtualThread);
+            nodes.launch(2);
             try (Admin admin = Admin.create(Map.of("bootstrap.servers", address(nodes, 1)))) {
                 Node named = await().atMost(TIMEOUT)
                         .pollInterval(Duration.ofMillis(1))
@@ -72,7 +71,7 @@ class NodeStartTest {
                             .isZero();
                 }
             }
-            starting.join();
+            nodes.awaitServing();
         }
     }
 
@@ -82,9 +81,7 @@ class NodeStartTest {
         int console = OwnPorts.take(1).getFirst();
         try (TestCluster nodes = new TestCluster(directory, 3, Map.of("http.listener", "127.0.0.1:" + console));
                 HttpClient http = HttpClient.newHttpClient()) {
-            Thread starting = Thread.ofVirtual()
-                    .uncaughtExceptionHandler((thread, interrupted) -> {})
-                    .start(() -> nodes.start(1));
+            nodes.launch(1);
             HttpRequest health = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + console + "/health/ready"))
                     .build();
             await().atMost(TIMEOUT)
@@ -102,8 +99,6 @@ class NodeStartTest {
                                             .port())
                             .close())
                     .isInstanceOf(ConnectException.class);
-            starting.interrupt();
-            starting.join();
         }
     }
 
@@ -159,9 +154,9 @@ class NodeStartTest {
         try (TestCluster nodes = new TestCluster(directory, 2, settings)) {
             nodes.startAll();
             TopicPartition partition = new TopicPartition("orders", 0);
-            nodes.produce(partition, 0, 10);
+            TestRecords.produce(nodes, partition, 0, 10);
 
-            assertThat(nodes.readAll(partition)).hasSize(10);
+            assertThat(TestRecords.readAll(nodes, partition)).hasSize(10);
         }
     }
 }

@@ -49,7 +49,7 @@ class ReadinessClusterTest {
                 admin.createTopics(List.of(new NewTopic("orders", Map.of(0, List.of(1, 2, 3)))))
                         .all()
                         .get();
-                nodes.produce(ORDERS, 0, 1);
+                TestRecords.produce(nodes, ORDERS, 0, 1);
                 nodes.stop(3);
                 for (int i = 0; i < 40; i++) {
                     producer.send(new ProducerRecord<>("orders", new byte[100_000]))

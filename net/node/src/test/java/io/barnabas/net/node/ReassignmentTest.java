@@ -60,7 +60,7 @@ class ReassignmentTest {
             move(admin, 2, 3, 4);
             load.await(200);
             List<String> acknowledged = load.stop();
-            assertThat(nodes.readAll(PARTITION))
+            assertThat(TestRecords.readAll(nodes, PARTITION))
                     .containsSubsequence(acknowledged)
                     .doesNotHaveDuplicates();
             await().atMost(TIMEOUT).until(() -> replicaDirectories(nodes, 1) == 0);
@@ -99,7 +99,7 @@ class ReassignmentTest {
             nodes.start(leader);
             awaitReplicas(admin, 4, 2, 1);
             List<String> acknowledged = load.stop();
-            assertThat(nodes.readAll(PARTITION)).containsSubsequence(acknowledged);
+            assertThat(TestRecords.readAll(nodes, PARTITION)).containsSubsequence(acknowledged);
         }
     }
 

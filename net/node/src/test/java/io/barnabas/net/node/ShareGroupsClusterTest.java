@@ -145,7 +145,7 @@ class ShareGroupsClusterTest {
     void membersDivideARecordAmongThemAndGetItAgainUntilItIsDone() throws Exception {
         create("jobs", 1, 3);
         set("workers", "share.auto.offset.reset", "earliest");
-        nodes.produce(new TopicPartition("jobs", 0), 0, 200);
+        TestRecords.produce(nodes, new TopicPartition("jobs", 0), 0, 200);
         Map<String, Integer> accepted = new ConcurrentHashMap<>();
         Map<String, Integer> deliveries = new ConcurrentHashMap<>();
         BiFunction<ConsumerRecord<String, String>, Integer, AcknowledgeType> work = (record, delivery) -> {
@@ -192,7 +192,7 @@ class ShareGroupsClusterTest {
     void theRecordsOfADepartedMemberReachAnotherAtOnce() throws Exception {
         create("held", 1, 3);
         set("holders", "share.auto.offset.reset", "earliest");
-        nodes.produce(new TopicPartition("held", 0), 0, 20);
+        TestRecords.produce(nodes, new TopicPartition("held", 0), 0, 20);
         Map<String, Object> settings = Map.of(
                 "bootstrap.servers", nodes.bootstrap(),
                 "group.id", "holders",
@@ -318,7 +318,7 @@ class ShareGroupsClusterTest {
         set("billing", "share.auto.offset.reset", "earliest");
         set("billing", "share.delivery.count.limit", "3");
         set("billing", "errors.deadletterqueue.topic.name", "dlq.orders");
-        nodes.produce(new TopicPartition("orders", 0), 0, 30);
+        TestRecords.produce(nodes, new TopicPartition("orders", 0), 0, 30);
         Set<String> accepted = ConcurrentHashMap.newKeySet();
         try (Worker worker = new Worker(
                 "billing",
@@ -382,7 +382,7 @@ class ShareGroupsClusterTest {
                 nodes.stop(node);
                 for (int partition = 0; partition < 3; partition++) {
                     int first = 50 * round;
-                    nodes.produce(new TopicPartition("moving", partition), first, first + 50);
+                    TestRecords.produce(nodes, new TopicPartition("moving", partition), first, first + 50);
                     for (int i = first; i < first + 50; i++) {
                         all.add(partition + "v" + i);
                     }

@@ -156,8 +156,8 @@ class SiteOfThreeNodesTest {
             admin.createTopics(List.of(new NewTopic("busy", Map.of(0, List.of(1), 1, List.of(3)))))
                     .all()
                     .get();
-            nodes.produce(moved, 0, 30);
-            nodes.produce(new TopicPartition("busy", 1), 0, 5);
+            TestRecords.produce(nodes, moved, 0, 30);
+            TestRecords.produce(nodes, new TopicPartition("busy", 1), 0, 5);
             admin.alterPartitionReassignments(Map.of(moved, Optional.of(new NewPartitionReassignment(List.of(2)))))
                     .all()
                     .get();
@@ -169,7 +169,7 @@ class SiteOfThreeNodesTest {
             assertThat(post("/api/v1/records", "{\"topic\":\"busy\",\"partition\":1,\"value\":\"v\"}")
                             .statusCode())
                     .isEqualTo(200);
-            nodes.produce(moved, 30, 40);
+            TestRecords.produce(nodes, moved, 30, 40);
             consumer.assign(List.of(moved));
             consumer.seek(moved, 15);
             while (consumer.position(moved) < 40) {

@@ -1,31 +1,34 @@
 package io.barnabas.net.node;
 
+import io.barnabas.net.common.text.PropertiesText;
 import io.barnabas.net.node.data.ClusterId;
 import io.barnabas.net.node.data.DataDirectories;
 import io.barnabas.net.node.settings.InvalidNodeConfigException;
 import io.barnabas.net.node.settings.NodeConfig;
 import io.barnabas.seeds.OwnPorts;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.StringDeserializer;
-import org.apache.kafka.common.serialization.StringSerializer;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
 
-/** A cluster of nodes in this process, on free ports of the loopback address, each with a directory of its own. */
-final class TestCluster implements AutoCloseable {
+/**
+ * A cluster whose nodes run in the test's JVM, where they start much faster than processes. Nodes are numbered from 1. Each
+ * reads {@code node-<id>/node.properties} below the cluster's directory whenever it starts.
+ */
+public final class TestCluster implements AutoCloseable {
 
     /** Stands for the number of each node in the value of a setting. */
     static final String ID = "{id}";
@@ -33,167 +36,206 @@ final class TestCluster implements AutoCloseable {
     /** Stands for a free port in the value of a setting, another one each time. */
     static final String PORT = "{port}";
 
-    private final String clusterId = ClusterId.random();
-    private final Map<Integer, NodeConfig> configs = new TreeMap<>();
-    private final Map<Integer, Node> running = new HashMap<>();
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
 
-    TestCluster(Path directory, int count) throws Exception {
+    private final Path directory;
+    private final int count;
+    private final Map<Integer, Started> started = new ConcurrentHashMap<>();
+    private String clusterId;
+    private Admin admin;
+
+    private record Started(Thread starter, FutureTask<Node> node) {
+
+        void stop() {
+            starter.interrupt();
+            try {
+                node.get().close();
+            } catch (ExecutionException e) {
+                // A node whose start has failed leaves nothing running.
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    /** Formats nodes with free ports of the loopback address and short heartbeat intervals. Starts none. */
+    public TestCluster(Path directory, int count) throws Exception {
         this(directory, count, Map.of());
     }
 
     /** With settings of all nodes besides the usual ones, or instead of them. */
-    TestCluster(Path directory, int count, Map<String, String> more) throws Exception {
+    public TestCluster(Path directory, int count, Map<String, String> more) throws Exception {
         this(directory, count, count, more);
     }
 
     /** The first {@code voterCount} nodes vote in the metadata quorum, the others follow. */
-    TestCluster(Path directory, int count, int voterCount, Map<String, String> more) throws Exception {
+    public TestCluster(Path directory, int count, int voterCount, Map<String, String> more) throws Exception {
+        this(count, directory);
         List<Integer> ports = OwnPorts.take(3 * count);
-        List<String> voters = new ArrayList<>();
-        for (int id = 1; id <= voterCount; id++) {
-            voters.add(id + "@127.0.0.1:" + ports.get(3 * id - 2));
-        }
+        String voters = IntStream.rangeClosed(1, voterCount)
+                .mapToObj(id -> id + "@127.0.0.1:" + ports.get(3 * id - 2))
+                .collect(Collectors.joining(","));
         for (int id = 1; id <= count; id++) {
-            Map<String, String> settings = new HashMap<>(Map.of(
-                    "node.id",
-                    Integer.toString(id),
-                    "log.dirs",
-                    "data",
-                    "listeners",
-                    "PLAINTEXT://127.0.0.1:" + ports.get(3 * id - 3),
-                    "quorum.voters",
-                    String.join(",", voters),
-                    "partition.raft.listener",
-                    "127.0.0.1:" + ports.get(3 * id - 1),
-                    "broker.heartbeat.interval.ms",
-                    "200",
-                    "broker.session.timeout.ms",
-                    "3000",
-                    "group.initial.rebalance.delay.ms",
-                    "300",
-                    "default.replication.factor",
-                    Integer.toString(count)));
+            String own = Integer.toString(id);
+            Map<String, String> settings = new HashMap<>();
+            settings.put("node.id", own);
+            settings.put("log.dirs", "data");
+            settings.put("listeners", "PLAINTEXT://127.0.0.1:" + ports.get(3 * id - 3));
+            settings.put("quorum.voters", voters);
+            settings.put("partition.raft.listener", "127.0.0.1:" + ports.get(3 * id - 1));
+            settings.put("broker.heartbeat.interval.ms", "200");
+            settings.put("broker.session.timeout.ms", "3000");
+            settings.put("group.initial.rebalance.delay.ms", "300");
+            settings.put("default.replication.factor", Integer.toString(count));
             if (id > voterCount) {
                 settings.put("raft.listener", "127.0.0.1:" + ports.get(3 * id - 2));
             }
-            String own = Integer.toString(id);
             more.forEach((key, value) -> settings.put(
                     key,
                     value.contains(PORT)
                             ? value.replace(PORT, OwnPorts.take(1).getFirst().toString())
                             : value.replace(ID, own)));
-            NodeConfig config = NodeConfig.of(directory.resolve("node-" + id), settings);
-            DataDirectories.format(config, clusterId);
-            configs.put(id, config);
+            change(id, settings);
+        }
+        format();
+    }
+
+    private TestCluster(int count, Path directory) {
+        this.directory = directory;
+        this.count = count;
+    }
+
+    /** Returns a cluster whose settings and ports the caller provides, such as one that {@code LocalCluster} has created. */
+    public static TestCluster in(Path directory, int count) {
+        return new TestCluster(count, directory);
+    }
+
+    /** Formats the data directories of all nodes with a new cluster id. */
+    public void format() throws Exception {
+        clusterId = ClusterId.random();
+        for (int id = 1; id <= count; id++) {
+            DataDirectories.format(config(id), clusterId);
         }
     }
 
-    String clusterId() {
+    /** The id that {@link #format} has chosen. */
+    public String clusterId() {
         return clusterId;
     }
 
-    Node node(int id) {
-        return running.get(id);
+    /** The directory of a node, where the relative paths of its settings begin. */
+    public Path home(int id) {
+        return directory.resolve("node-" + id);
     }
 
-    NodeConfig config(int id) {
-        return configs.get(id);
+    public Path settings(int id) {
+        return home(id).resolve("node.properties");
     }
 
-    /** Changes settings of a node, from its next start on. */
-    void change(int id, Map<String, String> changed) throws InvalidNodeConfigException {
-        NodeConfig config = configs.get(id);
-        Map<String, String> settings = new HashMap<>(config.broker().explicit());
-        settings.putAll(changed);
-        configs.put(id, NodeConfig.of(config.metadataDir().getParent(), settings));
-    }
-
-    /** Starts every node that is not running, all at once, as a majority is needed for the first to serve. */
-    void startAll() {
-        startTogether(configs.keySet());
-    }
-
-    private void startTogether(Collection<Integer> ids) {
-        Map<Integer, CompletableFuture<Node>> starting = new HashMap<>();
-        for (int id : ids) {
-            if (!running.containsKey(id)) {
-                starting.put(id, CompletableFuture.supplyAsync(() -> startNow(id), Thread::startVirtualThread));
-            }
-        }
-        starting.forEach((id, node) -> running.put(id, node.join()));
-    }
-
-    void start(int id) {
-        running.put(id, startNow(id));
-    }
-
-    /** Starts several at once, as {@link #startAll} does. */
-    void start(int... ids) {
-        startTogether(Arrays.stream(ids).boxed().toList());
-    }
-
-    private Node startNow(int id) {
+    public NodeConfig config(int id) {
         try {
-            return Node.start(configs.get(id));
-        } catch (NodeStartException e) {
-            throw new CompletionException(e);
+            return NodeConfig.read(settings(id));
+        } catch (InvalidNodeConfigException | IOException e) {
+            throw new IllegalStateException(e.getMessage(), e);
+        }
+    }
+
+    /** Adds or overrides settings of a node, from its next start on. */
+    public void change(int id, Map<String, String> changed) throws IOException {
+        List<String> lines = changed.entrySet().stream()
+                .map(setting -> setting.getKey() + "=" + PropertiesText.escaped(setting.getValue()))
+                .toList();
+        Files.createDirectories(home(id));
+        Files.write(settings(id), lines, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+    }
+
+    public void changeAll(Map<String, String> changed) throws IOException {
+        for (int id = 1; id <= count; id++) {
+            change(id, changed);
+        }
+    }
+
+    /** The addresses of the first listeners of all nodes. */
+    public String bootstrap() {
+        return IntStream.rangeClosed(1, count)
+                .mapToObj(id -> config(id).listeners().getFirst().address().toString())
+                .collect(Collectors.joining(","));
+    }
+
+    /** Returns a shared client without a login, which {@link #close} closes. */
+    public synchronized Admin admin() {
+        if (admin == null) {
+            admin = Admin.create(Map.of("bootstrap.servers", bootstrap()));
+        }
+        return admin;
+    }
+
+    /** Starts the nodes that are stopped, and waits until they serve. */
+    public void startAll() {
+        start(IntStream.rangeClosed(1, count)
+                .filter(id -> !started.containsKey(id))
+                .toArray());
+    }
+
+    /** Starts nodes at the same time, since each needs a majority to serve, and waits until they do. */
+    public void start(int... ids) {
+        IntStream.of(ids).forEach(this::launch);
+        IntStream.of(ids).forEach(this::node);
+    }
+
+    /** Starts a node without waiting. */
+    public void launch(int id) {
+        if (started.containsKey(id)) {
+            throw new IllegalStateException("node " + id + " is already started");
+        }
+        FutureTask<Node> node = new FutureTask<>(() -> Node.start(config(id)));
+        started.put(id, new Started(Thread.ofPlatform().daemon().start(node), node));
+    }
+
+    /** Waits until all nodes that were started serve. */
+    public void awaitServing() {
+        started.keySet().forEach(this::node);
+    }
+
+    /** Returns a started node as soon as it serves. */
+    public Node node(int id) {
+        try {
+            return started.get(id).node().get(START_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+        } catch (ExecutionException | TimeoutException e) {
+            throw new IllegalStateException("node " + id + " did not start: " + e, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new CompletionException(e);
+            throw new IllegalStateException("interrupted while node " + id + " was starting", e);
         }
     }
 
-    void stop(int id) {
-        running.remove(id).close();
-    }
-
-    void stopAll() {
-        CompletableFuture.allOf(List.copyOf(running.keySet()).stream()
-                        .map(running::remove)
-                        .map(node -> CompletableFuture.runAsync(node::close, Thread::startVirtualThread))
+    /** Stops those of the nodes that serve or are starting, at the same time. */
+    public void stop(int... ids) {
+        CompletableFuture.allOf(IntStream.of(ids)
+                        .filter(started::containsKey)
+                        .mapToObj(started::remove)
+                        .map(node -> CompletableFuture.runAsync(node::stop, Thread::startVirtualThread))
                         .toArray(CompletableFuture[]::new))
                 .join();
     }
 
-    /** Writes records with the values {@code v<from>} to {@code v<to - 1>}, one after the other, each acknowledged. */
-    void produce(TopicPartition partition, int from, int to) throws Exception {
-        try (KafkaProducer<String, String> producer = new KafkaProducer<>(
-                Map.of("bootstrap.servers", bootstrap(), "acks", "all"),
-                new StringSerializer(),
-                new StringSerializer())) {
-            for (int i = from; i < to; i++) {
-                producer.send(new ProducerRecord<>(partition.topic(), partition.partition(), "k", "v" + i))
-                        .get();
-            }
-        }
+    public void stopAll() {
+        stop(started.keySet().stream().mapToInt(id -> id).toArray());
     }
 
-    /** Every value of a partition, in order. */
-    List<String> readAll(TopicPartition partition) {
-        List<String> values = new ArrayList<>();
-        // A consumer that closes waits for its last fetch.
-        try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(
-                Map.of("bootstrap.servers", bootstrap(), "fetch.max.wait.ms", "50"),
-                new StringDeserializer(),
-                new StringDeserializer())) {
-            consumer.assign(List.of(partition));
-            consumer.seekToBeginning(List.of(partition));
-            long end = consumer.endOffsets(List.of(partition)).get(partition);
-            while (consumer.position(partition) < end) {
-                consumer.poll(Duration.ofMillis(200)).forEach(record -> values.add(record.value()));
-            }
-        }
-        return values;
+    /** Stops a node, and starts it with the data that it had. */
+    public void restart(int id) {
+        stop(id);
+        start(id);
     }
 
-    String bootstrap() {
-        return configs.values().stream()
-                .map(config -> config.listeners().getFirst().address().toString())
-                .collect(Collectors.joining(","));
-    }
-
+    /** Closes the client and stops all nodes. The files stay, so the nodes can be started again. */
     @Override
-    public void close() {
+    public synchronized void close() {
+        if (admin != null) {
+            admin.close(Duration.ZERO);
+            admin = null;
+        }
         stopAll();
     }
 }

@@ -98,7 +98,7 @@ class TieredStorageClusterTest {
                 admin.deleteRecords(Map.of(ORDERS, RecordsToDelete.beforeOffset(5)))
                         .all()
                         .get();
-                assertThat(nodes.readAll(ORDERS)).hasSize(RECORDS - 5);
+                assertThat(TestRecords.readAll(nodes, ORDERS)).hasSize(RECORDS - 5);
 
                 switchOffAndOn(admin);
             }

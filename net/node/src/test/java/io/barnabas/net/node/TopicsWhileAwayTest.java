@@ -44,10 +44,10 @@ class TopicsWhileAwayTest {
                     .all()
                     .get();
             for (int partition = 0; partition < 3; partition++) {
-                nodes.produce(new TopicPartition("made", partition), 0, 10);
+                TestRecords.produce(nodes, new TopicPartition("made", partition), 0, 10);
             }
             // A producer's own topic.
-            nodes.produce(new TopicPartition("auto", 0), 0, 10);
+            TestRecords.produce(nodes, new TopicPartition("auto", 0), 0, 10);
             assertThat(partitions(admin, "made")).allSatisfy(partition -> {
                 assertThat(partition.replicas()).extracting(Node::id).containsExactlyInAnyOrder(1, 2, 3);
                 assertThat(partition.replicas().getFirst().id()).isNotEqualTo(3);
@@ -67,8 +67,8 @@ class TopicsWhileAwayTest {
                     new TopicPartition("made", 1),
                     new TopicPartition("made", 2),
                     new TopicPartition("auto", 0))) {
-                nodes.produce(partition, 10, 20);
-                assertThat(nodes.readAll(partition)).isEqualTo(all);
+                TestRecords.produce(nodes, partition, 10, 20);
+                assertThat(TestRecords.readAll(nodes, partition)).isEqualTo(all);
             }
         }
     }

@@ -147,8 +147,7 @@ class TransactionsClusterTest {
             }
         }
         Thread faults = Thread.ofPlatform().start(() -> {
-            nodes.stop(2);
-            nodes.start(2);
+            nodes.restart(2);
         });
         int transformed = 0;
         for (int life = 0; transformed < records; life++) {

@@ -53,7 +53,7 @@ class TrimAndRepairTest {
                             List.of(new NewTopic(PARTITION.topic(), 1, (short) 3).configs(Map.of("segment.ms", "20"))))
                     .all()
                     .get();
-            nodes.produce(PARTITION, 0, 300);
+            TestRecords.produce(nodes, PARTITION, 0, 300);
 
             assertThatThrownBy(() -> deleteBelow(admin, 301))
                     .isInstanceOf(ExecutionException.class)
@@ -64,7 +64,10 @@ class TrimAndRepairTest {
                             .get()
                             .offset())
                     .isEqualTo(100);
-            assertThat(nodes.readAll(PARTITION)).hasSize(200).startsWith("v100").endsWith("v299");
+            assertThat(TestRecords.readAll(nodes, PARTITION))
+                    .hasSize(200)
+                    .startsWith("v100")
+                    .endsWith("v299");
 
             int leader = partition(admin).leader().id();
             int follower = leader % 3 + 1;
@@ -75,7 +78,7 @@ class TrimAndRepairTest {
                     .until(() -> condition(nodes, follower)
                             .flatMap(ReplicaCondition::failure)
                             .isPresent());
-            nodes.produce(PARTITION, 300, 320);
+            TestRecords.produce(nodes, PARTITION, 300, 320);
 
             TopicPartitionReplica broken =
                     new TopicPartitionReplica(PARTITION.topic(), PARTITION.partition(), follower);
@@ -86,13 +89,16 @@ class TrimAndRepairTest {
                             .filter(well ->
                                     well.failure().isEmpty() && well.copy().isEmpty())
                             .isPresent());
-            nodes.produce(PARTITION, 320, 330);
+            TestRecords.produce(nodes, PARTITION, 320, 330);
 
             await().atMost(TIMEOUT).until(() -> partition(admin).isr().size() == 3);
             // With the third replica away, what is acknowledged is on the repaired one.
             nodes.stop(6 - leader - follower);
-            nodes.produce(PARTITION, 330, 340);
-            assertThat(nodes.readAll(PARTITION)).hasSize(240).startsWith("v100").endsWith("v339");
+            TestRecords.produce(nodes, PARTITION, 330, 340);
+            assertThat(TestRecords.readAll(nodes, PARTITION))
+                    .hasSize(240)
+                    .startsWith("v100")
+                    .endsWith("v339");
         }
     }
 

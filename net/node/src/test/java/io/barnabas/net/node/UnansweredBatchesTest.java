@@ -68,7 +68,7 @@ class UnansweredBatchesTest {
     @CsvSource({"overtaken, REQUESTS, 0", "overtaken-after-others, REQUESTS, 20", "six-unanswered, RESPONSES, 20"})
     void eachRecordIsStoredOnceAndInOrder(String topic, Loss atFormerLeader, int ofOthers) throws Exception {
         TopicPartition partition = create(topic);
-        nodes.produce(partition, 0, ofOthers);
+        TestRecords.produce(nodes, partition, 0, ofOthers);
         List<Future<RecordMetadata>> sent = new ArrayList<>();
         try (KafkaProducer<String, String> producer = producer()) {
             // With an idle connection to node 2, the producer asks that node for metadata.
@@ -82,7 +82,8 @@ class UnansweredBatchesTest {
             second.disconnect();
         }
 
-        assertThat(nodes.readAll(partition).stream().skip(ofOthers)).containsExactly("0", "1", "2", "3", "4", "5");
+        assertThat(TestRecords.readAll(nodes, partition).stream().skip(ofOthers))
+                .containsExactly("0", "1", "2", "3", "4", "5");
         assertThat(sent.stream().map(answer -> (int) answer.resultNow().offset()))
                 .isEqualTo(IntStream.range(ofOthers, ofOthers + 6).boxed().toList());
     }
@@ -96,7 +97,7 @@ class UnansweredBatchesTest {
             create("again");
             producer.send(new ProducerRecord<>("again", 0, null, "after")).get();
         }
-        assertThat(nodes.readAll(partition)).containsExactly("after");
+        assertThat(TestRecords.readAll(nodes, partition)).containsExactly("after");
     }
 
     private static TopicPartition create(String topic) throws Exception {

@@ -50,7 +50,7 @@ class UnknownEndOffsetTest {
                         new NewTopic("t", Map.of(0, List.of(1, 2))).configs(Map.of("min.insync.replicas", "2"));
                 admin.createTopics(List.of(topic)).all().get();
             }
-            nodes.produce(PARTITION, 0, 10);
+            TestRecords.produce(nodes, PARTITION, 0, 10);
             nodes.stop(2);
             try (var producer = new KafkaProducer<>(
                     Map.<String, Object>of("bootstrap.servers", nodes.bootstrap(), "acks", "1"),
@@ -58,8 +58,7 @@ class UnknownEndOffsetTest {
                     new StringSerializer())) {
                 producer.send(new ProducerRecord<>("t", "on one replica")).get();
             }
-            nodes.stop(1);
-            nodes.start(1);
+            nodes.restart(1);
 
             try (KafkaSocket socket = new KafkaSocket(
                     nodes.config(1).listeners().getFirst().address().port())) {
@@ -76,7 +75,7 @@ class UnknownEndOffsetTest {
 
                 nodes.start(2);
                 await().atMost(TIMEOUT).until(() -> listOffsets(socket, 7, LATEST) == Errors.NONE);
-                assertThat(nodes.readAll(PARTITION)).endsWith("on one replica");
+                assertThat(TestRecords.readAll(nodes, PARTITION)).endsWith("on one replica");
             }
         }
     }
