@@ -61,12 +61,12 @@ class TestTiersTest {
             "io.barnabas.chaos.manual.site.Site.machine(");
 
     /**
-     * The tests of the first tier that may do so. {@code ReleaseDataTest}
-     * opens the files of the first release, {@code PartitionReplicationTest} replicates without a node, and the starts
-     * of {@code LocalClusterTest} fail at once.
+     * The tests of the first tier that may do so. {@code KilledLeaderTest} takes three real nodes through a kill,
+     * {@code ReleaseDataTest} opens the files of the first release, {@code PartitionReplicationTest} replicates without a
+     * node, and the starts of {@code LocalClusterTest} fail at once.
      */
     private static final Set<String> END_TO_END =
-            Set.of("ReleaseDataTest", "PartitionReplicationTest", "LocalClusterTest");
+            Set.of("KilledLeaderTest", "ReleaseDataTest", "PartitionReplicationTest", "LocalClusterTest");
 
     private record Module(String name, boolean runsFailsafe, JavaClasses classes) {
 
