@@ -51,9 +51,10 @@
     <test.forks>2</test.forks>
     <!--
       Tests run little code for long, so the optimizing compiler takes more time than it saves. With the default sizes, loading and
-      compiling classes would cause full collections.
+      compiling classes would cause full collections. Verifying classes slows each JVM's start.
     -->
-    <test.java>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=512m -Xms512m ${test.pages}</test.java>
+    <test.quick.start>-XX:TieredStopAtLevel=1 -XX:MetaspaceSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.quick.start>
+    <test.java>${test.quick.start} -XX:+UseSerialGC -XX:ReservedCodeCacheSize=512m -Xms512m ${test.pages}</test.java>
     <!-- Huge pages save page faults in each new heap. Only Linux knows the option, and it warns if they are switched off. -->
     <test.pages>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</test.pages>
     <!-- More options for the JVMs that tests start for nodes and commands. -->

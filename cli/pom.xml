@@ -55,6 +55,12 @@
     </dependency>
     <dependency>
       <groupId>io.barnabas</groupId>
+      <artifactId>net</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.barnabas</groupId>
       <artifactId>test-seeds</artifactId>
       <scope>test</scope>
     </dependency>
@@ -133,6 +139,16 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <environmentVariables>
+            <!-- BarnabasExtension starts its nodes without the launcher, and they live for seconds. -->
+            <JDK_JAVA_OPTIONS>${test.quick.start}</JDK_JAVA_OPTIONS>
+          </environmentVariables>
+        </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <systemPropertyVariables>
@@ -144,23 +160,6 @@
   </build>
 
   <profiles>
-    <profile>
-      <id>cluster</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <environmentVariables>
-                <!-- BarnabasExtension starts its nodes without the launcher, which would read BARNABAS_JAVA_OPTS. -->
-                <JDK_JAVA_OPTIONS>${test.node.java}</JDK_JAVA_OPTIONS>
-              </environmentVariables>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
     <!-- AOT caches for the distribution in this checkout, as the packages have them: mvn -B package -Paot -DskipTests -->
     <profile>
       <id>aot</id>

@@ -45,6 +45,12 @@
     </dependency>
     <dependency>
       <groupId>io.barnabas</groupId>
+      <artifactId>net</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.barnabas</groupId>
       <artifactId>test-seeds</artifactId>
       <scope>test</scope>
     </dependency>

@@ -9,24 +9,29 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
-import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
-import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
-import com.tngtech.archunit.lang.ConditionEvents;
-import com.tngtech.archunit.lang.SimpleConditionEvent;
+import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.extension.Feature;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Set;
 
 /** Checks the dependencies between modules and packages. */
-@AnalyzeClasses(packages = "io.barnabas", importOptions = ImportOption.DoNotIncludeTests.class)
-@ArchTag("cluster")
+@AnalyzeClasses(
+        packages = "io.barnabas",
+        importOptions = {ImportOption.DoNotIncludeTests.class, ArchitectureTest.NoTestJars.class})
 class ArchitectureTest {
+
+    static final class NoTestJars implements ImportOption {
+        @Override
+        public boolean includes(Location location) {
+            return !location.contains("-tests.jar");
+        }
+    }
 
     /** The layers of {@code net}: layer, package, and the packages of the same layer that it may import. */
     private static final NetLayers NET = new NetLayers("""
@@ -94,9 +99,6 @@ class ArchitectureTest {
                       | schema.rules          | schema.format
                       | schema.format         |
             """);
-
-    /** RocksDB's own words, which are the same everywhere. */
-    private static final Set<String> OWN_WORDS = Set.of("io.barnabas.log.index.LogIndex.isLocked");
 
     @ArchTest
     static final ArchRule metadataStandsAlone = noClasses()
@@ -169,7 +171,7 @@ class ArchitectureTest {
             // Append to the local leader, on conditions that a Produce request cannot express.
             "ProduceHandler|ScheduleLog|BatchAppends",
             // Need exact sequence numbers or offsets.
-            "Target|LostWriter|Batch",
+            "TargetTopic|LostWriter|OffsetsBatch",
             // Write for a user.
             "RecordsPage");
 
@@ -243,6 +245,17 @@ class ArchitectureTest {
                 .isEmpty();
         assertThat(NET.upwardImports()).as("imports that point up in the table").isEmpty();
     }
+
+    @ArchTest
+    static final ArchRule aFeatureReceivesWhatItNeeds = noClasses()
+            .that()
+            .resideInAPackage("io.barnabas.net.feature..")
+            .and()
+            .doNotImplement(Feature.class)
+            .should()
+            .dependOnClassesThat()
+            .belongToAnyOf(Broker.class)
+            .because("a class takes BrokerView, PeerAccess or ReplicaAccess, and each further part by itself");
 
     private static DescribedPredicate<JavaAccess<?>> accessTo(String description, String target) {
         return DescribedPredicate.describe(
@@ -347,30 +360,13 @@ class ArchitectureTest {
             .because("decisions are replayed exactly; threads, files and time belong to their callers");
 
     @ArchTest
-    static final ArchRule noDecisionHangsOnAMessage = methods()
-            .should(searchNoMessages())
+    static final ArchRule noDecisionHangsOnAMessage = classes()
+            .that()
+            .resideInAnyPackage("io.barnabas.metadata..", "io.barnabas.log..", "io.barnabas.net..", "io.barnabas.cli..")
+            .and()
+            .resideOutsideOfPackage("io.barnabas.cli.bench..")
+            .should(new NoDecisionsByMessage())
             .because("the system and the JVM speak the language of the machine; ask for the exception's type or code");
-
-    /** The text of an exception is compared where a method takes it and searches a text. */
-    private static ArchCondition<JavaMethod> searchNoMessages() {
-        Set<String> searches = Set.of("contains", "matches");
-        return new ArchCondition<>("not search the messages of exceptions") {
-            @Override
-            public void check(JavaMethod method, ConditionEvents events) {
-                boolean takes = method.getMethodCallsFromSelf().stream()
-                        .anyMatch(call -> call.getName().equals("getMessage")
-                                && call.getTargetOwner().isAssignableTo(Throwable.class));
-                boolean searched = method.getMethodCallsFromSelf().stream()
-                        .anyMatch(call -> call.getTargetOwner().isEquivalentTo(String.class)
-                                && searches.contains(call.getName()));
-                if (takes
-                        && searched
-                        && !OWN_WORDS.contains(method.getFullName().replaceAll("\\(.*", ""))) {
-                    events.add(SimpleConditionEvent.violated(method, method.getFullName() + " searches a message"));
-                }
-            }
-        };
-    }
 
     @ArchTest
     static final ArchRule nodesDropNoCallback = classes()
