@@ -14,8 +14,8 @@ public final class BackupFeature implements Feature {
     private final MetadataBackups backups;
 
     public BackupFeature(Broker broker, ClusterStorage storage) {
-        this.finalBackups = new FinalBackups(broker, storage);
-        this.backups = new MetadataBackups(broker, storage);
+        this.finalBackups = new FinalBackups(broker, broker.quorum(), storage);
+        this.backups = new MetadataBackups(broker, broker.quorum(), broker.tasks(), storage);
     }
 
     /** Completes when a topic may be deleted. */

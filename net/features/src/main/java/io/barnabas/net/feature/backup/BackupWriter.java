@@ -13,8 +13,8 @@ import io.barnabas.metadata.rules.image.GroupShards;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.PartitionEnds;
+import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.broker.objectstore.StorageLayout;
 import io.barnabas.net.common.security.AclBindings;
 import io.barnabas.net.feature.backup.rules.BackupEntry;
@@ -81,8 +81,7 @@ final class BackupWriter {
      * Reads a backup from this node's metadata. It starts again if an uploaded topic is deleted meanwhile, since it might list
      * that topic without its positions, and so hide the backup that has them.
      */
-    static Encoded capture(Broker broker, long term) throws IOException {
-        MetadataQuorum quorum = broker.quorum();
+    static Encoded capture(ReplicaAccess broker, MetadataQuorum quorum, long term) throws IOException {
         for (int attempt = 1; ; attempt++) {
             long timeMs = broker.nowMs();
             BackupWriter writer = new BackupWriter(quorum.image(), quorum.groupRecords());

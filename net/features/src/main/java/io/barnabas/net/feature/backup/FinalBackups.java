@@ -4,7 +4,7 @@ import io.barnabas.log.store.ObjectStore;
 import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.broker.objectstore.ClusterStorage;
 import io.barnabas.net.broker.objectstore.StorageLayout;
 import io.barnabas.net.common.text.Causes;
@@ -32,7 +32,8 @@ final class FinalBackups implements AutoCloseable {
     private static final Duration UPLOAD_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
 
-    private final Broker broker;
+    private final ReplicaAccess broker;
+    private final MetadataQuorum quorum;
     private final ClusterStorage storage;
     private final ExecutorService captures = thread("backup-capture");
     private final ExecutorService uploads = thread("backup-upload");
@@ -46,8 +47,9 @@ final class FinalBackups implements AutoCloseable {
         }
     }
 
-    FinalBackups(Broker broker, ClusterStorage storage) {
+    FinalBackups(ReplicaAccess broker, MetadataQuorum quorum, ClusterStorage storage) {
         this.broker = broker;
+        this.quorum = quorum;
         this.storage = storage;
     }
 
@@ -82,13 +84,12 @@ final class FinalBackups implements AutoCloseable {
     }
 
     private void capture(Batch batch) {
-        MetadataQuorum quorum = broker.quorum();
         try {
             // This node may not have applied the last commits yet.
             MetadataBackups.await(quorum.propose(MetadataCommand.NOTHING));
             if (new BackupWriter(quorum.image(), quorum.groupRecords()).hasPositionsIn(batch.topics())) {
                 BackupWriter.Encoded backup =
-                        BackupWriter.capture(broker, quorum.status().term());
+                        BackupWriter.capture(broker, quorum, quorum.status().term());
                 if (!freeBytes.tryAcquire(backup.bytes().size())) {
                     throw new IOException("too many backups are waiting for the store");
                 }

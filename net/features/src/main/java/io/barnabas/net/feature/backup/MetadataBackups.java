@@ -6,7 +6,7 @@ import io.barnabas.metadata.QuorumStatus;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeOverrides;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.broker.objectstore.BackupStatus;
 import io.barnabas.net.broker.objectstore.ClusterStorage;
 import io.barnabas.net.common.config.DynamicKeys;
@@ -43,8 +43,9 @@ public final class MetadataBackups implements AutoCloseable {
 
     private static final int BURST = 10;
 
-    private final Broker broker;
+    private final ReplicaAccess broker;
     private final MetadataQuorum quorum;
+    private final TaskRunner tasks;
     private final ClusterStorage storage;
     private final ScheduledExecutorService threads = TaskRunner.newThreads("backup", 2);
 
@@ -75,9 +76,10 @@ public final class MetadataBackups implements AutoCloseable {
         }
     }
 
-    MetadataBackups(Broker broker, ClusterStorage storage) {
+    MetadataBackups(ReplicaAccess broker, MetadataQuorum quorum, TaskRunner tasks, ClusterStorage storage) {
         this.broker = broker;
-        this.quorum = broker.quorum();
+        this.quorum = quorum;
+        this.tasks = tasks;
         this.storage = storage;
     }
 
@@ -89,7 +91,7 @@ public final class MetadataBackups implements AutoCloseable {
 
     /** On other nodes than the leader, {@link #current} ends the tenure. */
     private void repeat(Task task) {
-        broker.tasks().start(task.delayed().onlyWhile(broker::leadsQuorum, this::current), threads);
+        tasks.start(task.delayed().onlyWhile(broker::leadsQuorum, this::current), threads);
     }
 
     private static long ticksMs() {
@@ -172,7 +174,7 @@ public final class MetadataBackups implements AutoCloseable {
     private void write(Tenure now) throws IOException {
         ObjectStore.requireMarker(now.objects);
         barrier(now);
-        BackupWriter.Encoded backup = BackupWriter.capture(broker, now.term);
+        BackupWriter.Encoded backup = BackupWriter.capture(broker, quorum, now.term);
         BackupWriter.upload(now.objects, backup);
         now.writtenMs = OptionalLong.of(backup.name().timeMs());
         now.writtenTopics = topicsOf(backup.image());

@@ -3,8 +3,9 @@ package io.barnabas.net.feature.copy.link;
 import io.barnabas.net.admin.message.Event;
 import io.barnabas.net.admin.message.link.LinkStatus;
 import io.barnabas.net.admin.message.link.LinkWords;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.PeerAccess;
 import io.barnabas.net.broker.events.Conditions;
+import io.barnabas.net.broker.events.EventLog;
 import io.barnabas.net.feature.copy.link.status.LinkSurvey;
 import io.barnabas.tasks.Task;
 import java.time.Duration;
@@ -18,8 +19,8 @@ final class LinkEvents {
 
     private LinkEvents() {}
 
-    static Task task(Broker broker) {
-        Conditions conditions = new Conditions(broker.events(), Event.Kind.LINK);
+    static Task task(PeerAccess broker, EventLog events) {
+        Conditions conditions = new Conditions(events, Event.Kind.LINK);
         LinkSurvey survey = new LinkSurvey(broker);
         return new Task(
                         "recording the problems of links",

@@ -22,6 +22,7 @@ import io.barnabas.net.feature.copy.link.control.SourceCheck;
 import io.barnabas.net.feature.copy.link.failover.Failovers;
 import io.barnabas.net.feature.copy.link.report.LinkReporters;
 import io.barnabas.net.feature.copy.link.reverse.ReverseRequests;
+import io.barnabas.net.feature.copy.link.status.LinkCheckpoints;
 import io.barnabas.net.feature.copy.link.status.LinkSurvey;
 import io.barnabas.net.feature.copy.link.status.NodeLinkReports;
 import io.barnabas.net.feature.copy.mirror.rules.TopicSelection;
@@ -77,8 +78,9 @@ public final class LinkFeature implements Feature {
             throw AdminException.unavailable("node " + broker.nodeId() + (isClosed ? " stops" : " starts"));
         }
         if (parts == null) {
-            parts = new LinkParts(broker, reporters);
-            events = broker.tasks().start(LinkEvents.task(broker), "link-events");
+            parts = new LinkParts(
+                    broker, broker.quorum(), broker.tasks(), broker.partitions(), broker.traffic(), reporters);
+            events = broker.tasks().start(LinkEvents.task(broker, broker.events()), "link-events");
         }
         return parts;
     }
@@ -97,8 +99,10 @@ public final class LinkFeature implements Feature {
     }
 
     private void register(AdminDispatcher admin) {
-        LinkControl control = new LinkControl(broker);
-        ReverseRequests reverse = new ReverseRequests(broker);
+        MetadataQuorum quorum = broker.quorum();
+        LinkCalls calls = new LinkCalls(quorum);
+        LinkControl control = new LinkControl(broker, calls);
+        ReverseRequests reverse = new ReverseRequests(broker, quorum, calls, new LinkCheckpoints(broker, quorum));
         serve(admin, AdminApis.LINK_LIST, (_, _) -> LinkViews.all(broker.image()));
         serve(admin, AdminApis.LINK_DESCRIBE, (name, _) -> describe(name));
         serve(admin, AdminApis.LINK_STATUS, this::status);
@@ -123,11 +127,11 @@ public final class LinkFeature implements Feature {
         serve(admin, AdminApis.LINK_REVERSE_PROGRESS, (name, _) -> reverse.progress(name, parts().reverser()));
         serve(admin, AdminApis.LINK_TRUNCATION_POINT, (_, question) -> reverse.point(question));
         serve(admin, AdminApis.LINK_FORGET_FORK_OFFSETS, (_, id) -> reverse.forgetForkOffsets(id));
-        serve(admin, AdminApis.LINK_BEGIN_RESTORE, (_, _) -> LinkViews.all(LinkCalls.beginRestore(broker)));
+        serve(admin, AdminApis.LINK_BEGIN_RESTORE, (_, _) -> LinkViews.all(calls.beginRestore()));
         admin.serve(
                 AdminApis.NODE_LINK_REPORT,
                 (_, id) -> CompletableFuture.completedFuture(NodeLinkReports.of(broker, reporters, id)));
-        SourceAnswers answers = new SourceAnswers(broker, new MetadataBarrier(broker.quorum()));
+        SourceAnswers answers = new SourceAnswers(broker, quorum.groupRecords(), new MetadataBarrier(quorum));
         admin.serve(AdminApis.INTACT_TOPICS, (_, topics) -> answers.intact(topics));
         admin.serve(AdminApis.SOURCE_STATE, (context, question) -> answers.state(context.access(), question));
         admin.serve(

@@ -1,6 +1,9 @@
 package io.barnabas.net.feature.copy.link;
 
-import io.barnabas.net.broker.Broker;
+import io.barnabas.log.replication.PartitionHost;
+import io.barnabas.metadata.MetadataQuorum;
+import io.barnabas.net.broker.ReplicaAccess;
+import io.barnabas.net.broker.TopicTraffic;
 import io.barnabas.net.feature.copy.link.failover.Failovers;
 import io.barnabas.net.feature.copy.link.fetch.LinkFetchers;
 import io.barnabas.net.feature.copy.link.report.LinkReporters;
@@ -8,6 +11,7 @@ import io.barnabas.net.feature.copy.link.reverse.Reverser;
 import io.barnabas.net.feature.copy.link.status.LinkCheckpoints;
 import io.barnabas.net.feature.copy.link.sync.Synchronizer;
 import io.barnabas.tasks.InternalErrors;
+import io.barnabas.tasks.TaskRunner;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.slf4j.Logger;
@@ -24,13 +28,19 @@ final class LinkParts implements AutoCloseable {
     private final Failovers failovers;
 
     /** Starts all parts. */
-    LinkParts(Broker broker, LinkReporters reporters) {
+    LinkParts(
+            ReplicaAccess broker,
+            MetadataQuorum quorum,
+            TaskRunner tasks,
+            PartitionHost partitions,
+            TopicTraffic traffic,
+            LinkReporters reporters) {
         LOG.info("node {} is starting its link service", broker.nodeId());
-        reverser = keep(new Reverser(broker, reporters));
-        opened.push(broker.tasks().start(LinkCheckpoints.task(broker), "link-checkpoints")::interrupt);
-        Synchronizer synchronizer = keep(new Synchronizer(broker, reporters));
-        LinkFetchers fetchers = keep(new LinkFetchers(broker, reporters));
-        failovers = keep(new Failovers(broker, fetchers::stopped, synchronizer::synchronizeNow));
+        reverser = keep(new Reverser(broker, quorum, tasks, reporters));
+        opened.push(tasks.start(new LinkCheckpoints(broker, quorum).task(), "link-checkpoints")::interrupt);
+        Synchronizer synchronizer = keep(new Synchronizer(broker, quorum, tasks, reporters));
+        LinkFetchers fetchers = keep(new LinkFetchers(broker, quorum, tasks, partitions, traffic, reporters));
+        failovers = keep(new Failovers(broker, quorum, tasks, fetchers::stopped, synchronizer::synchronizeNow));
     }
 
     Failovers failovers() {

@@ -1,5 +1,6 @@
 package io.barnabas.net.feature.copy.link;
 
+import io.barnabas.metadata.GroupRecords;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.GivenUpOffsets;
@@ -9,7 +10,7 @@ import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.admin.message.link.SourcePosition;
 import io.barnabas.net.admin.message.link.SourceState;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.BrokerView;
 import io.barnabas.net.broker.MetadataBarrier;
 import io.barnabas.net.broker.security.access.Access;
 import java.util.List;
@@ -21,7 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The answers of this cluster to the links of its standbys. */
-record SourceAnswers(Broker broker, MetadataBarrier barrier) {
+record SourceAnswers(BrokerView broker, GroupRecords groups, MetadataBarrier barrier) {
 
     /** Returns those of the topics that were never recovered, and have given up no records. */
     CompletableFuture<Set<String>> intact(List<String> topics) {
@@ -45,7 +46,7 @@ record SourceAnswers(Broker broker, MetadataBarrier barrier) {
                         .collect(Collectors.toMap(TopicInfo::name, GivenUpOffsets::of)),
                 Stream.ofNullable(question.queue())
                         .filter(group -> access.allowsGroup(Operation.DESCRIBE, group))
-                        .flatMap(group -> broker.quorum().groupRecords().progress(group).stream())
+                        .flatMap(group -> groups.progress(group).stream())
                         .filter(progress -> access.allowsTopic(Operation.DESCRIBE, progress.topic()))
                         .toList(),
                 LetterHold.all(image).stream()

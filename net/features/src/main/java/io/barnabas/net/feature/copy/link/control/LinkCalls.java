@@ -1,5 +1,6 @@
 package io.barnabas.net.feature.copy.link.control;
 
+import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.rules.CommandResult;
 import io.barnabas.metadata.rules.FencedPlacement;
 import io.barnabas.metadata.rules.HistoryCause;
@@ -9,7 +10,6 @@ import io.barnabas.metadata.rules.Refusal;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.net.admin.AdminException;
-import io.barnabas.net.broker.Broker;
 import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.common.text.Words;
 import java.security.SecureRandom;
@@ -22,7 +22,11 @@ public final class LinkCalls {
 
     private static final SecureRandom SEEDS = new SecureRandom();
 
-    private LinkCalls() {}
+    private final MetadataQuorum quorum;
+
+    public LinkCalls(MetadataQuorum quorum) {
+        this.quorum = quorum;
+    }
 
     /** Returns the link of that name. */
     public static Link named(MetadataImage image, String name) {
@@ -36,13 +40,13 @@ public final class LinkCalls {
     }
 
     /** Proposes a command, waits until this node has applied it, and returns the image. */
-    public static MetadataImage propose(Broker broker, MetadataCommand command) {
-        MetadataImage image = broker.image();
+    public MetadataImage propose(MetadataCommand command) {
+        MetadataImage image = quorum.image();
         MetadataCommand complete =
                 HistoryRules.complete(image, FencedPlacement.complete(image, command), SEEDS.nextLong());
         CommandResult result;
         try {
-            result = broker.quorum().propose(complete).join();
+            result = quorum.propose(complete).join();
         } catch (CompletionException e) {
             throw AdminException.unavailable("the metadata quorum does not respond: " + Causes.message(e));
         }
@@ -51,12 +55,12 @@ public final class LinkCalls {
                     ? AdminException.unavailable(message)
                     : AdminException.refused(message);
         }
-        return broker.image();
+        return quorum.image();
     }
 
     /** Begins the history of a cluster into which a backup is restored. */
-    public static MetadataImage beginRestore(Broker broker) {
-        return propose(broker, new MetadataCommand.BeginHistory(SEEDS.nextLong(), new HistoryCause.Restore()));
+    public MetadataImage beginRestore() {
+        return propose(new MetadataCommand.BeginHistory(SEEDS.nextLong(), new HistoryCause.Restore()));
     }
 
     /** Waits for the answer of a node, and throws the {@link AdminException} with which it fails. */

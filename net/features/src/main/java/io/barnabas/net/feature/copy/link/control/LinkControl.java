@@ -17,7 +17,7 @@ import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.admin.message.link.LinkChange;
 import io.barnabas.net.admin.message.link.LinkSpec;
 import io.barnabas.net.admin.message.link.LinkView;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.PeerAccess;
 import io.barnabas.net.common.text.Words;
 import io.barnabas.net.feature.copy.link.control.SelectionCheck.Selected;
 import io.barnabas.net.feature.copy.link.source.SourceSettings;
@@ -31,10 +31,12 @@ import java.util.stream.Stream;
 /** Creates, updates, pauses, resumes and deletes links. Its methods block, and fail with a {@link AdminException}. */
 public final class LinkControl {
 
-    private final Broker broker;
+    private final PeerAccess broker;
+    private final LinkCalls calls;
 
-    public LinkControl(Broker broker) {
+    public LinkControl(PeerAccess broker, LinkCalls calls) {
         this.broker = broker;
+        this.calls = calls;
     }
 
     public LinkChange create(String name, LinkSpec spec) {
@@ -81,24 +83,23 @@ public final class LinkControl {
 
     public LinkView setPaused(String name, boolean isPaused) {
         Link link = LinkCalls.named(broker.image(), name);
-        MetadataImage image =
-                LinkCalls.propose(broker, new LinkCommand.SetLinkPaused(link.ref(), isPaused, broker.nowMs()));
+        MetadataImage image = calls.propose(new LinkCommand.SetLinkPaused(link.ref(), isPaused, broker.nowMs()));
         return LinkViews.brief(image, LinkCalls.named(image, name));
     }
 
     public LinkView clearGaps(String name) {
         Link link = LinkCalls.named(broker.image(), name);
-        MetadataImage image = LinkCalls.propose(broker, new LinkCommand.ClearMirrorGaps(link.ref()));
+        MetadataImage image = calls.propose(new LinkCommand.ClearMirrorGaps(link.ref()));
         return LinkViews.brief(image, LinkCalls.named(image, name));
     }
 
     /** Deletes the link of that id, unless it is gone already. */
     public LinkView.All delete(UUID id) {
         // A new leader of the quorum may not have applied the link's creation yet.
-        MetadataImage image = LinkCalls.propose(broker, MetadataCommand.NOTHING);
+        MetadataImage image = calls.propose(MetadataCommand.NOTHING);
         return LinkViews.all(image.links()
                 .withId(id)
-                .map(link -> LinkCalls.propose(broker, new LinkCommand.DeleteLink(link.ref())))
+                .map(link -> calls.propose(new LinkCommand.DeleteLink(link.ref())))
                 .orElse(image));
     }
 
@@ -146,7 +147,7 @@ public final class LinkControl {
     }
 
     private MetadataImage apply(MetadataImage image, LinkCommand command, LinkSpec spec) {
-        return spec.dryRun() ? rehearse(image, command) : LinkCalls.propose(broker, command);
+        return spec.dryRun() ? rehearse(image, command) : calls.propose(command);
     }
 
     /** Returns the image that a command would make, without proposing it. */

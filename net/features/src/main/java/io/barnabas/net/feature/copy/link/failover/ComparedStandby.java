@@ -6,7 +6,7 @@ import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.admin.report.ReplicaCondition;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.broker.objectstore.StorageLayout;
 import io.barnabas.net.broker.recordio.PartitionReader;
 import io.barnabas.net.broker.recordio.RecordReader.Progress;
@@ -47,11 +47,13 @@ final class ComparedStandby implements ComparedCopy {
     private static final short CONFIGS_VERSION = 4;
     private static final short GROUPS_VERSION = 5;
 
-    private final Broker broker;
+    private final ReplicaAccess broker;
+    private final GroupRecords stored;
     private @Nullable Set<String> groupsInUse;
 
-    ComparedStandby(Broker broker) {
+    ComparedStandby(ReplicaAccess broker, GroupRecords stored) {
         this.broker = broker;
+        this.stored = stored;
     }
 
     @Override
@@ -130,7 +132,6 @@ final class ComparedStandby implements ComparedCopy {
 
     @Override
     public void positions(Description into, Collection<Item> groups) {
-        GroupRecords stored = broker.quorum().groupRecords();
         for (Item group : groups) {
             if (group.kind() == Item.Kind.SHARE_GROUP) {
                 stored.progress(group.name())

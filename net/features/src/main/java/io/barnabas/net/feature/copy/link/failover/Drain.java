@@ -1,5 +1,6 @@
 package io.barnabas.net.feature.copy.link.failover;
 
+import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.admin.AdminException;
@@ -8,7 +9,7 @@ import io.barnabas.net.admin.message.link.FailoverReport;
 import io.barnabas.net.admin.message.link.LinkStatus;
 import io.barnabas.net.admin.message.link.LinkWords;
 import io.barnabas.net.admin.message.link.SyncReport;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.common.compare.ClusterException;
 import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.common.text.Words;
@@ -52,7 +53,8 @@ final class Drain {
     /** The source is closed once the link has copied in this time all that the source had at its beginning. */
     private static final Duration LAST_LAP = Duration.ofSeconds(5);
 
-    private final Broker broker;
+    private final ReplicaAccess broker;
+    private final MetadataQuorum quorum;
     private final Failover failover;
     private final Link original;
     private final SourceTopics source;
@@ -65,13 +67,15 @@ final class Drain {
     private record Proposal(LinkStatus status, List<String> losses, List<String> notes) {}
 
     Drain(
-            Broker broker,
+            ReplicaAccess broker,
+            MetadataQuorum quorum,
             Failover failover,
             Link link,
             SourceTopics source,
             DrainSession session,
             Supplier<CompletableFuture<SyncReport>> synchronizer) {
         this.broker = broker;
+        this.quorum = quorum;
         this.failover = failover;
         this.original = link;
         this.source = source;
@@ -209,12 +213,16 @@ final class Drain {
     }
 
     private DrainedQueues queues() {
-        return new DrainedQueues(broker, source, new ComparedStandby(broker), session);
+        return new DrainedQueues(quorum, source, new ComparedStandby(broker, quorum.groupRecords()), session);
     }
 
     private DrainComparison comparison() {
         return new DrainComparison(
-                source, new ComparedStandby(broker), broker.recordMemory(), session, this::synchronize);
+                source,
+                new ComparedStandby(broker, quorum.groupRecords()),
+                broker.recordMemory(),
+                session,
+                this::synchronize);
     }
 
     /** Waits until every group can get its offsets. A cluster that was the primary may still list members that have crashed. */

@@ -6,7 +6,6 @@ import io.barnabas.metadata.rules.group.GroupRecord.ShareProgress;
 import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.GroupShards;
 import io.barnabas.net.admin.AdminException;
-import io.barnabas.net.broker.Broker;
 import io.barnabas.net.common.compare.ClusterReader;
 import io.barnabas.net.common.compare.rules.Item;
 import io.barnabas.net.common.text.Words;
@@ -26,7 +25,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 
 /** Completes the state of share groups at the end of a drain. Until then a link mirrors only their start offsets. */
-record DrainedQueues(Broker broker, SourceTopics source, ComparedStandby standby, DrainSession session) {
+record DrainedQueues(MetadataQuorum quorum, SourceTopics source, ComparedStandby standby, DrainSession session) {
 
     private static final int PARTITIONS_AT_ONCE = 20;
 
@@ -56,7 +55,7 @@ record DrainedQueues(Broker broker, SourceTopics source, ComparedStandby standby
     /** Compares both clusters after a failover, which may have interrupted a drain. Changes nothing, since the groups may run here. */
     void review(Map<TopicPartition, Long> ends, List<String> losses, List<String> notes) {
         forEachQueue((queue, starts) -> {
-            List<ShareProgress> here = broker.quorum().groupRecords().progress(queue.name());
+            List<ShareProgress> here = quorum.groupRecords().progress(queue.name());
             // A position that only this cluster has may lie behind skipped records.
             Set<TopicPartition> inBoth = here.stream()
                     .map(QueueRule::partition)
@@ -130,11 +129,10 @@ record DrainedQueues(Broker broker, SourceTopics source, ComparedStandby standby
     /** Returns the source's progress, if it shows it and this cluster can take it. */
     private Optional<List<ShareProgress>> copyable(Item queue) {
         return source.progress(queue.name())
-                .filter(_ -> !standby.isInUse(queue) && broker.image().has(FeatureLevels.Feature.REJECTED_RECORDS));
+                .filter(_ -> !standby.isInUse(queue) && quorum.image().has(FeatureLevels.Feature.REJECTED_RECORDS));
     }
 
     private void copyProgress(Item queue, List<ShareProgress> theirs, Map<TopicPartition, Long> ends) {
-        MetadataQuorum quorum = broker.quorum();
         int shard = GroupShards.of(queue.name());
         for (List<ShareProgress> some :
                 QueueRule.toCopy(theirs, quorum.groupRecords().progress(queue.name()), ends).stream()
@@ -142,7 +140,7 @@ record DrainedQueues(Broker broker, SourceTopics source, ComparedStandby standby
                         .toList()) {
             var records = new MetadataCommand.ShardRecords(
                     shard, quorum.image().coordinators().get(shard).epoch(), List.copyOf(some));
-            LinkCalls.propose(broker, new MetadataCommand.AppendGroupRecords(List.of(records)));
+            new LinkCalls(quorum).propose(new MetadataCommand.AppendGroupRecords(List.of(records)));
         }
         if (!QueueRule.toCopy(theirs, quorum.groupRecords().progress(queue.name()), ends)
                 .isEmpty()) {

@@ -1,5 +1,6 @@
 package io.barnabas.net.feature.copy.link.failover;
 
+import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.rules.LinkCommand;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.MetadataImage;
@@ -8,7 +9,7 @@ import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.admin.message.link.DrainOrder;
 import io.barnabas.net.admin.message.link.DrainProgress;
 import io.barnabas.net.admin.message.link.SyncReport;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.common.compare.ClusterException;
 import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.common.text.Words;
@@ -16,6 +17,7 @@ import io.barnabas.net.feature.copy.link.control.LinkCalls;
 import io.barnabas.tasks.InternalErrors;
 import io.barnabas.tasks.RunningTask;
 import io.barnabas.tasks.Task;
+import io.barnabas.tasks.TaskRunner;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +48,8 @@ final class Drains implements AutoCloseable {
     private static final Duration INSPECTION = Duration.ofMinutes(1);
     private static final Duration INSPECTION_AFTER_FAILURE = Duration.ofSeconds(5);
 
-    private final Broker broker;
+    private final ReplicaAccess broker;
+    private final MetadataQuorum quorum;
     private final Failover failover;
     private final Function<String, CompletableFuture<SyncReport>> synchronizer;
     private final Map<UUID, Slot> slots = new ConcurrentHashMap<>();
@@ -72,16 +75,21 @@ final class Drains implements AutoCloseable {
         }
     }
 
-    Drains(Broker broker, Failover failover, Function<String, CompletableFuture<SyncReport>> synchronizer) {
+    Drains(
+            ReplicaAccess broker,
+            MetadataQuorum quorum,
+            TaskRunner tasks,
+            Failover failover,
+            Function<String, CompletableFuture<SyncReport>> synchronizer) {
         this.broker = broker;
+        this.quorum = quorum;
         this.failover = failover;
         this.synchronizer = synchronizer;
-        this.inspector = broker.tasks()
-                .start(
-                        new Task("looking for abandoned drains of links", TICK, this::inspectAll)
-                                .delayed()
-                                .onlyWhile(this::leads),
-                        "link-drains");
+        this.inspector = tasks.start(
+                new Task("looking for abandoned drains of links", TICK, this::inspectAll)
+                        .delayed()
+                        .onlyWhile(this::leads),
+                "link-drains");
     }
 
     /** Begins the drain of an order unless it runs already, and returns its progress. */
@@ -153,7 +161,8 @@ final class Drains implements AutoCloseable {
 
     private void drain(Link link, Slot slot, DrainSession session) {
         try (SourceTopics source = source(link)) {
-            Drain drain = new Drain(broker, failover, link, source, session, () -> synchronizer.apply(link.name()));
+            Drain drain =
+                    new Drain(broker, quorum, failover, link, source, session, () -> synchronizer.apply(link.name()));
             if (link.state() == Link.State.FAILED_OVER) {
                 session.succeed(drain.repeated(link));
                 return;
@@ -216,14 +225,14 @@ final class Drains implements AutoCloseable {
         if (!now.get().ownsTopics()) {
             return false;
         }
-        LinkCalls.propose(
-                broker, new LinkCommand.UpdateLink(now.get().ref(), now.get().definition()));
+        new LinkCalls(quorum)
+                .propose(new LinkCommand.UpdateLink(now.get().ref(), now.get().definition()));
         return true;
     }
 
     private void inspectAll() {
         slots.keySet().removeIf(id -> broker.image().links().withId(id).isEmpty());
-        long term = broker.quorum().status().term();
+        long term = quorum.status().term();
         broker.image().links().all().forEach(link -> inspectIfDue(link, term));
     }
 

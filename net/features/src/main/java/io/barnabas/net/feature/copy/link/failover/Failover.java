@@ -13,7 +13,7 @@ import io.barnabas.net.admin.message.link.FailoverReport;
 import io.barnabas.net.admin.message.link.FailoverReport.Outcome;
 import io.barnabas.net.admin.message.link.LedMirror;
 import io.barnabas.net.admin.message.link.LinkStatus;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.PeerAccess;
 import io.barnabas.net.common.rules.HistoryNotes;
 import io.barnabas.net.feature.copy.link.control.LinkCalls;
 import io.barnabas.net.feature.copy.link.failover.rules.FailoverRule;
@@ -54,11 +54,15 @@ final class Failover {
     /** The time in which a partition that had no leader at the failover may still report one. */
     private static final Duration LATE_LEADER = Duration.ofMillis(500);
 
-    private final Broker broker;
+    private final PeerAccess broker;
+    private final LinkCalls calls;
+    private final LinkCheckpoints checkpoints;
     private final MirrorLeaders leaders;
 
-    Failover(Broker broker, MirrorLeaders leaders) {
+    Failover(PeerAccess broker, LinkCalls calls, LinkCheckpoints checkpoints, MirrorLeaders leaders) {
         this.broker = broker;
+        this.calls = calls;
+        this.checkpoints = checkpoints;
         this.leaders = leaders;
     }
 
@@ -91,7 +95,7 @@ final class Failover {
                     .report(Outcome.DRY_RUN, probe.answers(before), withWarnings(reversalNotes(name)));
         }
         List<String> notes = withWarnings(settleReversal(link, before));
-        LinkCalls.propose(broker, new LinkCommand.SetLinkPaused(link.ref(), true, broker.nowMs()));
+        calls.propose(new LinkCommand.SetLinkPaused(link.ref(), true, broker.nowMs()));
         Link paused = link(name);
         if (!paused.id().equals(link.id()) || paused.state() != Link.State.PAUSED) {
             throw AdminException.unavailable("link '" + name + "' was changed concurrently");
@@ -104,7 +108,7 @@ final class Failover {
 
     /** Takes the last chance to confirm that a reversal's removed records are mirrored back, and says where the others are. */
     List<String> settleReversal(Link link, LinkStatus status) {
-        LinkCheckpoints.confirmMirroredBack(broker, link, status).join();
+        checkpoints.confirmMirroredBack(link, status).join();
         return reversalNotes(link.name());
     }
 
@@ -120,7 +124,7 @@ final class Failover {
     /** Makes the checks of a failover, and changes nothing. */
     FailoverRule rehearse(Link link, LinkStatus status) {
         // This proves that the metadata quorum commits.
-        LinkCalls.propose(broker, MetadataCommand.NOTHING);
+        calls.propose(MetadataCommand.NOTHING);
         Map<TopicPartition, LedMirror> led = findLeaders(link);
         return new FailoverRule(status, link.definition().topics(), partitions(link), ends(led), led);
     }
@@ -168,13 +172,8 @@ final class Failover {
     /** Opens the topics of a link, unless it has changed. */
     void commit(Link link, Map<TopicPartition, Long> starts, Map<TopicPartition, Long> ends) {
         boolean storesStarts = broker.image().has(FeatureLevels.Feature.HISTORIES);
-        LinkCalls.propose(
-                broker,
-                new LinkCommand.FailOverLink(
-                        link.ref(),
-                        byTopic(link, ends),
-                        broker.nowMs(),
-                        storesStarts ? byTopic(link, starts) : Map.of()));
+        calls.propose(new LinkCommand.FailOverLink(
+                link.ref(), byTopic(link, ends), broker.nowMs(), storesStarts ? byTopic(link, starts) : Map.of()));
     }
 
     private Map<UUID, List<Long>> byTopic(Link link, Map<TopicPartition, Long> offsets) {

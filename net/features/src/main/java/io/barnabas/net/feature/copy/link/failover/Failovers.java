@@ -1,12 +1,16 @@
 package io.barnabas.net.feature.copy.link.failover;
 
+import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.net.admin.message.link.DrainOrder;
 import io.barnabas.net.admin.message.link.DrainProgress;
 import io.barnabas.net.admin.message.link.FailoverOrder;
 import io.barnabas.net.admin.message.link.FailoverReport;
 import io.barnabas.net.admin.message.link.LedMirror;
 import io.barnabas.net.admin.message.link.SyncReport;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.ReplicaAccess;
+import io.barnabas.net.feature.copy.link.control.LinkCalls;
+import io.barnabas.net.feature.copy.link.status.LinkCheckpoints;
+import io.barnabas.tasks.TaskRunner;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -25,12 +29,14 @@ public final class Failovers implements AutoCloseable {
      * @param synchronizer copies all but the records of the link of that name, in a round that begins after the call
      */
     public Failovers(
-            Broker broker,
+            ReplicaAccess broker,
+            MetadataQuorum quorum,
+            TaskRunner tasks,
             Function<String, CompletableFuture<Void>> fetchersStopped,
             Function<String, CompletableFuture<SyncReport>> synchronizer) {
-        this.leaders = new MirrorLeaders(broker, fetchersStopped);
-        this.failover = new Failover(broker, leaders);
-        this.drains = new Drains(broker, failover, synchronizer);
+        this.leaders = new MirrorLeaders(broker, quorum, fetchersStopped);
+        this.failover = new Failover(broker, new LinkCalls(quorum), new LinkCheckpoints(broker, quorum), leaders);
+        this.drains = new Drains(broker, quorum, tasks, failover, synchronizer);
     }
 
     public FailoverReport failOver(String link, FailoverOrder order) {

@@ -1,6 +1,7 @@
 package io.barnabas.net.feature.copy.link.failover;
 
 import io.barnabas.log.PartitionReplica;
+import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
@@ -11,7 +12,7 @@ import io.barnabas.net.admin.message.link.LedMirror.Answer;
 import io.barnabas.net.admin.message.link.LedMirror.Question;
 import io.barnabas.net.admin.message.link.LinkRequest;
 import io.barnabas.net.admin.report.RemoteCondition;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.feature.copy.link.control.LinkCalls;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,11 +35,14 @@ public final class MirrorLeaders {
     /** A partition without a majority never answers its last appends, and must not hold up the others. */
     private static final long STOP_MS = 1_000;
 
-    private final Broker broker;
+    private final ReplicaAccess broker;
+    private final MetadataQuorum quorum;
     private final Function<String, CompletableFuture<Void>> fetchersStopped;
 
-    MirrorLeaders(Broker broker, Function<String, CompletableFuture<Void>> fetchersStopped) {
+    MirrorLeaders(
+            ReplicaAccess broker, MetadataQuorum quorum, Function<String, CompletableFuture<Void>> fetchersStopped) {
         this.broker = broker;
+        this.quorum = quorum;
         this.fetchersStopped = fetchersStopped;
     }
 
@@ -59,7 +63,7 @@ public final class MirrorLeaders {
     }
 
     Answer answer(String name, Question question) {
-        Waits.get(broker.quorum().reached(question.index()), ANSWER_TIMEOUT, "this node to catch up with the metadata");
+        Waits.get(quorum.reached(question.index()), ANSWER_TIMEOUT, "this node to catch up with the metadata");
         MetadataImage image = broker.image();
         Link link = LinkCalls.named(image, name);
         if (link.state() == Link.State.PAUSED) {

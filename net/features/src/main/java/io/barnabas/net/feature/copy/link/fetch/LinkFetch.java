@@ -96,7 +96,7 @@ final class LinkFetch {
         Set<LinkProblem.Kind> kinds = new HashSet<>();
         for (LocalCopy copy : copies.values()) {
             MirrorPartition.Progress progress = copy.partition().progress();
-            CopyGaps.of(shared.broker().quorum(), link.ref(), copy).ifPresent(gaps -> {
+            CopyGaps.of(shared.quorum(), link.ref(), copy).ifPresent(gaps -> {
                 gaps.recordProblem(progress);
                 copy.recheckTombstones(gaps);
                 all.add(gaps);

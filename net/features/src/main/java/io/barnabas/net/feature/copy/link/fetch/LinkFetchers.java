@@ -1,15 +1,19 @@
 package io.barnabas.net.feature.copy.link.fetch;
 
+import io.barnabas.log.replication.PartitionHost;
 import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.Links;
 import io.barnabas.metadata.rules.image.MetadataImage;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.BrokerView;
 import io.barnabas.net.broker.MetadataBarrier;
+import io.barnabas.net.broker.ReplicaAccess;
+import io.barnabas.net.broker.TopicTraffic;
 import io.barnabas.net.feature.copy.link.report.LinkReporters;
 import io.barnabas.tasks.NotAvailableException;
 import io.barnabas.tasks.RunningTask;
 import io.barnabas.tasks.Task;
+import io.barnabas.tasks.TaskRunner;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -36,7 +40,7 @@ public final class LinkFetchers implements AutoCloseable {
 
     private static final Duration TICK = Duration.ofSeconds(1);
 
-    private final Broker broker;
+    private final BrokerView broker;
     private final ExecutorService reads = Executors.newSingleThreadExecutor(
             Thread.ofPlatform().daemon().name("link-reads").factory());
     private final LocalCopy.Shared shared;
@@ -50,22 +54,26 @@ public final class LinkFetchers implements AutoCloseable {
     private long maintainedNs = System.nanoTime();
     private boolean isClosed;
 
-    public LinkFetchers(Broker broker, LinkReporters reporters) {
+    public LinkFetchers(
+            ReplicaAccess broker,
+            MetadataQuorum quorum,
+            TaskRunner tasks,
+            PartitionHost partitions,
+            TopicTraffic traffic,
+            LinkReporters reporters) {
         this.broker = broker;
-        this.shared = new LocalCopy.Shared(broker, new MetadataBarrier(broker.quorum()), reads);
+        this.shared = new LocalCopy.Shared(broker, quorum, traffic, new MetadataBarrier(quorum), reads);
         reporters.reportPartitionsWith(name ->
                 Optional.ofNullable(fetches.get(name)).map(LinkFetch::reports).orElse(List.of()));
-        this.control = broker.tasks()
-                .start(
-                        new Task("starting and stopping the fetchers of links", TICK, this::step).delayed(),
-                        "link-fetchers");
-        broker.partitions().onElected(replica -> {
+        this.control = tasks.start(
+                new Task("starting and stopping the fetchers of links", TICK, this::step).delayed(), "link-fetchers");
+        partitions.onElected(replica -> {
             if (replica.isCopy()) {
                 schedule();
             }
         });
         AtomicReference<Links> seen = new AtomicReference<>(Links.NONE);
-        this.subscription = broker.quorum().subscribe(image -> {
+        this.subscription = quorum.subscribe(image -> {
             if (!seen.getAndSet(image.links()).equals(image.links())) {
                 schedule();
             }

@@ -3,6 +3,7 @@ package io.barnabas.net.feature.copy.link.fetch;
 import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.ProducerContext;
 import io.barnabas.log.rules.LogConfig;
+import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.rules.CommandResult;
 import io.barnabas.metadata.rules.LinkCommand;
 import io.barnabas.metadata.rules.image.DeletionHold;
@@ -12,8 +13,9 @@ import io.barnabas.metadata.rules.image.MirrorGap;
 import io.barnabas.metadata.rules.image.MirrorTopic;
 import io.barnabas.metadata.rules.image.ScheduleTopics;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.MetadataBarrier;
+import io.barnabas.net.broker.ReplicaAccess;
+import io.barnabas.net.broker.TopicTraffic;
 import io.barnabas.net.broker.objectstore.StorageLayout;
 import io.barnabas.net.common.config.TopicConfigs;
 import io.barnabas.net.common.text.Causes;
@@ -59,10 +61,15 @@ final class LocalCopy implements Destination {
      *
      * @param reads the thread that reads logs
      */
-    record Shared(Broker broker, MetadataBarrier barrier, Executor reads) {}
+    record Shared(
+            ReplicaAccess broker,
+            MetadataQuorum quorum,
+            TopicTraffic traffic,
+            MetadataBarrier barrier,
+            Executor reads) {}
 
     private final Shared shared;
-    private final Broker broker;
+    private final ReplicaAccess broker;
     private final Link.Ref link;
     private final UUID topicId;
     private final PartitionReplica replica;
@@ -222,7 +229,7 @@ final class LocalCopy implements Destination {
         if (isStored || !(isRetention ? wasMirrored(now, removed) : mayLackTombstones(now, removed))) {
             return DONE;
         }
-        return broker.quorum()
+        return shared.quorum()
                 .propose(new LinkCommand.RecordMirrorGap(link, topicId, gap))
                 .handle((result, error) -> {
                     if (!(result instanceof CommandResult.Accepted)) {
@@ -302,8 +309,8 @@ final class LocalCopy implements Destination {
         CompletableFuture<Integer> committed = BatchAppends.begin(replica, batches.batches(), context, released);
         appends = CompletableFuture.allOf(appends, committed.exceptionally(_ -> 0));
         return committed.thenAccept(records -> {
-            broker.traffic().of(replica.topic()).written(bytes, records);
-            broker.traffic().partitions().written(replica.partitionId(), bytes, records);
+            shared.traffic().of(replica.topic()).written(bytes, records);
+            shared.traffic().partitions().written(replica.partitionId(), bytes, records);
         });
     }
 
@@ -325,7 +332,7 @@ final class LocalCopy implements Destination {
     /** Proposes a command, unless the previous one is still under way. */
     synchronized void propose(LinkCommand command) {
         if (proposal.isDone()) {
-            proposal = broker.quorum().propose(command);
+            proposal = shared.quorum().propose(command);
         }
     }
 

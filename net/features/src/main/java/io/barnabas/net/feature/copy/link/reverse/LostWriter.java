@@ -1,12 +1,13 @@
 package io.barnabas.net.feature.copy.link.reverse;
 
 import io.barnabas.log.rules.BatchHeader;
+import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.rules.FencedPlacement;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.image.ConfigResource;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.broker.recordio.MemoryLease;
 import io.barnabas.net.broker.recordio.RecordWriter;
 import io.barnabas.net.common.config.DefaultReplicationFactor;
@@ -28,11 +29,13 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 /** Creates lost topics, and appends to them. For any thread; its methods block. */
 final class LostWriter {
 
-    private final Broker broker;
+    private final ReplicaAccess broker;
+    private final MetadataQuorum quorum;
     private final ReentrantLock creating = new ReentrantLock();
 
-    LostWriter(Broker broker) {
+    LostWriter(ReplicaAccess broker, MetadataQuorum quorum) {
         this.broker = broker;
+        this.quorum = quorum;
     }
 
     /**
@@ -113,6 +116,6 @@ final class LostWriter {
     }
 
     private void propose(MetadataCommand command) throws IOException {
-        Waiting.propose(broker, FencedPlacement.complete(broker.image(), command));
+        Waiting.propose(quorum, FencedPlacement.complete(broker.image(), command));
     }
 }

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.barnabas.log.TruncationPoint;
 import io.barnabas.log.TruncationPoint.Found;
+import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.rules.LinkCommand;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.PartitionTruncation;
@@ -22,7 +23,7 @@ import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.admin.message.link.LinkRequest;
 import io.barnabas.net.admin.message.link.ReverseMessages.Point;
 import io.barnabas.net.admin.message.link.ReverseMessages.PointQuestion;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.broker.offsets.OffsetLimits;
 import io.barnabas.net.common.config.LostTopic;
 import io.barnabas.net.common.kafkaclient.TopicIds;
@@ -73,7 +74,8 @@ final class NodeSteps implements ReverseSteps {
     /** The partitions that are read at the same time. Each holds up to four chunks of records. */
     private static final int THREADS = 4;
 
-    private final Broker broker;
+    private final ReplicaAccess broker;
+    private final MetadataQuorum quorum;
     private final MetadataImage image;
     private final Link link;
     private final NewPrimary primary;
@@ -87,13 +89,20 @@ final class NodeSteps implements ReverseSteps {
         }
     }
 
-    NodeSteps(Broker broker, MetadataImage image, Link link, NewPrimary primary, Meter meter) {
+    NodeSteps(
+            ReplicaAccess broker,
+            MetadataQuorum quorum,
+            MetadataImage image,
+            Link link,
+            NewPrimary primary,
+            Meter meter) {
         this.broker = broker;
+        this.quorum = quorum;
         this.image = image;
         this.link = link;
         this.primary = primary;
         this.meter = meter;
-        this.lostWriter = new LostWriter(broker);
+        this.lostWriter = new LostWriter(broker, quorum);
     }
 
     /** Returns the machine for all partitions of the link. */
@@ -177,7 +186,7 @@ final class NodeSteps implements ReverseSteps {
 
     /** Returns an image with all that was committed before the call, if the link is unchanged in it. */
     private MetadataImage currentImage() throws IOException {
-        Waiting.propose(broker, MetadataCommand.NOTHING);
+        Waiting.propose(quorum, MetadataCommand.NOTHING);
         MetadataImage now = broker.image();
         if (!now.links().withId(link.id()).map(Link::ref).equals(Optional.of(link.ref()))) {
             throw new Blocked("the link was changed");
@@ -196,7 +205,7 @@ final class NodeSteps implements ReverseSteps {
     public void lowerOffsets(Map<TopicPartition, Long> ends) throws IOException {
         currentImage();
         try {
-            for (OffsetLimits.Moved change : new OffsetLimits(broker.quorum()).lowerTo(ends)) {
+            for (OffsetLimits.Moved change : new OffsetLimits(quorum).lowerTo(ends)) {
                 LOG.info(
                         "link {}: the offset of group {} in {}:{} is lowered from {} to {}",
                         link.name(),
@@ -250,7 +259,7 @@ final class NodeSteps implements ReverseSteps {
                 LOG.info("link {}: replacing {} with an empty topic", link.name(), topic.name());
                 List<Long> generations = found.stream().map(Found::generation).toList();
                 Waiting.propose(
-                        broker,
+                        quorum,
                         new LinkCommand.ReplaceMirrorTopic(
                                 link.ref(),
                                 id,
@@ -260,7 +269,7 @@ final class NodeSteps implements ReverseSteps {
             }
         }
         if (!truncations.isEmpty()) {
-            Waiting.propose(broker, new LinkCommand.TruncatePartitions(link.ref(), truncations, endOffsets));
+            Waiting.propose(quorum, new LinkCommand.TruncatePartitions(link.ref(), truncations, endOffsets));
         }
     }
 
@@ -288,7 +297,7 @@ final class NodeSteps implements ReverseSteps {
     @Override
     public void follow() throws IOException {
         recordUnsaved();
-        Waiting.propose(broker, new LinkCommand.FinishReverse(link.ref(), broker.nowMs()));
+        Waiting.propose(quorum, new LinkCommand.FinishReverse(link.ref(), broker.nowMs()));
     }
 
     /** Stores which offsets beyond the fork offsets are gone, before a truncation or the link moves the log start offsets. */
@@ -311,7 +320,7 @@ final class NodeSteps implements ReverseSteps {
                             topic.name(),
                             number);
                     if (image.has(gap.cause().feature())) {
-                        Waiting.propose(broker, new LinkCommand.RecordMirrorGap(link.ref(), topic.id(), gap));
+                        Waiting.propose(quorum, new LinkCommand.RecordMirrorGap(link.ref(), topic.id(), gap));
                     }
                 }
             }

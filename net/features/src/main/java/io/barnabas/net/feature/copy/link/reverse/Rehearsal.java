@@ -7,8 +7,8 @@ import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.metadata.rules.image.TopicNames;
 import io.barnabas.net.admin.message.link.ReverseMessages.Plan;
 import io.barnabas.net.admin.message.link.ReverseMessages.PlannedTopic;
-import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.PartitionEnds;
+import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.common.config.LostTopic;
 import io.barnabas.net.common.config.TopicConfigs;
 import io.barnabas.net.common.text.Words;
@@ -34,7 +34,7 @@ final class Rehearsal {
     /** Less than the time for which a command waits for its answer. */
     private static final Duration TIMEOUT = Duration.ofSeconds(25);
 
-    private final Broker broker;
+    private final ReplicaAccess broker;
     private final MetadataImage image;
     private final List<TopicInfo> topics;
     private final Map<TopicPartition, Tail> tails = new ConcurrentHashMap<>();
@@ -42,7 +42,7 @@ final class Rehearsal {
     private final Map<TopicPartition, LogStarts> starts = new ConcurrentHashMap<>();
     private volatile String failure = "counting takes more than " + TIMEOUT.toSeconds() + " s";
 
-    private Rehearsal(Broker broker, MetadataImage image, Link link) {
+    private Rehearsal(ReplicaAccess broker, MetadataImage image, Link link) {
         this.broker = broker;
         this.image = image;
         this.topics = image.topics().values().stream()
@@ -51,10 +51,10 @@ final class Rehearsal {
     }
 
     /** @param image the image as it would be with the link */
-    static Plan of(Broker broker, MetadataImage image, Link link, NewPrimary primary, List<String> notes)
+    static Plan of(ReplicaAccess broker, MetadataImage image, Link link, NodeSteps steps, List<String> notes)
             throws IOException {
         Rehearsal rehearsal = new Rehearsal(broker, image, link);
-        rehearsal.compare(new NodeSteps(broker, image, link, primary, new NodeSteps.Meter()));
+        rehearsal.compare(steps);
         List<String> all = new ArrayList<>(rehearsal.notes());
         all.addAll(notes);
         return new Plan(false, rehearsal.topics.stream().map(rehearsal::planned).toList(), all);

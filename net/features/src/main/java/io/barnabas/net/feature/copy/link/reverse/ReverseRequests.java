@@ -1,6 +1,7 @@
 package io.barnabas.net.feature.copy.link.reverse;
 
 import io.barnabas.log.TruncationPoint;
+import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.rules.LinkCommand;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.image.Link;
@@ -19,8 +20,8 @@ import io.barnabas.net.admin.message.link.ReverseMessages.Point;
 import io.barnabas.net.admin.message.link.ReverseMessages.PointQuestion;
 import io.barnabas.net.admin.message.link.ReverseMessages.Progress;
 import io.barnabas.net.admin.message.link.ReverseMessages.Stage;
-import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.PartitionEnds;
+import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.common.config.LostTopic;
 import io.barnabas.net.common.rules.HistoryNotes;
 import io.barnabas.net.feature.copy.link.control.LinkCalls;
@@ -44,11 +45,12 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 
 /** Answers the requests of {@code barnabas link reverse}. Its methods block, and fail with a {@link AdminException}. */
-public record ReverseRequests(Broker broker) {
+public record ReverseRequests(
+        ReplicaAccess broker, MetadataQuorum quorum, LinkCalls calls, LinkCheckpoints checkpoints) {
 
     /** Begins a reverse on the old cluster, or rehearses it. */
     public Plan begin(String name, Order order) {
-        MetadataImage image = LinkCalls.propose(broker, MetadataCommand.NOTHING);
+        MetadataImage image = calls.propose(MetadataCommand.NOTHING);
         if (ReversePlan.begun(image, order.link()).isPresent()) {
             return new Plan(true, List.of(), List.of());
         }
@@ -78,9 +80,10 @@ public record ReverseRequests(Broker broker) {
             MetadataImage planned = LinkControl.rehearse(image, create);
             Link link = LinkCalls.named(planned, name);
             if (order.dryRun()) {
-                return Rehearsal.of(broker, planned, link, primary, notes);
+                NodeSteps steps = new NodeSteps(broker, quorum, planned, link, primary, new NodeSteps.Meter());
+                return Rehearsal.of(broker, planned, link, steps, notes);
             }
-            LinkCalls.propose(broker, create);
+            calls.propose(create);
             return new Plan(false, List.of(), notes);
         } catch (IOException e) {
             throw AdminException.refused(String.valueOf(e.getMessage()));
@@ -92,7 +95,7 @@ public record ReverseRequests(Broker broker) {
         MetadataImage image = broker.image();
         if (image.links().named(name).filter(Link::ownsTopics).isEmpty()) {
             // A new leader of the quorum may not have applied the link's creation yet.
-            image = LinkCalls.propose(broker, MetadataCommand.NOTHING);
+            image = calls.propose(MetadataCommand.NOTHING);
         }
         Link link = LinkCalls.named(image, name);
         List<TopicInfo> topics = image.topics().values().stream()
@@ -127,7 +130,7 @@ public record ReverseRequests(Broker broker) {
                 problems.add(text);
             }
         }
-        LinkCheckpoints.confirmMirroredBack(broker, link, status).join();
+        checkpoints.confirmMirroredBack(link, status).join();
         Map<String, MirrorTopic> mirrors = new HashMap<>();
         topics.forEach(topic -> link.mirror(topic.id()).ifPresent(mirror -> mirrors.put(topic.name(), mirror)));
         List<Stage> stages = new ArrayList<>();
@@ -180,10 +183,10 @@ public record ReverseRequests(Broker broker) {
 
     /** Removes the fork offsets of a link on the new primary, unless that link is gone. */
     public LinkView.All forgetForkOffsets(UUID id) {
-        MetadataImage image = LinkCalls.propose(broker, MetadataCommand.NOTHING);
+        MetadataImage image = calls.propose(MetadataCommand.NOTHING);
         return LinkViews.all(image.links()
                 .withId(id)
-                .map(link -> LinkCalls.propose(broker, new LinkCommand.ForgetForkOffsets(link.ref())))
+                .map(link -> calls.propose(new LinkCommand.ForgetForkOffsets(link.ref())))
                 .orElse(image));
     }
 }

@@ -1,18 +1,20 @@
 package io.barnabas.net.feature.copy.link.reverse;
 
+import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.net.admin.message.link.LinkProblem;
 import io.barnabas.net.admin.message.link.ReverseMessages.Progress;
 import io.barnabas.net.admin.message.link.ReverseMessages.Stage;
 import io.barnabas.net.admin.message.link.SyncReport;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.feature.copy.link.report.LinkReporters;
 import io.barnabas.net.feature.copy.link.reverse.rules.Blocked;
 import io.barnabas.tasks.InternalErrors;
 import io.barnabas.tasks.RunningTask;
 import io.barnabas.tasks.Task;
+import io.barnabas.tasks.TaskRunner;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -35,18 +37,19 @@ public final class Reverser implements AutoCloseable {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration DESCRIPTION_MAX_AGE = Duration.ofSeconds(10);
 
-    private final Broker broker;
+    private final ReplicaAccess broker;
+    private final MetadataQuorum quorum;
     private final Map<UUID, Run> runs = new ConcurrentHashMap<>();
     private final RunningTask starter;
 
-    public Reverser(Broker broker, LinkReporters reporters) {
+    public Reverser(ReplicaAccess broker, MetadataQuorum quorum, TaskRunner tasks, LinkReporters reporters) {
         this.broker = broker;
+        this.quorum = quorum;
         reporters.reportSyncWith(this::report);
-        this.starter = broker.tasks()
-                .start(
-                        new Task("starting the reversal of links", Duration.ofMillis(CHECK_MS), this::check)
-                                .onlyWhile(broker::leadsQuorum, this::forgetEnded),
-                        "link-reverser");
+        this.starter = tasks.start(
+                new Task("starting the reversal of links", Duration.ofMillis(CHECK_MS), this::check)
+                        .onlyWhile(broker::leadsQuorum, this::forgetEnded),
+                "link-reverser");
     }
 
     private void check() {
@@ -158,7 +161,7 @@ public final class Reverser implements AutoCloseable {
         private boolean attempt(MetadataImage image, Link link) {
             long savedBefore = meter.savedBytes().sum();
             try {
-                if (new NodeSteps(broker, image, link, primary(image, link), meter)
+                if (new NodeSteps(broker, quorum, image, link, primary(image, link), meter)
                         .machine()
                         .attempt()) {
                     LOG.info("link {}: this cluster now mirrors {}", link.name(), link.source());

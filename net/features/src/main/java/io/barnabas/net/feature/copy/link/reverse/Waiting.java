@@ -1,8 +1,8 @@
 package io.barnabas.net.feature.copy.link.reverse;
 
+import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.rules.CommandResult;
 import io.barnabas.metadata.rules.MetadataCommand;
-import io.barnabas.net.broker.Broker;
 import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.feature.copy.link.reverse.rules.Blocked;
 import java.io.IOException;
@@ -60,8 +60,8 @@ final class Waiting {
     }
 
     /** Proposes a command, and returns when this node has applied it. */
-    static void propose(Broker broker, MetadataCommand command) throws IOException {
-        if (of(broker.quorum().propose(command), "the metadata quorum does not respond")
+    static void propose(MetadataQuorum quorum, MetadataCommand command) throws IOException {
+        if (of(quorum.propose(command), "the metadata quorum does not respond")
                 instanceof CommandResult.Refused refused) {
             throw new Blocked(refused.message());
         }

@@ -1,11 +1,12 @@
 package io.barnabas.net.feature.copy.link.status;
 
+import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.rules.LinkCommand;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.net.admin.message.link.LinkStatus;
-import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.PartitionEnds;
+import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.feature.copy.link.source.SourceQuestions;
 import io.barnabas.net.feature.copy.link.status.rules.CheckpointRule;
 import io.barnabas.net.feature.copy.link.status.rules.LinkLayout;
@@ -30,16 +31,18 @@ public final class LinkCheckpoints {
 
     private static final Duration INTERVAL = Duration.ofSeconds(10);
 
-    private final Broker broker;
+    private final ReplicaAccess broker;
+    private final MetadataQuorum quorum;
     private final LinkSurvey survey;
 
-    private LinkCheckpoints(Broker broker) {
+    public LinkCheckpoints(ReplicaAccess broker, MetadataQuorum quorum) {
         this.broker = broker;
+        this.quorum = quorum;
         this.survey = new LinkSurvey(broker);
     }
 
-    public static Task task(Broker broker) {
-        return new Task("storing the progress of links", INTERVAL, new LinkCheckpoints(broker)::storeAll)
+    public Task task() {
+        return new Task("storing the progress of links", INTERVAL, this::storeAll)
                 .delayed()
                 .onlyWhile(broker::leadsQuorum);
     }
@@ -57,12 +60,11 @@ public final class LinkCheckpoints {
     private CompletableFuture<?> store(LinkLayout layout) {
         long nowMs = broker.nowMs();
         return survey.status(layout, nowMs)
-                .thenCompose(status ->
-                        confirmMirroredBack(broker, layout.link(), status).thenApply(_ -> status))
+                .thenCompose(
+                        status -> confirmMirroredBack(layout.link(), status).thenApply(_ -> status))
                 .thenCompose(status -> CheckpointRule.next(layout, status, nowMs)
-                        .map(next -> broker.quorum()
-                                .propose(new LinkCommand.CheckpointLink(
-                                        layout.link().ref(), next)))
+                        .map(next -> quorum.propose(
+                                new LinkCommand.CheckpointLink(layout.link().ref(), next)))
                         .orElseGet(() -> CompletableFuture.completedFuture(null)));
     }
 
@@ -72,7 +74,7 @@ public final class LinkCheckpoints {
      *
      * @param link the link as it was before the status was taken
      */
-    public static CompletableFuture<?> confirmMirroredBack(Broker broker, Link link, LinkStatus status) {
+    public CompletableFuture<?> confirmMirroredBack(Link link, LinkStatus status) {
         MetadataImage image = broker.image();
         Map<String, UUID> complete = MirroredBackRule.topics(image, link, status).stream()
                 .collect(Collectors.toMap(id -> image.topic(id).orElseThrow().name(), id -> id));
@@ -94,7 +96,7 @@ public final class LinkCheckpoints {
                                 .toList())
                 .thenCompose(ids -> ids.isEmpty()
                         ? CompletableFuture.completedFuture(null)
-                        : broker.quorum().propose(new LinkCommand.ConfirmMirroredBack(link.ref(), ids)))
+                        : quorum.propose(new LinkCommand.ConfirmMirroredBack(link.ref(), ids)))
                 .exceptionally(_ -> null);
     }
 }

@@ -7,7 +7,6 @@ import io.barnabas.net.admin.message.link.LinkProblem.Kind;
 import io.barnabas.net.admin.message.link.SyncReport;
 import io.barnabas.net.admin.message.link.SyncReport.Subject;
 import io.barnabas.net.admin.report.BroughtItems;
-import io.barnabas.net.broker.Broker;
 import io.barnabas.net.common.compare.ClusterException;
 import io.barnabas.net.common.compare.ClusterReader;
 import io.barnabas.net.common.compare.ConfiguredCluster;
@@ -19,6 +18,7 @@ import io.barnabas.tasks.InternalErrors;
 import io.barnabas.tasks.NotAvailableException;
 import io.barnabas.tasks.RunningTask;
 import io.barnabas.tasks.Task;
+import io.barnabas.tasks.TaskRunner;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -108,28 +108,28 @@ final class LinkSync {
     private @Nullable ClusterReader source;
     private volatile boolean isStopped;
 
-    LinkSync(Broker broker, Link link) {
+    LinkSync(Standby standby, Link link, TaskRunner tasks) {
         this.link = link;
-        this.standby = new Standby(broker, link.ref());
+        this.standby = standby;
         this.history = new SourceHistory(standby);
         this.topicTask = new TopicTask(standby, link);
         this.gate = new OffsetGate(standby, topicTask);
-        this.topics = start(broker, "topics", OFTEN, isRequested -> run(Part.TOPICS, isRequested, topicTask::run));
+        this.topics = start(tasks, "topics", OFTEN, isRequested -> run(Part.TOPICS, isRequested, topicTask::run));
         this.offsets = start(
-                broker,
+                tasks,
                 "offsets",
                 OFTEN,
                 isRequested -> run(Part.OFFSETS, isRequested, round -> new OffsetTask(standby, round).run(gate)));
-        this.access = start(broker, "access", SELDOM, this::runAccess);
+        this.access = start(tasks, "access", SELDOM, this::runAccess);
     }
 
     /** @param step gets whether it runs on request */
-    private RunningTask start(Broker broker, String subject, Duration pause, Consumer<Boolean> step) {
+    private RunningTask start(TaskRunner tasks, String subject, Duration pause, Consumer<Boolean> step) {
         Task task = new Task(
                         "synchronizing the " + subject + " of link " + link.name(), pause, () -> step.accept(false))
                 .onRequest(() -> step.accept(true))
                 .hangsAfter(Duration.ofHours(1));
-        return broker.tasks().start(task, "link-" + link.name() + "-" + subject);
+        return tasks.start(task, "link-" + link.name() + "-" + subject);
     }
 
     private void run(Part task, boolean isRequested, Consumer<Round> work) {
@@ -212,7 +212,7 @@ final class LinkSync {
         synchronized (connecting) {
             if (source == null) {
                 // A new leader of the quorum may not have applied all that its predecessor has committed.
-                Standby.await(standby.broker().quorum().propose(MetadataCommand.NOTHING));
+                Standby.await(standby.quorum().propose(MetadataCommand.NOTHING));
                 source = new ClusterReader(
                         new ConfiguredCluster(SourceClients.settings(link), SOURCE_TIMEOUT), SourceClients.admin(link));
             }

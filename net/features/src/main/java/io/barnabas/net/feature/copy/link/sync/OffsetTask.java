@@ -240,7 +240,7 @@ final class OffsetTask {
 
     private Sides sides(Item group, Map<TopicPartition, Position> source) {
         Sides sides = new Sides(source, new HashMap<>(), new HashSet<>(), owned.contains(group));
-        GroupRecords store = standby.broker().quorum().groupRecords();
+        GroupRecords store = standby.quorum().groupRecords();
         if (group.kind() == Item.Kind.SHARE_GROUP) {
             store.progress(group.name()).forEach(progress -> {
                 TopicPartition id = new TopicPartition(progress.topic(), progress.partition());

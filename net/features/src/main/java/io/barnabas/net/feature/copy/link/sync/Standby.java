@@ -1,5 +1,6 @@
 package io.barnabas.net.feature.copy.link.sync;
 
+import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.rules.CommandResult;
 import io.barnabas.metadata.rules.FencedPlacement;
 import io.barnabas.metadata.rules.LinkCommand;
@@ -9,7 +10,7 @@ import io.barnabas.metadata.rules.Outcome;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.feature.copy.link.sync.rules.ItemKind;
 import io.barnabas.net.feature.copy.link.sync.rules.ItemPlan;
@@ -34,7 +35,7 @@ import java.util.stream.Gatherers;
  *
  * @param ref the link at the epoch for which the tasks run
  */
-record Standby(Broker broker, Link.Ref ref) {
+record Standby(ReplicaAccess broker, MetadataQuorum quorum, Link.Ref ref) {
 
     static final Duration TIMEOUT = Duration.ofSeconds(10);
 
@@ -80,7 +81,7 @@ record Standby(Broker broker, Link.Ref ref) {
         MetadataCommand command = FencedPlacement.complete(image, asked);
         return MetadataRules.apply(image, command, image.index() + 1) instanceof Outcome.Refused refused
                 ? CompletableFuture.completedFuture(new CommandResult.Refused(refused.reason(), refused.message()))
-                : broker.quorum().propose(command);
+                : quorum.propose(command);
     }
 
     /** Waits for the result of a proposal, and returns it if it is a refusal. */

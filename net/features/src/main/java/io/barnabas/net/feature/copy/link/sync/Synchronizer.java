@@ -1,12 +1,14 @@
 package io.barnabas.net.feature.copy.link.sync;
 
+import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.net.admin.message.link.SyncReport;
-import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.feature.copy.link.report.LinkReporters;
 import io.barnabas.tasks.NotAvailableException;
 import io.barnabas.tasks.RunningTask;
 import io.barnabas.tasks.Task;
+import io.barnabas.tasks.TaskRunner;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -26,19 +28,22 @@ public final class Synchronizer implements AutoCloseable {
     private static final Duration PAUSE = Duration.ofMillis(200);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(2);
 
-    private final Broker broker;
+    private final ReplicaAccess broker;
+    private final MetadataQuorum quorum;
+    private final TaskRunner tasks;
     private final Map<Link.Ref, LinkSync> running = new ConcurrentHashMap<>();
     private final RunningTask watch;
     private boolean isClosed;
 
-    public Synchronizer(Broker broker, LinkReporters reporters) {
+    public Synchronizer(ReplicaAccess broker, MetadataQuorum quorum, TaskRunner tasks, LinkReporters reporters) {
         this.broker = broker;
+        this.quorum = quorum;
+        this.tasks = tasks;
 
         reporters.reportSyncWith(name -> find(name).map(LinkSync::report));
-        this.watch = broker.tasks()
-                .start(
-                        new Task("starting and stopping the synchronization of links", PAUSE, this::reconcile),
-                        "link-synchronizer");
+        this.watch = tasks.start(
+                new Task("starting and stopping the synchronization of links", PAUSE, this::reconcile),
+                "link-synchronizer");
     }
 
     /** Starts and stops links; completes when those that it stops have ended. */
@@ -54,7 +59,8 @@ public final class Synchronizer implements AutoCloseable {
                 .map(sync -> sync.getValue().stop())
                 .toArray(CompletableFuture[]::new);
         running.keySet().retainAll(wanted.keySet());
-        wanted.forEach((ref, link) -> running.computeIfAbsent(ref, _ -> new LinkSync(broker, link)));
+        wanted.forEach((ref, link) ->
+                running.computeIfAbsent(ref, _ -> new LinkSync(new Standby(broker, quorum, ref), link, tasks)));
         return CompletableFuture.allOf(stops);
     }
 
