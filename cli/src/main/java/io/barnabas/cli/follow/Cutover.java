@@ -8,6 +8,7 @@ import io.barnabas.cli.shared.PartitionRef;
 import io.barnabas.cli.shared.Progress;
 import io.barnabas.net.common.compare.ClusterReader;
 import io.barnabas.net.common.compare.rules.Comparison;
+import io.barnabas.net.common.compare.rules.GroupPosition;
 import io.barnabas.net.common.compare.rules.Item;
 import io.barnabas.net.feature.copy.mirror.CopiedTopics;
 import io.barnabas.net.feature.copy.mirror.CopiedTopics.Copy;
@@ -22,7 +23,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 
 /** The end of a move, {@code follow --finish}: copies the rest, compares both clusters, and only then lets clients write here. */
@@ -132,7 +132,7 @@ final class Cutover {
     /** Copies the last positions, adds them to the comparison, and returns the number of groups. */
     private int copyGroups(FinalComparison both) {
         Set<TopicPartition> partitions = both.compared();
-        Map<Item, Map<TopicPartition, OffsetAndMetadata>> all = groups.read((id, _) -> partitions.contains(id));
+        Map<Item, Map<TopicPartition, GroupPosition>> all = groups.read((id, _) -> partitions.contains(id));
         groups.copy(all);
         both.addGroups(all);
         return all.size();

@@ -60,7 +60,7 @@ record DryRun(Plan plan, Request request, Optional<Target> target, Notes notes) 
         RestoredRetention.extensions(plan.topics(), request, plan::setting, notes);
         Comparison schemas = readsRecords ? readRecords() : new Comparison(List.of());
         Set<String> groups = new HashSet<>();
-        plan.positions().forEachPage(plan.topics(), page -> page.forEach(group -> groups.add(group.id())));
+        plan.positions().forEachPage(plan.topics(), page -> page.keySet().forEach(group -> groups.add(group.name())));
         target.ifPresent(cluster -> check(() -> new RestoredGroups(cluster, request, notes).requireIdle(groups)));
         long bytes = Plan.partitionsOf(plan.topics()).stream()
                 .mapToLong(partition -> partition.backup().bytesFrom(0))
@@ -72,7 +72,7 @@ record DryRun(Plan plan, Request request, Optional<Target> target, Notes notes) 
         try {
             step.run();
         } catch (CommandFailedException e) {
-            Retries.rethrowUnlessRefusal(e);
+            e.rethrowUnlessRefusal();
             notes.failed("a real restore would be rejected: " + e.getMessage());
         }
     }

@@ -1,11 +1,12 @@
 package io.barnabas.cli.restore;
 
+import io.barnabas.cli.follow.GroupWrites;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.net.common.compare.rules.Comparison;
-import io.barnabas.net.feature.backup.rules.BackupEntry;
+import io.barnabas.net.common.compare.rules.GroupPosition;
+import io.barnabas.net.common.compare.rules.Item;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -14,12 +15,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.apache.kafka.clients.admin.GroupListing;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.GroupNotEmptyException;
-import org.apache.kafka.common.errors.UnknownMemberIdException;
 
 /** The setting of groups' positions on restored topics. A group that has members is left alone. */
 final class RestoredGroups {
@@ -32,8 +30,10 @@ final class RestoredGroups {
     /** Whether the copy has another name. Groups that run meanwhile read the original, and need no positions on the copy. */
     private final boolean isRenamed;
 
-    private final Deque<Map.Entry<BackupEntry.Group, KafkaFuture<Void>>> pending = new ArrayDeque<>();
+    private final Deque<Write> pending = new ArrayDeque<>();
     private final Set<String> inUse = new TreeSet<>();
+
+    private record Write(Item group, Map<TopicPartition, GroupPosition> positions, KafkaFuture<Void> answer) {}
 
     RestoredGroups(Target target, Request request, Notes notes) {
         this.target = target;
@@ -79,8 +79,8 @@ final class RestoredGroups {
         Set<String> restored = new HashSet<>();
         positions.forEachPage(
                 topics,
-                page -> page.forEach(group -> {
-                    pending.add(Map.entry(group, request(group)));
+                page -> page.forEach((group, wanted) -> {
+                    pending.add(new Write(group, wanted, GroupWrites.send(target.admin(), group, wanted)));
                     if (pending.size() >= IN_FLIGHT) {
                         awaitOldest().ifPresent(restored::add);
                     }
@@ -95,34 +95,19 @@ final class RestoredGroups {
         return restored;
     }
 
-    private KafkaFuture<Void> request(BackupEntry.Group group) {
-        Map<TopicPartition, Long> starts = new HashMap<>();
-        Map<TopicPartition, OffsetAndMetadata> committed = new HashMap<>();
-        for (BackupEntry.Position position : group.positions()) {
-            TopicPartition partition = new TopicPartition(position.topic(), position.partition());
-            starts.put(partition, position.offset());
-            committed.put(partition, new OffsetAndMetadata(position.offset(), position.metadata()));
-        }
-        return group.share()
-                ? target.admin().alterShareGroupOffsets(group.id(), starts).all()
-                : target.admin()
-                        .alterConsumerGroupOffsets(group.id(), committed)
-                        .all();
-    }
-
     private Optional<String> awaitOldest() {
-        Map.Entry<BackupEntry.Group, KafkaFuture<Void>> oldest = pending.remove();
-        BackupEntry.Group group = oldest.getKey();
-        Iterator<KafkaFuture<Void>> first = List.of(oldest.getValue()).iterator();
+        Write oldest = pending.remove();
+        Item group = oldest.group();
+        Iterator<KafkaFuture<Void>> first = List.of(oldest.answer()).iterator();
         try {
-            target.ask(_ -> first.hasNext() ? first.next() : request(group));
-            return Optional.of(group.id());
+            target.ask(admin -> first.hasNext() ? first.next() : GroupWrites.send(admin, group, oldest.positions()));
+            return Optional.of(group.name());
         } catch (CommandFailedException e) {
-            Retries.rethrowUnlessRefusal(e);
-            if (e.isCausedBy(UnknownMemberIdException.class) || e.isCausedBy(GroupNotEmptyException.class)) {
-                inUse.add(group.id());
+            e.rethrowUnlessRefusal();
+            if (GroupWrites.hasMembers(e)) {
+                inUse.add(group.name());
             } else {
-                notes.failed("the offsets of group " + group.id() + " were not restored: " + e.getMessage());
+                notes.failed("the offsets of group " + group.name() + " were not restored: " + e.getMessage());
             }
             return Optional.empty();
         }

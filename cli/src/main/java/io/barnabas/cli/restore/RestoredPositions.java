@@ -1,7 +1,8 @@
 package io.barnabas.cli.restore;
 
 import io.barnabas.cli.restore.rules.Uploads;
-import io.barnabas.net.common.text.RedriveRanges;
+import io.barnabas.net.common.compare.rules.GroupPosition;
+import io.barnabas.net.common.compare.rules.Item;
 import io.barnabas.net.feature.backup.MetadataBackup;
 import io.barnabas.net.feature.backup.read.PartitionBackup;
 import io.barnabas.net.feature.backup.read.StoredCluster;
@@ -10,6 +11,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -18,6 +20,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.TopicPartition;
 
 /**
  * The positions that groups get on the restored topics, cut to the offsets that exist.
@@ -106,7 +109,7 @@ final class RestoredPositions {
                     topics.stream()
                             .filter(topic -> isAnotherThan(topic, unsafe))
                             .toList(),
-                    page -> page.forEach(group -> ahead.add(group.id())));
+                    page -> page.keySet().forEach(group -> ahead.add(group.name())));
         }
         if (!ahead.isEmpty()) {
             notes.add("warning: " + names(topics, unsafe)
@@ -129,12 +132,14 @@ final class RestoredPositions {
     }
 
     /** Visits the groups that have positions on some topics, a page at a time, with those positions as they are to be set. */
-    void forEachPage(List<Plan.Topic> topics, Consumer<List<BackupEntry.Group>> visitor) {
+    void forEachPage(List<Plan.Topic> topics, Consumer<Map<Item, Map<TopicPartition, GroupPosition>>> visitor) {
         forEachPage(topics, _ -> {}, visitor);
     }
 
     private void forEachPage(
-            List<Plan.Topic> topics, Consumer<String> moved, Consumer<List<BackupEntry.Group>> visitor) {
+            List<Plan.Topic> topics,
+            Consumer<String> moved,
+            Consumer<Map<Item, Map<TopicPartition, GroupPosition>>> visitor) {
         topics.stream()
                 .filter(topic -> topic.stored().backup().isPresent())
                 .collect(Collectors.groupingBy(
@@ -151,12 +156,15 @@ final class RestoredPositions {
     private final class Page {
         private final Map<String, Plan.Topic> byOldName = new HashMap<>();
         private final Consumer<String> moved;
-        private final Consumer<List<BackupEntry.Group>> visitor;
+        private final Consumer<Map<Item, Map<TopicPartition, GroupPosition>>> visitor;
         private final Optional<MetadataBackup> before;
         private final List<BackupEntry.Group> groups = new ArrayList<>();
         private int size;
 
-        Page(List<Plan.Topic> topics, Consumer<String> moved, Consumer<List<BackupEntry.Group>> visitor) {
+        Page(
+                List<Plan.Topic> topics,
+                Consumer<String> moved,
+                Consumer<Map<Item, Map<TopicPartition, GroupPosition>>> visitor) {
             topics.forEach(topic -> byOldName.put(topic.stored().entry().name(), topic));
             this.moved = moved;
             this.visitor = visitor;
@@ -187,14 +195,16 @@ final class RestoredPositions {
             if (!groups.isEmpty()) {
                 Map<Key, BackupEntry.Position> old =
                         before.map(this::positionsIn).orElse(Map.of());
-                visitor.accept(groups.stream()
-                        .map(group -> new BackupEntry.Group(
-                                group.id(),
-                                group.share(),
-                                group.positions().stream()
-                                        .map(position -> restored(group, position, old))
-                                        .toList()))
-                        .toList());
+                Map<Item, Map<TopicPartition, GroupPosition>> page = new LinkedHashMap<>();
+                for (BackupEntry.Group group : groups) {
+                    Map<TopicPartition, GroupPosition> positions =
+                            page.computeIfAbsent(Item.group(group.id(), group.share()), _ -> new HashMap<>());
+                    for (BackupEntry.Position one : group.positions()) {
+                        positions.put(
+                                new TopicPartition(topicOf(one).name(), one.partition()), restored(group, one, old));
+                    }
+                }
+                visitor.accept(page);
             }
             groups.clear();
             size = 0;
@@ -216,7 +226,7 @@ final class RestoredPositions {
             return positions;
         }
 
-        private BackupEntry.Position restored(
+        private GroupPosition restored(
                 BackupEntry.Group group, BackupEntry.Position newest, Map<Key, BackupEntry.Position> old) {
             Plan.Topic topic = topicOf(newest);
             int partition = newest.partition();
@@ -229,11 +239,8 @@ final class RestoredPositions {
                     taken = then;
                 }
             }
-            return new BackupEntry.Position(
-                    topic.name(),
-                    partition,
-                    topic.within(partition, taken.offset()),
-                    RedriveRanges.below(topic.within(partition, Long.MAX_VALUE), group.id(), taken.metadata()));
+            return new GroupPosition(taken.offset(), taken.metadata())
+                    .within(topic.within(partition, 0), topic.within(partition, Long.MAX_VALUE), group.id());
         }
     }
 

@@ -153,7 +153,7 @@ final class RestoredSchemaIds {
             if (isRestored) {
                 throw e;
             }
-            Retries.rethrowUnlessRefusal(e);
+            e.rethrowUnlessRefusal();
             notes.failed("the schema ids in the records cannot be compared with the registry and reserved: "
                     + e.getMessage());
         }

@@ -160,7 +160,7 @@ final class RestoredSettings {
             request.run();
             return Optional.empty();
         } catch (CommandFailedException e) {
-            Retries.rethrowUnlessRefusal(e);
+            e.rethrowUnlessRefusal();
             return Optional.of(Causes.message(e));
         }
     }

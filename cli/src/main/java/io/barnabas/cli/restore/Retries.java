@@ -50,11 +50,4 @@ final class Retries implements BackupStore.Retry {
             }
         }
     }
-
-    /** Throws a failure again unless it is the cluster's answer, which repeating the call would not change. */
-    static void rethrowUnlessRefusal(CommandFailedException failure) {
-        if (failure.isTransient() || Thread.currentThread().isInterrupted()) {
-            throw failure;
-        }
-    }
 }

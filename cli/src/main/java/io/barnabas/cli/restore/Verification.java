@@ -12,7 +12,6 @@ import io.barnabas.net.common.compare.rules.MovingStarts;
 import io.barnabas.net.common.compare.rules.RecordTally;
 import io.barnabas.net.common.config.TopicConfigs;
 import io.barnabas.net.common.text.Causes;
-import io.barnabas.net.feature.backup.rules.BackupEntry;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -225,15 +224,8 @@ final class Verification {
     private List<Difference> comparePositions() {
         List<Difference> differences = new ArrayList<>();
         positions.forEachPage(all, page -> {
-            Description source = new Description();
+            Description source = new Description().positions(page);
             Description result = new Description();
-            for (BackupEntry.Group group : page) {
-                group.positions()
-                        .forEach(position -> source.position(
-                                Item.group(group.id(), group.share()),
-                                new TopicPartition(position.topic(), position.partition()),
-                                position.offset()));
-            }
             try {
                 target.retries().call(() -> {
                     reader.positions(result, source.items());
@@ -241,7 +233,7 @@ final class Verification {
                 });
                 differences.addAll(Comparison.of(source, result).differences());
             } catch (CommandFailedException e) {
-                Retries.rethrowUnlessRefusal(e);
+                e.rethrowUnlessRefusal();
                 notes.failed("the group offsets cannot be compared: " + Causes.message(e));
             }
         });

@@ -28,4 +28,11 @@ public class ClusterException extends RuntimeException implements ExpectedFailur
     public boolean isTransient() {
         return isCausedBy(RetriableException.class) || isCausedBy(TimeoutException.class);
     }
+
+    /** Throws this failure again unless it is the cluster's answer, which repeating the call would not change. */
+    public void rethrowUnlessRefusal() {
+        if (isTransient() || Thread.currentThread().isInterrupted()) {
+            throw this;
+        }
+    }
 }

@@ -3,6 +3,7 @@ package io.barnabas.net.common.compare;
 import static java.util.Objects.requireNonNull;
 
 import io.barnabas.net.common.compare.rules.Description;
+import io.barnabas.net.common.compare.rules.GroupPosition;
 import io.barnabas.net.common.compare.rules.Item;
 import io.barnabas.net.common.compare.rules.RecordTally;
 import io.barnabas.net.common.text.Causes;
@@ -13,17 +14,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
-import org.apache.kafka.clients.admin.SharePartitionOffsetInfo;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
@@ -37,6 +38,9 @@ public record ClusterReader(ClusterAccess cluster, Admin admin) {
 
     /** The number of topics or groups in one request, so that it is answered in time. */
     private static final int PAGE = 100;
+
+    private static final String SHARE = "share";
+    private static final Set<String> PROTOCOLS = Set.of("", "consumer", "streams", SHARE);
 
     /** Adds topics with their partitions, start and end offsets, and all settings in force; returns the partitions. */
     public List<TopicPartition> topics(Description into, Collection<String> names) {
@@ -117,29 +121,43 @@ public record ClusterReader(ClusterAccess cluster, Admin admin) {
         }
     }
 
+    /** Lists the groups that can have positions. */
+    public List<Item> groups() {
+        return withPositions(cluster.get(admin.listGroups().all()));
+    }
+
+    /** Returns the consumer groups, Streams groups and share groups. Others, such as those of Kafka Connect, have no positions. */
+    public static List<Item> withPositions(Collection<GroupListing> groups) {
+        return groups.stream()
+                .filter(group -> PROTOCOLS.contains(group.protocol()))
+                .map(group -> Item.group(group.groupId(), group.protocol().equals(SHARE)))
+                .toList();
+    }
+
     /** Adds the positions of the consumer groups and share groups among some items, such as those of another description. */
     public void positions(Description into, Collection<Item> items) {
-        committed(items)
-                .forEach((group, positions) ->
-                        positions.forEach((partition, position) -> into.position(group, partition, position.offset())));
+        into.positions(committed(items));
     }
 
     /** Returns the committed offsets of the consumer groups, and the start offsets of the share groups, among some items. */
-    public Map<Item, Map<TopicPartition, OffsetAndMetadata>> committed(Collection<Item> items) {
+    public Map<Item, Map<TopicPartition, GroupPosition>> committed(Collection<Item> items) {
         return committed(items, ClusterReader::fail);
     }
 
     /** As {@link #committed(Collection)}, but a group that cannot be read goes to {@code failures} and is left out. */
-    public Map<Item, Map<TopicPartition, OffsetAndMetadata>> committed(
+    public Map<Item, Map<TopicPartition, GroupPosition>> committed(
             Collection<Item> items, BiConsumer<Item, ClusterException> failures) {
-        Map<Item, Map<TopicPartition, OffsetAndMetadata>> all = new HashMap<>();
+        Map<Item, Map<TopicPartition, GroupPosition>> all = new HashMap<>();
         for (List<String> page : pages(names(items, Item.Kind.GROUP), PAGE)) {
             var answers = admin.listConsumerGroupOffsets(
                     page.stream().collect(Collectors.toMap(id -> id, _ -> new ListConsumerGroupOffsetsSpec())));
             page.forEach(id -> add(
                     all,
                     Item.group(id, false),
-                    () -> ofGroup(id, answers.partitionsToOffsetAndMetadata(id)),
+                    () -> ofGroup(
+                            id,
+                            answers.partitionsToOffsetAndMetadata(id),
+                            one -> new GroupPosition(one.offset(), one.metadata())),
                     failures));
         }
         for (List<String> page : pages(names(items, Item.Kind.SHARE_GROUP), PAGE)) {
@@ -148,24 +166,19 @@ public record ClusterReader(ClusterAccess cluster, Admin admin) {
             page.forEach(id -> add(
                     all,
                     Item.group(id, true),
-                    () -> starts(ofGroup(id, answers.partitionsToOffsetInfo(id))),
+                    () -> ofGroup(id, answers.partitionsToOffsetInfo(id), one -> new GroupPosition(one.startOffset())),
                     failures));
         }
         return all;
     }
 
-    private static Map<TopicPartition, OffsetAndMetadata> starts(Map<TopicPartition, SharePartitionOffsetInfo> infos) {
-        return infos.entrySet().stream()
-                .filter(info -> info.getValue().startOffset() >= 0)
-                .collect(Collectors.toMap(
-                        Map.Entry::getKey,
-                        info -> new OffsetAndMetadata(info.getValue().startOffset())));
-    }
-
-    private <T> Map<TopicPartition, T> ofGroup(String id, KafkaFuture<Map<TopicPartition, T>> answer) {
+    private <T> Map<TopicPartition, GroupPosition> ofGroup(
+            String id, KafkaFuture<Map<TopicPartition, T>> answer, Function<T, GroupPosition> position) {
         try {
             return cluster.get(answer).entrySet().stream()
-                    .filter(position -> position.getValue() != null)
+                    .filter(one -> one.getValue() != null)
+                    .map(one -> Map.entry(one.getKey(), position.apply(one.getValue())))
+                    .filter(one -> one.getValue().offset() >= 0)
                     .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
         } catch (ClusterException e) {
             if (e.isCausedBy(GroupIdNotFoundException.class)) {

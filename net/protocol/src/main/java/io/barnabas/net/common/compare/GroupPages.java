@@ -1,12 +1,11 @@
 package io.barnabas.net.common.compare;
 
+import io.barnabas.net.common.compare.rules.GroupPosition;
 import io.barnabas.net.common.compare.rules.Item;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Function;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 
 /** Reads the offsets of groups in pages of a few megabytes. Sizes are not known before, so the pages start small and grow. */
@@ -17,13 +16,13 @@ public final class GroupPages {
     private static final int OFFSET_BYTES = 200;
 
     private final List<Item> groups;
-    private final Function<List<Item>, Map<Item, Map<TopicPartition, OffsetAndMetadata>>> reader;
+    private final Function<List<Item>, Map<Item, Map<TopicPartition, GroupPosition>>> reader;
     private int from;
     private int size = 4;
     private long largestGroupBytes = 1;
 
     public GroupPages(
-            Collection<Item> groups, Function<List<Item>, Map<Item, Map<TopicPartition, OffsetAndMetadata>>> reader) {
+            Collection<Item> groups, Function<List<Item>, Map<Item, Map<TopicPartition, GroupPosition>>> reader) {
         this.groups = List.copyOf(groups);
         this.reader = reader;
     }
@@ -32,17 +31,16 @@ public final class GroupPages {
         return from < groups.size();
     }
 
-    public Map<Item, Map<TopicPartition, OffsetAndMetadata>> next() {
+    public Map<Item, Map<TopicPartition, GroupPosition>> next() {
         int to = Math.min(groups.size(), from + size);
-        Map<Item, Map<TopicPartition, OffsetAndMetadata>> page = reader.apply(groups.subList(from, to));
+        Map<Item, Map<TopicPartition, GroupPosition>> page = reader.apply(groups.subList(from, to));
         from = to;
-        for (Map<TopicPartition, OffsetAndMetadata> offsets : page.values()) {
+        for (Map<TopicPartition, GroupPosition> offsets : page.values()) {
             largestGroupBytes = Math.max(
                     largestGroupBytes,
                     offsets.values().stream()
-                            .mapToLong(offset -> OFFSET_BYTES
-                                    + Objects.requireNonNullElse(offset.metadata(), "")
-                                            .length())
+                            .mapToLong(
+                                    offset -> OFFSET_BYTES + offset.metadata().length())
                             .sum());
         }
         size = Math.min(4 * size, fitting());

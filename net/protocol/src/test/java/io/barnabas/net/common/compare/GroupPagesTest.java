@@ -2,13 +2,13 @@ package io.barnabas.net.common.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.net.common.compare.rules.GroupPosition;
 import io.barnabas.net.common.compare.rules.Item;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,7 +21,7 @@ class GroupPagesTest {
         List<Item> groups = IntStream.range(0, 500)
                 .mapToObj(i -> Item.group("g" + i, false))
                 .toList();
-        var offsets = Map.of(new TopicPartition("t", 0), new OffsetAndMetadata(1, "m".repeat(metadataBytes)));
+        var offsets = Map.of(new TopicPartition("t", 0), new GroupPosition(1, "m".repeat(metadataBytes)));
         List<List<Item>> asked = new ArrayList<>();
         GroupPages pages = new GroupPages(groups, page -> {
             asked.add(page);

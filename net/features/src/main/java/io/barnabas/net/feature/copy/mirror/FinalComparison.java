@@ -8,6 +8,7 @@ import io.barnabas.net.common.compare.RecordReader;
 import io.barnabas.net.common.compare.rules.Comparison;
 import io.barnabas.net.common.compare.rules.Description;
 import io.barnabas.net.common.compare.rules.Difference;
+import io.barnabas.net.common.compare.rules.GroupPosition;
 import io.barnabas.net.common.compare.rules.Item;
 import io.barnabas.net.common.compare.rules.MovingStarts;
 import io.barnabas.net.common.compare.rules.RecordTally;
@@ -26,7 +27,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.LongFunction;
 import org.apache.kafka.clients.admin.OffsetSpec;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.TopicConfig;
 
@@ -196,9 +196,8 @@ public final class FinalComparison {
     }
 
     /** Adds the positions of the source's groups, which must have been copied, and those that the groups have in the copy. */
-    public void addGroups(Map<Item, Map<TopicPartition, OffsetAndMetadata>> groups) {
-        groups.forEach((group, positions) ->
-                positions.forEach((id, position) -> original.position(group, id, position.offset())));
+    public void addGroups(Map<Item, Map<TopicPartition, GroupPosition>> groups) {
+        original.positions(groups);
         copy.positions(result, groups.keySet());
     }
 

@@ -80,6 +80,11 @@ public final class Description {
         return put(group, positionIn(partition), offset);
     }
 
+    public Description positions(Map<Item, Map<TopicPartition, GroupPosition>> groups) {
+        groups.forEach((group, positions) -> positions.forEach((id, one) -> position(group, id, one.offset())));
+        return this;
+    }
+
     /** Returns the name of the property that holds a group's position in a partition. */
     public static String positionIn(TopicPartition partition) {
         return "position in " + Item.partition(partition).name();

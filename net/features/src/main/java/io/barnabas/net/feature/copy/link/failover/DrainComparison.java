@@ -13,12 +13,12 @@ import io.barnabas.net.common.compare.RecordReader;
 import io.barnabas.net.common.compare.rules.Comparison;
 import io.barnabas.net.common.compare.rules.Description;
 import io.barnabas.net.common.compare.rules.Difference;
+import io.barnabas.net.common.compare.rules.GroupPosition;
 import io.barnabas.net.common.compare.rules.Item;
 import io.barnabas.net.common.config.Origin;
 import io.barnabas.net.common.text.Words;
 import io.barnabas.net.feature.copy.mirror.CopiedTopics;
 import io.barnabas.net.feature.copy.mirror.FinalComparison;
-import io.barnabas.net.feature.copy.mirror.SourceGroups;
 import io.barnabas.net.feature.copy.mirror.rules.CopySettings;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -35,7 +35,6 @@ import java.util.function.Consumer;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 
 /**
@@ -103,7 +102,7 @@ record DrainComparison(
     List<String> heldGroups(Map<TopicPartition, Long> ends) {
         List<String> held = new ArrayList<>();
         readPages(
-                sourceGroups().stream().filter(copy::isInUse).toList(),
+                source.reader().groups().stream().filter(copy::isInUse).toList(),
                 ends,
                 page -> differences(page).stream()
                         .filter(one -> !one.isGreaterInResult())
@@ -111,10 +110,8 @@ record DrainComparison(
         return held.stream().distinct().sorted().toList();
     }
 
-    private List<Difference> differences(Map<Item, Map<TopicPartition, OffsetAndMetadata>> groups) {
-        Description original = new Description();
-        groups.forEach((group, positions) ->
-                positions.forEach((id, position) -> original.position(group, id, position.offset())));
+    private List<Difference> differences(Map<Item, Map<TopicPartition, GroupPosition>> groups) {
+        Description original = new Description().positions(groups);
         Description here = new Description();
         copy.positions(here, groups.keySet());
         return Comparison.of(original, here).differences();
@@ -139,15 +136,18 @@ record DrainComparison(
     }
 
     /** Has the offsets of groups copied, and returns those that stood still meanwhile and yet differ here. */
-    private Map<Item, Map<TopicPartition, OffsetAndMetadata>> copyGroups(
+    private Map<Item, Map<TopicPartition, GroupPosition>> copyGroups(
             Map<TopicPartition, Long> ends, List<String> notes) {
         // If two hashes collide, a running group is compared too, which at worst fails this attempt.
         Map<Item, Long> before = new HashMap<>();
-        readPages(sourceGroups(), ends, page -> page.forEach((group, positions) -> before.put(group, hash(positions))));
+        readPages(
+                source.reader().groups(),
+                ends,
+                page -> page.forEach((group, positions) -> before.put(group, hash(positions))));
         synchronize.run();
         SortedSet<String> running = new TreeSet<>();
-        Map<Item, Map<TopicPartition, OffsetAndMetadata>> differing = new HashMap<>();
-        readPages(sourceGroups(), ends, page -> {
+        Map<Item, Map<TopicPartition, GroupPosition>> differing = new HashMap<>();
+        readPages(source.reader().groups(), ends, page -> {
             page.forEach((group, positions) -> {
                 if (!Objects.equals(before.get(group), hash(positions))) {
                     running.add(group.name());
@@ -164,7 +164,7 @@ record DrainComparison(
         return differing;
     }
 
-    private static long hash(Map<TopicPartition, OffsetAndMetadata> positions) {
+    private static long hash(Map<TopicPartition, GroupPosition> positions) {
         return positions.entrySet().stream()
                 .mapToLong(one -> new SplittableRandom(((long) one.getKey().hashCode() << 32)
                                 + one.getValue().offset())
@@ -172,26 +172,20 @@ record DrainComparison(
                 .sum();
     }
 
-    private List<Item> sourceGroups() {
-        ClusterReader reader = source.reader();
-        return SourceGroups.withPositions(
-                reader.cluster().get(reader.admin().listGroups().all()));
-    }
-
     /** Reads the source's offsets on the mirror partitions. A link copies none beyond the end of its partition. */
     private void readPages(
             List<Item> groups,
             Map<TopicPartition, Long> ends,
-            Consumer<Map<Item, Map<TopicPartition, OffsetAndMetadata>>> action) {
+            Consumer<Map<Item, Map<TopicPartition, GroupPosition>>> action) {
         for (GroupPages pages = new GroupPages(groups, source.reader()::committed); pages.hasNext(); ) {
             session.check();
-            Map<Item, Map<TopicPartition, OffsetAndMetadata>> page = new HashMap<>();
+            Map<Item, Map<TopicPartition, GroupPosition>> page = new HashMap<>();
             pages.next()
                     .forEach((group, positions) -> positions.forEach((id, position) -> {
                         Long end = ends.get(id);
                         if (end != null) {
                             page.computeIfAbsent(group, _ -> new HashMap<>())
-                                    .put(id, new OffsetAndMetadata(Math.min(position.offset(), end)));
+                                    .put(id, new GroupPosition(Math.min(position.offset(), end)));
                         }
                     }));
             action.accept(page);

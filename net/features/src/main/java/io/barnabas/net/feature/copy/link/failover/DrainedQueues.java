@@ -7,11 +7,11 @@ import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.GroupShards;
 import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.common.compare.ClusterReader;
+import io.barnabas.net.common.compare.rules.GroupPosition;
 import io.barnabas.net.common.compare.rules.Item;
 import io.barnabas.net.common.text.Words;
 import io.barnabas.net.feature.copy.link.control.LinkCalls;
 import io.barnabas.net.feature.copy.link.failover.rules.QueueRule;
-import io.barnabas.net.feature.copy.mirror.SourceGroups;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +21,6 @@ import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import org.apache.kafka.clients.admin.OffsetSpec;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 
 /** Completes the state of share groups at the end of a drain. Until then a link mirrors only their start offsets. */
@@ -71,11 +70,9 @@ record DrainedQueues(MetadataQuorum quorum, SourceTopics source, ComparedStandby
         });
     }
 
-    private void forEachQueue(BiConsumer<Item, Map<TopicPartition, OffsetAndMetadata>> action) {
+    private void forEachQueue(BiConsumer<Item, Map<TopicPartition, GroupPosition>> action) {
         ClusterReader reader = source.reader();
-        List<Item> queues = SourceGroups.withPositions(
-                        reader.cluster().get(reader.admin().listGroups().all()))
-                .stream()
+        List<Item> queues = reader.groups().stream()
                 .filter(group -> group.kind() == Item.Kind.SHARE_GROUP)
                 .toList();
         reader.committed(queues).forEach((queue, starts) -> {
@@ -95,7 +92,7 @@ record DrainedQueues(MetadataQuorum quorum, SourceTopics source, ComparedStandby
 
     /** The comparison accepts a later start offset if retention explains it, but a queue may still need those records. */
     private Optional<String> expired(
-            Item queue, Map<TopicPartition, OffsetAndMetadata> starts, Map<TopicPartition, Long> ends) {
+            Item queue, Map<TopicPartition, GroupPosition> starts, Map<TopicPartition, Long> ends) {
         Map<TopicPartition, Long> needed = new HashMap<>();
         starts.forEach((id, start) -> {
             if (start.offset() < ends.getOrDefault(id, 0L)) {
@@ -121,7 +118,7 @@ record DrainedQueues(MetadataQuorum quorum, SourceTopics source, ComparedStandby
                 + " can be copied, so records that it has finished at the source may be delivered again.";
     }
 
-    private static boolean hasBacklog(Map<TopicPartition, OffsetAndMetadata> starts, Map<TopicPartition, Long> ends) {
+    private static boolean hasBacklog(Map<TopicPartition, GroupPosition> starts, Map<TopicPartition, Long> ends) {
         return starts.entrySet().stream()
                 .anyMatch(start -> start.getValue().offset() < ends.getOrDefault(start.getKey(), 0L));
     }

@@ -3,10 +3,10 @@ package io.barnabas.net.feature.copy.link.sync;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.admin.field.Tags;
+import io.barnabas.net.common.compare.rules.GroupPosition;
 import io.barnabas.net.common.compare.rules.Item;
 import io.barnabas.net.common.kafkaclient.TopicIds;
 import io.barnabas.net.feature.copy.link.sync.rules.OffsetPlan;
-import io.barnabas.net.feature.copy.link.sync.rules.OffsetPlan.Position;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -35,8 +35,8 @@ record OffsetRequests(Standby standby, Map<String, TopicInfo> mirrors) {
 
     /** Carries out a group's plan. The future never fails. */
     CompletableFuture<Errors> write(Item group, OffsetPlan plan) {
-        Map<TopicPartition, Position> positions = new HashMap<>(plan.written());
-        plan.removed().forEach(id -> positions.put(id, new Position(-1, "")));
+        Map<TopicPartition, GroupPosition> positions = new HashMap<>(plan.written());
+        plan.removed().forEach(id -> positions.put(id, new GroupPosition(-1)));
         Map<String, OffsetCommitRequestData.OffsetCommitRequestTopic> topics = new HashMap<>();
         positions.forEach((id, position) -> topics.computeIfAbsent(id.topic(), this::commitTopic)
                 .partitions()

@@ -8,7 +8,9 @@ import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.admin.message.link.LinkProblem;
 import io.barnabas.net.admin.message.link.LinkProblem.Kind;
 import io.barnabas.net.common.compare.ClusterException;
+import io.barnabas.net.common.compare.ClusterReader;
 import io.barnabas.net.common.compare.GroupPages;
+import io.barnabas.net.common.compare.rules.GroupPosition;
 import io.barnabas.net.common.compare.rules.Item;
 import io.barnabas.net.common.config.GroupConfigs;
 import io.barnabas.net.common.config.Origin;
@@ -16,17 +18,14 @@ import io.barnabas.net.feature.copy.link.status.LinkSurvey;
 import io.barnabas.net.feature.copy.link.sync.rules.ItemKind;
 import io.barnabas.net.feature.copy.link.sync.rules.MirrorEnds;
 import io.barnabas.net.feature.copy.link.sync.rules.OffsetPlan;
-import io.barnabas.net.feature.copy.link.sync.rules.OffsetPlan.Position;
 import io.barnabas.net.feature.copy.link.sync.rules.OffsetPlan.Sides;
 import io.barnabas.net.feature.copy.link.sync.rules.OffsetSnapshots;
 import io.barnabas.net.feature.copy.link.sync.rules.PackedOffsets;
-import io.barnabas.net.feature.copy.mirror.SourceGroups;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -35,7 +34,6 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.stream.Gatherers;
 import org.apache.kafka.clients.admin.ListGroupsResult;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.RetriableException;
@@ -127,7 +125,8 @@ final class OffsetTask {
         while (pages.hasNext() && differing.bytes() <= 2 * MAX_BYTES) {
             Map<Item, Sides> groups = new HashMap<>();
             pages.next().forEach((group, committed) -> {
-                Sides sides = sides(group, positions(committed));
+                Sides sides = sides(group, new HashMap<>(committed));
+                sides.source().keySet().removeIf(id -> mirror(id).isEmpty());
                 if (sides.source().isEmpty() && sides.here().isEmpty()) {
                     owning.remove(group);
                 }
@@ -150,10 +149,10 @@ final class OffsetTask {
 
     /** A consumer without an offset would skip records, so missing offsets are mirrored also beyond the limit, without metadata. */
     private void keepMissing(Item group, Sides sides) {
-        Map<TopicPartition, Position> missing = new HashMap<>();
+        Map<TopicPartition, GroupPosition> missing = new HashMap<>();
         sides.source().forEach((id, position) -> {
             if (!sides.here().containsKey(id)) {
-                missing.put(id, new Position(position.offset(), ""));
+                missing.put(id, new GroupPosition(position.offset()));
             }
         });
         if (!missing.isEmpty()) {
@@ -193,7 +192,7 @@ final class OffsetTask {
     /** Also returns the link's groups that are not listed: a listing leaves out what this user may not see, without an error. */
     private Set<Item> list() {
         ListGroupsResult listing = round.source().admin().listGroups();
-        Set<Item> groups = new HashSet<>(SourceGroups.withPositions(round.get(listing.valid())));
+        Set<Item> groups = new HashSet<>(ClusterReader.withPositions(round.get(listing.valid())));
         if (!round.get(listing.errors()).isEmpty()) {
             round.delays()
                     .add(new LinkProblem(
@@ -205,7 +204,7 @@ final class OffsetTask {
         return groups;
     }
 
-    private Map<Item, Map<TopicPartition, OffsetAndMetadata>> read(List<Item> groups) {
+    private Map<Item, Map<TopicPartition, GroupPosition>> read(List<Item> groups) {
         return round.source().committed(groups, (group, failure) -> {
             if (failure.isCausedBy(AuthorizationException.class)) {
                 round.problems()
@@ -227,31 +226,20 @@ final class OffsetTask {
         });
     }
 
-    private Map<TopicPartition, Position> positions(Map<TopicPartition, OffsetAndMetadata> committed) {
-        Map<TopicPartition, Position> positions = new HashMap<>();
-        committed.forEach((id, position) -> {
-            // Leader epochs of the source mean nothing here.
-            if (mirror(id).isPresent()) {
-                positions.put(id, new Position(position.offset(), Objects.requireNonNullElse(position.metadata(), "")));
-            }
-        });
-        return positions;
-    }
-
-    private Sides sides(Item group, Map<TopicPartition, Position> source) {
+    private Sides sides(Item group, Map<TopicPartition, GroupPosition> source) {
         Sides sides = new Sides(source, new HashMap<>(), new HashSet<>(), owned.contains(group));
         GroupRecords store = standby.quorum().groupRecords();
         if (group.kind() == Item.Kind.SHARE_GROUP) {
             store.progress(group.name()).forEach(progress -> {
                 TopicPartition id = new TopicPartition(progress.topic(), progress.partition());
-                mirror(id).ifPresent(_ -> sides.here().put(id, new Position(progress.startOffset(), "")));
+                mirror(id).ifPresent(_ -> sides.here().put(id, new GroupPosition(progress.startOffset())));
             });
             return sides;
         }
         store.offsets(group.name()).forEach(offset -> {
             TopicPartition id = new TopicPartition(offset.topic(), offset.partition());
             if (mirror(id).filter(topic -> topic.id().equals(offset.topicId())).isPresent()) {
-                sides.here().put(id, new Position(offset.offset(), offset.metadata()));
+                sides.here().put(id, new GroupPosition(offset.offset(), offset.metadata()));
                 if (offset.committedMs() < expiringBeforeMs) {
                     sides.expiring().add(id);
                 }

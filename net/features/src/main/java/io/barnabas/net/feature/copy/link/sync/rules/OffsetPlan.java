@@ -1,6 +1,6 @@
 package io.barnabas.net.feature.copy.link.sync.rules;
 
-import io.barnabas.net.common.text.RedriveRanges;
+import io.barnabas.net.common.compare.rules.GroupPosition;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -14,10 +14,7 @@ import org.apache.kafka.common.TopicPartition;
  * @param waiting the partitions whose offsets must change, but whose end on the standby is unknown
  */
 public record OffsetPlan(
-        Map<TopicPartition, Position> written, Set<TopicPartition> removed, Set<TopicPartition> waiting) {
-
-    /** A committed offset with its metadata, or the start offset of a share group. */
-    public record Position(long offset, String metadata) {}
+        Map<TopicPartition, GroupPosition> written, Set<TopicPartition> removed, Set<TopicPartition> waiting) {
 
     /**
      * A group's offsets on the mirror partitions.
@@ -26,8 +23,8 @@ public record OffsetPlan(
      * @param isOwned whether the link has written the group's offsets here; only then does it remove any
      */
     public record Sides(
-            Map<TopicPartition, Position> source,
-            Map<TopicPartition, Position> here,
+            Map<TopicPartition, GroupPosition> source,
+            Map<TopicPartition, GroupPosition> here,
             Set<TopicPartition> expiring,
             boolean isOwned) {
 
@@ -61,8 +58,7 @@ public record OffsetPlan(
                 plan.waiting.add(id);
                 return;
             }
-            Position wanted = new Position(
-                    Math.min(position.offset(), end), RedriveRanges.below(end, groupId, position.metadata()));
+            GroupPosition wanted = position.upTo(end, groupId);
             if (!wanted.equals(group.here().get(id)) || group.expiring().contains(id)) {
                 plan.written.put(id, wanted);
             }

@@ -1,6 +1,6 @@
 package io.barnabas.net.feature.copy.link.sync.rules;
 
-import io.barnabas.net.feature.copy.link.sync.rules.OffsetPlan.Position;
+import io.barnabas.net.common.compare.rules.GroupPosition;
 import io.barnabas.net.feature.copy.link.sync.rules.OffsetPlan.Sides;
 import java.util.HashMap;
 import java.util.List;
@@ -65,7 +65,7 @@ public final class OffsetSnapshots {
     }
 
     /** Returns the partitions on which the source's offset is new, or beyond both the standby's and the safe one. */
-    public static List<TopicPartition> ahead(Sides group, Map<TopicPartition, Position> safe) {
+    public static List<TopicPartition> ahead(Sides group, Map<TopicPartition, GroupPosition> safe) {
         return group.source().entrySet().stream()
                 .filter(source -> known(source.getKey(), group, safe)
                         .allMatch(known -> known.offset() < source.getValue().offset()))
@@ -77,17 +77,19 @@ public final class OffsetSnapshots {
      * Replaces the source's offsets that are {@link #ahead}. None stays missing or below the start of its log, since a consumer
      * would then follow its {@code auto.offset.reset}, by default to the end.
      */
-    public static void holdBack(Sides group, Map<TopicPartition, Position> safe, Map<TopicPartition, Long> starts) {
+    public static void holdBack(
+            Sides group, Map<TopicPartition, GroupPosition> safe, Map<TopicPartition, Long> starts) {
         for (TopicPartition id : ahead(group, safe)) {
             group.source().computeIfPresent(id, (_, source) -> {
-                Position start = new Position(Math.min(source.offset(), starts.getOrDefault(id, 0L)), "");
+                GroupPosition start = new GroupPosition(Math.min(source.offset(), starts.getOrDefault(id, 0L)));
                 return known(id, group, safe)
                         .reduce(start, (one, other) -> other.offset() >= one.offset() ? other : one);
             });
         }
     }
 
-    private static Stream<Position> known(TopicPartition id, Sides group, Map<TopicPartition, Position> safe) {
+    private static Stream<GroupPosition> known(
+            TopicPartition id, Sides group, Map<TopicPartition, GroupPosition> safe) {
         return Stream.concat(Stream.ofNullable(group.here().get(id)), Stream.ofNullable(safe.get(id)));
     }
 }

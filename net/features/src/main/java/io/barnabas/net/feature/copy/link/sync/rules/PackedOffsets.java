@@ -2,8 +2,8 @@ package io.barnabas.net.feature.copy.link.sync.rules;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.barnabas.net.common.compare.rules.GroupPosition;
 import io.barnabas.net.common.compare.rules.Item;
-import io.barnabas.net.feature.copy.link.sync.rules.OffsetPlan.Position;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -41,7 +41,7 @@ public final class PackedOffsets {
     }
 
     /** Adds a group that is not present yet. */
-    public void add(Item group, Map<TopicPartition, Position> positions) {
+    public void add(Item group, Map<TopicPartition, GroupPosition> positions) {
         ByteBuffer out = ByteBuffer.allocate(positions.values().stream()
                 .mapToInt(
                         position -> MAX_NUMBERS_BYTES + 3 * position.metadata().length())
@@ -62,8 +62,8 @@ public final class PackedOffsets {
     }
 
     /** Returns a modifiable copy of a group's offsets; empty for an unknown group. */
-    public Map<TopicPartition, Position> of(Item group) {
-        Map<TopicPartition, Position> positions = new HashMap<>();
+    public Map<TopicPartition, GroupPosition> of(Item group) {
+        Map<TopicPartition, GroupPosition> positions = new HashMap<>();
         ByteBuffer in = ByteBuffer.wrap(groups.getOrDefault(group, new byte[0]));
         while (in.hasRemaining()) {
             int number = ByteUtils.readUnsignedVarint(in);
@@ -71,7 +71,7 @@ public final class PackedOffsets {
             byte[] metadata = new byte[ByteUtils.readUnsignedVarint(in)];
             in.get(metadata);
             if (!removed.get(number)) {
-                positions.put(partitions.get(number), new Position(offset, new String(metadata, UTF_8)));
+                positions.put(partitions.get(number), new GroupPosition(offset, new String(metadata, UTF_8)));
             }
         }
         return positions;

@@ -2,8 +2,8 @@ package io.barnabas.net.feature.copy.link.sync.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.net.common.compare.rules.GroupPosition;
 import io.barnabas.net.common.compare.rules.Item;
-import io.barnabas.net.feature.copy.link.sync.rules.OffsetPlan.Position;
 import io.barnabas.net.feature.copy.link.sync.rules.OffsetPlan.Sides;
 import io.barnabas.net.feature.copy.link.sync.rules.OffsetSnapshots.Snapshot;
 import io.barnabas.seeds.Seeds;
@@ -21,7 +21,7 @@ class OffsetSnapshotsTest {
     private static final Item GROUP = Item.group("billing", false);
 
     private OffsetSnapshots snapshots = new OffsetSnapshots();
-    private Map<TopicPartition, Position> here = Map.of();
+    private Map<TopicPartition, GroupPosition> here = Map.of();
     private long start;
     private long nowNs;
     private long agreedNs = Long.MAX_VALUE;
@@ -80,12 +80,12 @@ class OffsetSnapshotsTest {
 
     @Test
     void packedOffsetsAreSmallAndUnchanged() {
-        Map<TopicPartition, Position> usual = new HashMap<>();
+        Map<TopicPartition, GroupPosition> usual = new HashMap<>();
         for (int partition = 0; partition < 50; partition++) {
-            usual.put(new TopicPartition("events", partition), new Position(10_000_000_000L + partition, ""));
+            usual.put(new TopicPartition("events", partition), new GroupPosition(10_000_000_000L + partition, ""));
         }
-        Position large = new Position(Long.MAX_VALUE, "\u20ac".repeat(4_096));
-        Map<TopicPartition, Position> unusual = Map.of(ORDERS, large, INVOICES, new Position(-1, "m"));
+        GroupPosition large = new GroupPosition(Long.MAX_VALUE, "\u20ac".repeat(4_096));
+        Map<TopicPartition, GroupPosition> unusual = Map.of(ORDERS, large, INVOICES, new GroupPosition(-1, "m"));
         PackedOffsets packed = new PackedOffsets();
         packed.add(Item.group("usual", false), usual);
         assertThat(packed.bytes()).isLessThan(500);
@@ -99,7 +99,7 @@ class OffsetSnapshotsTest {
     }
 
     private long round(long committed, long sourceEnd, long mirrored) {
-        Map<TopicPartition, Position> source = Map.of(ORDERS, new Position(committed, ""));
+        Map<TopicPartition, GroupPosition> source = Map.of(ORDERS, new GroupPosition(committed, ""));
         PackedOffsets groups = new PackedOffsets();
         groups.add(GROUP, source);
         Snapshot now = new Snapshot(nowNs, nowNs, groups, true, Map.of(ORDERS, committed, INVOICES, sourceEnd));
@@ -109,7 +109,7 @@ class OffsetSnapshotsTest {
                 Set.of(),
                 Set.of(),
                 Set.of());
-        Map<TopicPartition, Position> safe = snapshots
+        Map<TopicPartition, GroupPosition> safe = snapshots
                 .next(now, ends)
                 .map(passed -> passed.groups().of(GROUP))
                 .orElse(Map.of());

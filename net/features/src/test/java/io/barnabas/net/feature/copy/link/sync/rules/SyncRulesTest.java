@@ -9,7 +9,7 @@ import io.barnabas.metadata.rules.access.ResourceKind;
 import io.barnabas.metadata.rules.access.ResourcePattern;
 import io.barnabas.net.admin.message.link.LinkProblem;
 import io.barnabas.net.admin.message.link.LinkStatus;
-import io.barnabas.net.feature.copy.link.sync.rules.OffsetPlan.Position;
+import io.barnabas.net.common.compare.rules.GroupPosition;
 import io.barnabas.net.feature.copy.link.sync.rules.OffsetPlan.Sides;
 import java.util.List;
 import java.util.Map;
@@ -140,12 +140,13 @@ class SyncRulesTest {
         assertThat(ends.diverged()).containsExactly(new TopicPartition("orders", 3));
     }
 
-    private static OffsetPlan plan(Map<TopicPartition, Position> source, Map<TopicPartition, Position> here, long end) {
+    private static OffsetPlan plan(
+            Map<TopicPartition, GroupPosition> source, Map<TopicPartition, GroupPosition> here, long end) {
         return OffsetPlan.of("billing", new Sides(source, here, Set.of(), true), Map.of(ORDERS, end));
     }
 
-    private static Map<TopicPartition, Position> at(long offset) {
-        return Map.of(ORDERS, new Position(offset, ""));
+    private static Map<TopicPartition, GroupPosition> at(long offset) {
+        return Map.of(ORDERS, new GroupPosition(offset, ""));
     }
 
     private static AccessRule rule(ResourcePattern pattern, String principal, Operation operation, boolean allows) {
@@ -154,9 +155,9 @@ class SyncRulesTest {
 
     @Test
     void redrivenLettersThatHaveNotArrivedAreLeftOut() {
-        Sides sides = new Sides(Map.of(ORDERS, new OffsetPlan.Position(0, "1-50")), Map.of(), Set.of(), true);
+        Sides sides = new Sides(Map.of(ORDERS, new GroupPosition(0, "1-50")), Map.of(), Set.of(), true);
 
         assertThat(OffsetPlan.of("billing.redriven", sides, Map.of(ORDERS, 10L)).written())
-                .containsEntry(ORDERS, new OffsetPlan.Position(0, "1-9"));
+                .containsEntry(ORDERS, new GroupPosition(0, "1-9"));
     }
 }
