@@ -91,7 +91,7 @@ record Plan(
                 gaps.add(new Gap(
                         from,
                         Gap.UNKNOWN,
-                        true,
+                        Gap.Kind.LOST,
                         backup.isRebuilt()
                                 ? "the manifest is lost"
                                 : "the backup was written by an unfinished restore"));

@@ -65,7 +65,10 @@ record Report(Plan plan, Restoration.Done done, Notes notes, boolean isDryRun) {
         List<Gap> gaps = new ArrayList<>(backup.isPresent() ? topic.gaps(partition) : List.of());
         if (differs) {
             gaps.addFirst(new Gap(
-                    topic.within(partition, 0), Gap.UNKNOWN, true, "the restored data differs from the backup"));
+                    topic.within(partition, 0),
+                    Gap.UNKNOWN,
+                    Gap.Kind.LOST,
+                    "the restored data differs from the backup"));
         }
         Map<String, Object> row = new LinkedHashMap<>();
         row.put("topic", topic.name());
@@ -191,7 +194,7 @@ record Report(Plan plan, Restoration.Done done, Notes notes, boolean isDryRun) {
             if (plan.topics().stream()
                     .flatMap(topic -> topic.backups().stream())
                     .flatMap(backup -> backup.gaps().stream())
-                    .anyMatch(gap -> gap.reason().equals(Gap.COMPACTED))) {
+                    .anyMatch(gap -> gap.kind() == Gap.Kind.COMPACTED)) {
                 return Optional.of(
                         "records of " + Notes.named(damaged)
                                 + " are missing. The backup keeps compacted records only for storage.backup.retention.ms, and only from feature level 10 on");

@@ -102,6 +102,6 @@ final class LogBatches {
     }
 
     private void lose(long from, long to, String reason) {
-        gaps.accept(new Gap(from, to, true, reason));
+        gaps.accept(new Gap(from, to, Gap.Kind.LOST, reason));
     }
 }

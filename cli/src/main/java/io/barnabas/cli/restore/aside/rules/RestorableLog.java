@@ -111,7 +111,7 @@ public final class RestorableLog implements RecordSource {
             gaps.add(new Gap(
                     transaction.from(),
                     transaction.to(),
-                    true,
+                    Gap.Kind.LOST,
                     Words.count(transaction.records(), "record") + " of a transaction of producer " + producer + " "
                             + why));
         });

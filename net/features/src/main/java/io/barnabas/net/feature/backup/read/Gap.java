@@ -4,13 +4,23 @@ package io.barnabas.net.feature.backup.read;
  * Offsets of a partition that a restore cannot bring back.
  *
  * @param to the offset after the last one; {@link #UNKNOWN} when nothing tells whether there were any
- * @param isLoss whether the store should have them; otherwise they were not uploaded yet, or a recovery has given them up
  */
-public record Gap(long from, long to, boolean isLoss, String reason) {
+public record Gap(long from, long to, Kind kind, String reason) {
     public static final long UNKNOWN = Long.MAX_VALUE;
 
-    /** The reason for offsets of which a restore of an earlier time brings only the records that compaction has left. */
-    public static final String COMPACTED = "compacted after that time";
+    /** The causes that a restore tells apart. */
+    public enum Kind {
+        /** The records were not uploaded yet, or a recovery has given them up. */
+        EXPECTED,
+        /** The store should have the records. */
+        LOST,
+        /** A restore of an earlier time brings only the records that compaction has left. */
+        COMPACTED
+    }
+
+    public boolean isLoss() {
+        return kind != Kind.EXPECTED;
+    }
 
     @Override
     public String toString() {

@@ -74,9 +74,11 @@ public final class PartitionBackup implements RecordSource {
         if (isRebuilt) {
             lost(endOffset, reached, "the manifest is lost, and no object contains these records");
         } else if (hasEnded && !manifest.stamp().isFinal() && isEarlier) {
-            gaps.put(endOffset, new Gap(endOffset, Gap.UNKNOWN, false, "the topic ended without a final upload"));
+            gaps.put(
+                    endOffset,
+                    new Gap(endOffset, Gap.UNKNOWN, Gap.Kind.EXPECTED, "the topic ended without a final upload"));
         } else if (reached > endOffset) {
-            gaps.put(endOffset, new Gap(endOffset, reached, false, "not uploaded"));
+            gaps.put(endOffset, new Gap(endOffset, reached, Gap.Kind.EXPECTED, "not uploaded"));
         }
     }
 
@@ -98,7 +100,7 @@ public final class PartitionBackup implements RecordSource {
         for (RemoteSegment segment : manifest.live()) {
             if (segment.isPlaceholder()) {
                 long from = Math.max(segment.fromOffset(), startOffset);
-                gaps.put(from, new Gap(from, segment.toOffset(), false, "given up by a recovery"));
+                gaps.put(from, new Gap(from, segment.toOffset(), Gap.Kind.EXPECTED, "given up by a recovery"));
             }
         }
     }
@@ -111,7 +113,7 @@ public final class PartitionBackup implements RecordSource {
         for (RemoteSegment segment : manifest.rewrittenAfter(untilMs.getAsLong())) {
             RemoteSegment part = segment.within(from, to);
             if (part.fromOffset() < part.toOffset() && mayLackRecords(segment)) {
-                lost(part.fromOffset(), part.toOffset(), Gap.COMPACTED);
+                note(part.fromOffset(), part.toOffset(), Gap.Kind.COMPACTED, "compacted after that time");
             }
         }
     }
@@ -125,15 +127,19 @@ public final class PartitionBackup implements RecordSource {
         }
     }
 
-    /** Notes the part of some offsets that is not noted yet. */
     private void lost(long from, long to, String reason) {
+        note(from, to, Gap.Kind.LOST, reason);
+    }
+
+    /** Notes the part of some offsets that is not noted yet. */
+    private void note(long from, long to, Gap.Kind kind, String reason) {
         for (long next = from; next < to; ) {
             Map.Entry<Long, Gap> before = gaps.floorEntry(next);
             if (before != null && before.getValue().to() > next) {
                 next = before.getValue().to();
             } else {
                 long end = Math.min(to, Objects.requireNonNullElse(gaps.higherKey(next), to));
-                gaps.put(next, new Gap(next, end, true, reason));
+                gaps.put(next, new Gap(next, end, kind, reason));
             }
         }
     }

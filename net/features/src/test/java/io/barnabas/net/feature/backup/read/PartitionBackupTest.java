@@ -147,7 +147,8 @@ class PartitionBackupTest {
         assertThat(offsets(until(3 * TIME_MS).reader(0))).containsExactly(3L);
 
         store.delete(List.of(stored.directory() + first));
-        assertThat(until(2 * TIME_MS).gaps()).containsExactly(new Gap(0, 2, true, Gap.COMPACTED));
+        assertThat(until(2 * TIME_MS).gaps())
+                .containsExactly(new Gap(0, 2, Gap.Kind.COMPACTED, "compacted after that time"));
     }
 
     @Test
@@ -156,7 +157,8 @@ class PartitionBackupTest {
         upload(4, 6, 6);
         compact((before, compacted) -> before.with(compacted, List.of()));
 
-        assertThat(until(2 * TIME_MS).gaps()).containsExactly(new Gap(0, 4, true, Gap.COMPACTED));
+        assertThat(until(2 * TIME_MS).gaps())
+                .containsExactly(new Gap(0, 4, Gap.Kind.COMPACTED, "compacted after that time"));
         assertThat(until(3 * TIME_MS).gaps()).isEmpty();
     }
 
@@ -165,9 +167,9 @@ class PartitionBackupTest {
         upload(0, 4, 6);
 
         assertThat(new PartitionBackup(stored, OptionalLong.empty(), 5, false).gaps())
-                .containsExactly(new Gap(4, 6, false, "not uploaded"));
+                .containsExactly(new Gap(4, 6, Gap.Kind.EXPECTED, "not uploaded"));
         assertThat(new PartitionBackup(stored, OptionalLong.empty(), 9, false).gaps())
-                .containsExactly(new Gap(4, 9, false, "not uploaded"));
+                .containsExactly(new Gap(4, 9, Gap.Kind.EXPECTED, "not uploaded"));
         PartitionBackup earlier = new PartitionBackup(stored, OptionalLong.of(TIME_MS + 2), 0, false);
         assertThat(earlier.gaps()).isEmpty();
         assertThat(offsets(earlier.reader(1))).containsExactly(1L, 2L);
@@ -185,7 +187,8 @@ class PartitionBackupTest {
         assertThat(offsets(backup.reader(0))).containsExactly(0L, 1L, 3L, 4L, 8L);
         assertThat(backup.gaps())
                 .containsExactly(
-                        new Gap(2, 3, false, "given up by a recovery"), new Gap(5, 8, false, "given up by a recovery"));
+                        new Gap(2, 3, Gap.Kind.EXPECTED, "given up by a recovery"),
+                        new Gap(5, 8, Gap.Kind.EXPECTED, "given up by a recovery"));
     }
 
     @Test
@@ -199,7 +202,7 @@ class PartitionBackupTest {
 
         assertThat(backup.isRebuilt()).isTrue();
         assertThat(offsets(backup.reader(0))).containsExactly(0L, 1L, 2L, 3L, 4L, 6L);
-        assertThat(backup.gaps()).containsExactly(new Gap(5, 6, true, "no object contains these records"));
+        assertThat(backup.gaps()).containsExactly(new Gap(5, 6, Gap.Kind.LOST, "no object contains these records"));
     }
 
     @Test
@@ -251,7 +254,8 @@ class PartitionBackupTest {
         PartitionBackup backup = new PartitionBackup(stored, OptionalLong.empty(), 5, false);
 
         assertThat(offsets(backup.reader(0))).containsExactly(0L, 1L, 2L, 3L);
-        assertThat(backup.gaps()).containsExactly(new Gap(4, 5, true, stored.directory() + merged + " is missing"));
+        assertThat(backup.gaps())
+                .containsExactly(new Gap(4, 5, Gap.Kind.LOST, stored.directory() + merged + " is missing"));
     }
 
     @Test
@@ -289,7 +293,10 @@ class PartitionBackupTest {
             assertThat(offsets(backup.reader(0))).isEmpty();
             assertThat(backup.gaps())
                     .containsExactly(new Gap(
-                            0, 2, true, "a segment in t/0/ has a chunk that does not consist of whole batches"));
+                            0,
+                            2,
+                            Gap.Kind.LOST,
+                            "a segment in t/0/ has a chunk that does not consist of whole batches"));
         }
     }
 
@@ -324,7 +331,7 @@ class PartitionBackupTest {
                 new PartitionBackup(StoredPartition.of(retrying, "t/", 0), OptionalLong.empty(), 4, false);
 
         assertThat(backup.archivedObjects()).containsExactly(key);
-        assertThat(backup.gaps()).containsExactly(new Gap(0, 2, true, key + " is archived"));
+        assertThat(backup.gaps()).containsExactly(new Gap(0, 2, Gap.Kind.LOST, key + " is archived"));
         assertThatThrownBy(() -> retrying.read(key, 0, 1, new ByteArrayOutputStream()))
                 .hasCauseInstanceOf(ArchivedObjectException.class);
     }
