@@ -5,9 +5,9 @@ import static java.util.Objects.requireNonNull;
 import io.barnabas.net.common.compare.ClusterException;
 import io.barnabas.net.common.compare.ClusterReader;
 import io.barnabas.net.common.compare.ComparedCopy;
-import io.barnabas.net.common.compare.RecordReader;
+import io.barnabas.net.common.compare.RangeReader;
+import io.barnabas.net.common.compare.rules.CopiedItem;
 import io.barnabas.net.common.compare.rules.Description;
-import io.barnabas.net.common.compare.rules.Item;
 import io.barnabas.net.common.compare.rules.RecordTally;
 import io.barnabas.net.common.config.DynamicKeys;
 import java.util.Collection;
@@ -33,12 +33,12 @@ record ComparedCluster(ClusterReader here, CopiedGroups groups) implements Compa
 
     @Override
     public Set<TopicPartition> records(
-            Description into, Map<TopicPartition, RecordTally> tallies, RecordReader.Listener progress) {
+            Description into, Map<TopicPartition, RecordTally> tallies, RangeReader.Listener progress) {
         return here.records(into, tallies, progress);
     }
 
     @Override
-    public void positions(Description into, Collection<Item> items) {
+    public void positions(Description into, Collection<CopiedItem> items) {
         here.positions(into, items);
     }
 
@@ -61,7 +61,7 @@ record ComparedCluster(ClusterReader here, CopiedGroups groups) implements Compa
     }
 
     @Override
-    public boolean isInUse(Item group) {
+    public boolean isInUse(CopiedItem group) {
         return groups.isInUse(group);
     }
 

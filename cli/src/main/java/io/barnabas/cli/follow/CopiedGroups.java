@@ -2,8 +2,8 @@ package io.barnabas.cli.follow;
 
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.net.common.compare.ClusterReader;
+import io.barnabas.net.common.compare.rules.CopiedItem;
 import io.barnabas.net.common.compare.rules.GroupPosition;
-import io.barnabas.net.common.compare.rules.Item;
 import io.barnabas.net.common.text.Controls;
 import java.io.PrintWriter;
 import java.util.HashMap;
@@ -23,8 +23,8 @@ final class CopiedGroups {
     private final ClusterReader source;
     private final ClusterReader here;
     private final PrintWriter out;
-    private final Map<Item, Map<TopicPartition, GroupPosition>> copied = new HashMap<>();
-    private final Set<Item> inUse = new HashSet<>();
+    private final Map<CopiedItem, Map<TopicPartition, GroupPosition>> copied = new HashMap<>();
+    private final Set<CopiedItem> inUse = new HashSet<>();
     private final Set<String> reported = new HashSet<>();
 
     CopiedGroups(ClusterReader source, ClusterReader here, PrintWriter out) {
@@ -34,8 +34,8 @@ final class CopiedGroups {
     }
 
     /** Returns those positions of the other cluster's groups that a test selects by partition and offset. */
-    Map<Item, Map<TopicPartition, GroupPosition>> read(BiPredicate<TopicPartition, Long> wanted) {
-        Map<Item, Map<TopicPartition, GroupPosition>> all = new HashMap<>();
+    Map<CopiedItem, Map<TopicPartition, GroupPosition>> read(BiPredicate<TopicPartition, Long> wanted) {
+        Map<CopiedItem, Map<TopicPartition, GroupPosition>> all = new HashMap<>();
         source.committed(source.groups())
                 .forEach((group, positions) -> positions.forEach((id, position) -> {
                     if (wanted.test(id, position.offset())) {
@@ -46,7 +46,7 @@ final class CopiedGroups {
     }
 
     /** Sets the positions that have changed. A group that this cluster refuses is reported, and does not stop the others. */
-    void copy(Map<Item, Map<TopicPartition, GroupPosition>> groups) {
+    void copy(Map<CopiedItem, Map<TopicPartition, GroupPosition>> groups) {
         groups.forEach((group, positions) -> {
             try {
                 if (!positions.equals(copied.get(group))) {
@@ -66,7 +66,7 @@ final class CopiedGroups {
         });
     }
 
-    private void set(Item group, Map<TopicPartition, GroupPosition> positions) {
+    private void set(CopiedItem group, Map<TopicPartition, GroupPosition> positions) {
         Map<TopicPartition, GroupPosition> own = here.committed(List.of(group)).getOrDefault(group, Map.of());
         Map<TopicPartition, GroupPosition> before = copied.getOrDefault(group, Map.of());
         Map<TopicPartition, GroupPosition> changes = new HashMap<>(positions);
@@ -88,7 +88,7 @@ final class CopiedGroups {
     }
 
     /** Whether a group has members here, which commit their own positions. */
-    boolean isInUse(Item group) {
+    boolean isInUse(CopiedItem group) {
         return inUse.contains(group);
     }
 }

@@ -9,8 +9,8 @@ import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.admin.message.link.SourceState;
 import io.barnabas.net.common.compare.ClusterReader;
 import io.barnabas.net.common.compare.rules.Comparison;
+import io.barnabas.net.common.compare.rules.CopiedItem;
 import io.barnabas.net.common.compare.rules.Description;
-import io.barnabas.net.common.compare.rules.Item;
 import io.barnabas.net.common.kafkaclient.KafkaConnection;
 import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.feature.copy.link.source.SourceQuestions;
@@ -167,7 +167,8 @@ final class CopyTrims {
 
     /** Returns a comparison in which the kept records are no reason to fail. */
     Comparison explain(Comparison all) {
-        Set<Item> longer = kept.keySet().stream().map(Item::partition).collect(Collectors.toSet());
+        Set<CopiedItem> longer =
+                kept.keySet().stream().map(CopiedItem::partition).collect(Collectors.toSet());
         return all.expecting(
                 one -> one.property().equals(Description.START)
                         && one.isSmallerInResult()

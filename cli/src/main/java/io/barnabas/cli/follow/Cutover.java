@@ -8,8 +8,8 @@ import io.barnabas.cli.shared.PartitionRef;
 import io.barnabas.cli.shared.Progress;
 import io.barnabas.net.common.compare.ClusterReader;
 import io.barnabas.net.common.compare.rules.Comparison;
+import io.barnabas.net.common.compare.rules.CopiedItem;
 import io.barnabas.net.common.compare.rules.GroupPosition;
-import io.barnabas.net.common.compare.rules.Item;
 import io.barnabas.net.feature.copy.mirror.CopiedTopics;
 import io.barnabas.net.feature.copy.mirror.CopiedTopics.Copy;
 import io.barnabas.net.feature.copy.mirror.FinalComparison;
@@ -132,7 +132,7 @@ final class Cutover {
     /** Copies the last positions, adds them to the comparison, and returns the number of groups. */
     private int copyGroups(FinalComparison both) {
         Set<TopicPartition> partitions = both.compared();
-        Map<Item, Map<TopicPartition, GroupPosition>> all = groups.read((id, _) -> partitions.contains(id));
+        Map<CopiedItem, Map<TopicPartition, GroupPosition>> all = groups.read((id, _) -> partitions.contains(id));
         groups.copy(all);
         both.addGroups(all);
         return all.size();

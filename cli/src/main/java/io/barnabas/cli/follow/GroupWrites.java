@@ -1,8 +1,8 @@
 package io.barnabas.cli.follow;
 
 import io.barnabas.net.common.compare.ClusterException;
+import io.barnabas.net.common.compare.rules.CopiedItem;
 import io.barnabas.net.common.compare.rules.GroupPosition;
-import io.barnabas.net.common.compare.rules.Item;
 import java.util.HashMap;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
@@ -17,8 +17,8 @@ public final class GroupWrites {
 
     private GroupWrites() {}
 
-    public static KafkaFuture<Void> send(Admin admin, Item group, Map<TopicPartition, GroupPosition> positions) {
-        if (group.kind() == Item.Kind.SHARE_GROUP) {
+    public static KafkaFuture<Void> send(Admin admin, CopiedItem group, Map<TopicPartition, GroupPosition> positions) {
+        if (group.kind() == CopiedItem.Kind.SHARE_GROUP) {
             Map<TopicPartition, Long> starts = new HashMap<>();
             positions.forEach((id, position) -> starts.put(id, position.offset()));
             return admin.alterShareGroupOffsets(group.name(), starts).all();

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.barnabas.cli.records.Tail;
 import io.barnabas.net.common.compare.ClusterException;
 import io.barnabas.net.common.compare.ClusterReader;
-import io.barnabas.net.common.compare.RecordReader;
+import io.barnabas.net.common.compare.RangeReader;
 import io.barnabas.net.common.compare.rules.RecordTally.Range;
 import io.barnabas.net.common.kafkaclient.KafkaConnection;
 import io.barnabas.net.feature.copy.batch.CopiedBatches;
@@ -138,7 +138,7 @@ final class RemoteCopies implements AutoCloseable {
         });
         Map<TopicPartition, Map<Long, Long>> hashes = new HashMap<>();
         Map<TopicPartition, String> failures;
-        try (RecordReader reader = new RecordReader(here.cluster())) {
+        try (RangeReader reader = new RangeReader(here.cluster())) {
             failures = reader.read(
                     ranges,
                     (id, record) ->

@@ -21,13 +21,13 @@ import org.apache.kafka.common.config.TopicConfig;
  *
  * @param target empty when no cluster is asked
  */
-record DryRun(Plan plan, Request request, Optional<Target> target, Notes notes) {
+record DryRun(RestorePlan plan, RestoreRequest request, Optional<TargetCluster> target, Notes notes) {
 
     /**
      * Returns the dry run against the cluster that has answered, unless that is the original of a whole cluster. It cannot be
      * the target of its own restore, and this is how its backup is watched.
      */
-    static DryRun of(Plan plan, Request request, Optional<Target> answered, Notes notes) {
+    static DryRun of(RestorePlan plan, RestoreRequest request, Optional<TargetCluster> answered, Notes notes) {
         if (isOnOriginal(plan, answered)) {
             notes.add("only the backup was checked, because the cluster at "
                     + answered.get().cluster().bootstrap() + " wrote it; a real restore requires an empty cluster");
@@ -37,12 +37,12 @@ record DryRun(Plan plan, Request request, Optional<Target> target, Notes notes) 
     }
 
     /** Whether a whole cluster's backup is checked against the cluster that wrote it. */
-    static boolean isOnOriginal(Plan plan, Optional<Target> answered) {
+    static boolean isOnOriginal(RestorePlan plan, Optional<TargetCluster> answered) {
         return plan.cluster().isPresent()
                 && answered.filter(cluster -> isOriginal(cluster, plan)).isPresent();
     }
 
-    private static boolean isOriginal(Target cluster, Plan plan) {
+    private static boolean isOriginal(TargetCluster cluster, RestorePlan plan) {
         Map<String, Uuid> ids = cluster.topicIds();
         return plan.topics().stream()
                 .anyMatch(
@@ -62,7 +62,7 @@ record DryRun(Plan plan, Request request, Optional<Target> target, Notes notes) 
         Set<String> groups = new HashSet<>();
         plan.positions().forEachPage(plan.topics(), page -> page.keySet().forEach(group -> groups.add(group.name())));
         target.ifPresent(cluster -> check(() -> new RestoredGroups(cluster, request, notes).requireIdle(groups)));
-        long bytes = Plan.partitionsOf(plan.topics()).stream()
+        long bytes = RestorePlan.partitionsOf(plan.topics()).stream()
                 .mapToLong(partition -> partition.backup().bytesFrom(0))
                 .sum();
         return new Restoration.Done(groups.size(), true, bytes, Duration.ZERO, schemas);
@@ -77,7 +77,7 @@ record DryRun(Plan plan, Request request, Optional<Target> target, Notes notes) 
         }
     }
 
-    private void askCluster(Target cluster) {
+    private void askCluster(TargetCluster cluster) {
         check(() -> {
             RestoredTopics topics = new RestoredTopics(plan.topics(), request, cluster, notes);
             topics.noteChanges(
@@ -96,9 +96,10 @@ record DryRun(Plan plan, Request request, Optional<Target> target, Notes notes) 
     }
 
     private Comparison readRecords() {
-        SourceRecords records = new SourceRecords();
-        List<Plan.Partition> partitions = Plan.partitionsOf(plan.topics());
-        long offsets = partitions.stream().mapToLong(Plan.Partition::offsets).sum();
+        BackupTallies records = new BackupTallies();
+        List<RestorePlan.Partition> partitions = RestorePlan.partitionsOf(plan.topics());
+        long offsets =
+                partitions.stream().mapToLong(RestorePlan.Partition::offsets).sum();
         records.read(
                 partitions.stream()
                         .collect(Collectors.toMap(
@@ -116,12 +117,12 @@ record DryRun(Plan plan, Request request, Optional<Target> target, Notes notes) 
         return target.map(cluster -> ids.protect(cluster, Optional.empty())).orElse(new Comparison(List.of()));
     }
 
-    private void checkBatchSizes(Plan.Topic topic, SourceRecords records) {
+    private void checkBatchSizes(RestorePlan.Topic topic, BackupTallies records) {
         String key = TopicConfig.MAX_MESSAGE_BYTES_CONFIG;
         if (target.isEmpty() && !topic.inForce().containsKey(key)) {
             return;
         }
-        for (Plan.Partition partition : Plan.partitionsOf(List.of(topic))) {
+        for (RestorePlan.Partition partition : RestorePlan.partitionsOf(List.of(topic))) {
             int largest = records.of(partition.id()).largestBatch();
             if (largest > Integer.parseInt(plan.setting(topic, key))) {
                 notes.failed("a real restore would be rejected: " + PartitionRef.name(partition.id())

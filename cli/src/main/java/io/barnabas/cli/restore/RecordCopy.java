@@ -48,7 +48,7 @@ final class RecordCopy implements AutoCloseable {
     private static final int PARTITIONS_AT_ONCE = 4;
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    private final Target target;
+    private final TargetCluster target;
     private final Runnable requireSameTopics;
     private final Notes notes;
     private final Map<Node, Queue<KafkaConnection>> idle = new ConcurrentHashMap<>();
@@ -58,7 +58,7 @@ final class RecordCopy implements AutoCloseable {
     private volatile long totalBytes;
 
     /** @param requireSameTopics throws when a copy was deleted meanwhile */
-    RecordCopy(Target target, Runnable requireSameTopics, Notes notes) {
+    RecordCopy(TargetCluster target, Runnable requireSameTopics, Notes notes) {
         this.requireSameTopics = requireSameTopics;
         this.target = target;
         this.notes = notes;
@@ -69,11 +69,11 @@ final class RecordCopy implements AutoCloseable {
      *
      * @param scans begins the scan of a partition that is copied from its beginning
      */
-    long copy(List<Plan.Partition> partitions, Function<Plan.Partition, SourceRecords.Scan> scans) {
-        Map<TopicPartition, Long> ends =
-                target.endOffsets(partitions.stream().map(Plan.Partition::id).toList());
-        ToLongFunction<Plan.Partition> endOf = partition -> Objects.requireNonNull(ends.get(partition.id()));
-        Map<Plan.Partition, Long> bytes = partitions.stream()
+    long copy(List<RestorePlan.Partition> partitions, Function<RestorePlan.Partition, BackupTallies.Scan> scans) {
+        Map<TopicPartition, Long> ends = target.endOffsets(
+                partitions.stream().map(RestorePlan.Partition::id).toList());
+        ToLongFunction<RestorePlan.Partition> endOf = partition -> Objects.requireNonNull(ends.get(partition.id()));
+        Map<RestorePlan.Partition, Long> bytes = partitions.stream()
                 .collect(Collectors.toMap(
                         partition -> partition,
                         partition -> partition.backup().bytesFrom(endOf.applyAsLong(partition))));
@@ -83,7 +83,7 @@ final class RecordCopy implements AutoCloseable {
                 PARTITIONS_AT_ONCE,
                 // The largest begin first, so that none is left alone at the end.
                 bytes.entrySet().stream()
-                        .sorted(Map.Entry.<Plan.Partition, Long>comparingByValue()
+                        .sorted(Map.Entry.<RestorePlan.Partition, Long>comparingByValue()
                                 .reversed())
                         .map(Map.Entry::getKey)
                         .<Callable<TopicPartition>>map(partition -> () -> {
@@ -120,7 +120,7 @@ final class RecordCopy implements AutoCloseable {
             this.id = id;
         }
 
-        void copy(RecordSource backup, long copyEnd, Supplier<SourceRecords.Scan> scans)
+        void copy(RecordSource backup, long copyEnd, Supplier<BackupTallies.Scan> scans)
                 throws ExecutionException, InterruptedException {
             for (long end = copyEnd;
                     !copyFrom(backup.reader(end), end == 0 ? Optional.of(scans.get()) : Optional.empty()); ) {
@@ -130,7 +130,7 @@ final class RecordCopy implements AutoCloseable {
         }
 
         /** Returns false when the copy ends elsewhere, as when an earlier run's last request was still under way. */
-        private boolean copyFrom(RecordSource.Reader reader, Optional<SourceRecords.Scan> scan)
+        private boolean copyFrom(RecordSource.Reader reader, Optional<BackupTallies.Scan> scan)
                 throws ExecutionException, InterruptedException {
             Callable<Optional<CopiedBatches>> download = () -> {
                 Optional<CopiedBatches> batches = reader.next();

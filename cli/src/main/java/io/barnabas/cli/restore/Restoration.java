@@ -26,10 +26,10 @@ final class Restoration {
      */
     record Done(int groups, boolean hasAcls, long bytes, Duration copying, Comparison comparison) {}
 
-    static Done run(Plan plan, Request request, Target target, Notes notes) {
+    static Done run(RestorePlan plan, RestoreRequest request, TargetCluster target, Notes notes) {
         plan.requireReadable();
         RestoredTopics topics = new RestoredTopics(plan.topics(), request, target, notes);
-        List<Plan.Topic> unfinished = topics.check();
+        List<RestorePlan.Topic> unfinished = topics.check();
         Optional<RestoredSettings> cluster =
                 plan.cluster().map(backup -> new RestoredSettings(backup, target, notes, false));
         cluster.ifPresent(settings -> {
@@ -38,15 +38,16 @@ final class Restoration {
             settings.settings();
         });
         boolean canTier = topics.create(unfinished);
-        SourceRecords source = new SourceRecords();
+        BackupTallies source = new BackupTallies();
         try (RecordCopy records = new RecordCopy(target, topics::requireSame, notes)) {
-            Verification verification = new Verification(plan.topics(), plan.positions(), target, source, notes);
+            RestoreVerification verification =
+                    new RestoreVerification(plan.topics(), plan.positions(), target, source, notes);
             RestoredRetention.extensions(unfinished, request, verification::setting, notes)
                     .forEach((name, ms) -> target.set(
                             Copies.resource(name), Map.of(TopicConfig.RETENTION_MS_CONFIG, ms.toString()), false));
             long begunNs = System.nanoTime();
             long bytes = records.copy(
-                    Plan.partitionsOf(unfinished),
+                    RestorePlan.partitionsOf(unfinished),
                     partition -> source.begin(partition.id(), verification.rangeOf(partition)));
             Duration copying = Duration.ofNanos(System.nanoTime() - begunNs);
             topics.requireSame();

@@ -140,15 +140,16 @@ public final class RestoreCommand implements Runnable {
 
     @Override
     public void run() {
-        Request request = request();
+        RestoreRequest request = request();
         StorageUrl source = source();
         Progress progress = new Progress(spec.commandLine());
         Notes notes = new Notes(progress);
         Retries retries = new Retries(notes);
-        Report report;
+        RestoreReport report;
         Optional<Admin> admin = backupOnly || quick ? Optional.empty() : connect(notes);
         try (progress) {
-            Optional<Target> target = admin.map(connected -> new Target(cluster, connected, retries, lag));
+            Optional<TargetCluster> target =
+                    admin.map(connected -> new TargetCluster(cluster, connected, retries, lag));
             long listedMs = System.currentTimeMillis();
             BackupStore store = BackupStore.open(source, retries);
             StoredCluster stored = SourceCluster.find(source, store, request, target, backupOnly || quick, notes);
@@ -157,14 +158,14 @@ public final class RestoreCommand implements Runnable {
             if (!acceptsRollback) {
                 checks.requireNoRollback();
             }
-            Plan plan = new Planner(stored, request, notes).plan(store.root(), target);
+            RestorePlan plan = new RestorePlanner(stored, request, notes).plan(store.root(), target);
             if (dryRun && until == null && (backupOnly || quick || DryRun.isOnOriginal(plan, target))) {
                 checks.noteStale(plan.topics(), listedMs);
             }
             Restoration.Done done = dryRun
                     ? DryRun.of(plan, request, target, notes).run(!quick)
                     : Restoration.run(plan, request, target.orElseThrow(), notes);
-            report = new Report(plan, done, notes, dryRun);
+            report = new RestoreReport(plan, done, notes, dryRun);
         } catch (IOException | UncheckedIOException e) {
             throw new CommandFailedException(source + " cannot be read: " + Failures.line(e), e);
         } finally {
@@ -205,8 +206,8 @@ public final class RestoreCommand implements Runnable {
         }
     }
 
-    private Request request() {
-        Request request = new Request(
+    private RestoreRequest request() {
+        RestoreRequest request = new RestoreRequest(
                 topics.stream().distinct().toList(),
                 Optional.ofNullable(newName),
                 until == null ? OptionalLong.empty() : OptionalLong.of(until.epochMs()),
@@ -230,7 +231,7 @@ public final class RestoreCommand implements Runnable {
     }
 
     /** Refuses the values that every cluster would refuse, so that a dry run finds them without one. */
-    private static void requireValid(Request request) {
+    private static void requireValid(RestoreRequest request) {
         request.configs()
                 .forEach((key, value) -> Objects.requireNonNull(
                                 TopicConfigs.all().get(key))

@@ -3,8 +3,8 @@ package io.barnabas.cli.restore;
 import io.barnabas.cli.follow.GroupWrites;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.net.common.compare.rules.Comparison;
+import io.barnabas.net.common.compare.rules.CopiedItem;
 import io.barnabas.net.common.compare.rules.GroupPosition;
-import io.barnabas.net.common.compare.rules.Item;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
@@ -24,7 +24,7 @@ final class RestoredGroups {
 
     private static final int IN_FLIGHT = 64;
 
-    private final Target target;
+    private final TargetCluster target;
     private final Notes notes;
 
     /** Whether the copy has another name. Groups that run meanwhile read the original, and need no positions on the copy. */
@@ -33,9 +33,9 @@ final class RestoredGroups {
     private final Deque<Write> pending = new ArrayDeque<>();
     private final Set<String> inUse = new TreeSet<>();
 
-    private record Write(Item group, Map<TopicPartition, GroupPosition> positions, KafkaFuture<Void> answer) {}
+    private record Write(CopiedItem group, Map<TopicPartition, GroupPosition> positions, KafkaFuture<Void> answer) {}
 
-    RestoredGroups(Target target, Request request, Notes notes) {
+    RestoredGroups(TargetCluster target, RestoreRequest request, Notes notes) {
         this.target = target;
         this.isRenamed = request.newName().isPresent();
         this.notes = notes;
@@ -75,7 +75,7 @@ final class RestoredGroups {
     }
 
     /** Sets the positions; returns the groups that have them. */
-    Set<String> set(RestoredPositions positions, List<Plan.Topic> topics) {
+    Set<String> set(RestoredPositions positions, List<RestorePlan.Topic> topics) {
         Set<String> restored = new HashSet<>();
         positions.forEachPage(
                 topics,
@@ -97,7 +97,7 @@ final class RestoredGroups {
 
     private Optional<String> awaitOldest() {
         Write oldest = pending.remove();
-        Item group = oldest.group();
+        CopiedItem group = oldest.group();
         Iterator<KafkaFuture<Void>> first = List.of(oldest.answer()).iterator();
         try {
             target.ask(admin -> first.hasNext() ? first.next() : GroupWrites.send(admin, group, oldest.positions()));

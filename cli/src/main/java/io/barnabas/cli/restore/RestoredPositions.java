@@ -1,8 +1,8 @@
 package io.barnabas.cli.restore;
 
 import io.barnabas.cli.restore.rules.Uploads;
+import io.barnabas.net.common.compare.rules.CopiedItem;
 import io.barnabas.net.common.compare.rules.GroupPosition;
-import io.barnabas.net.common.compare.rules.Item;
 import io.barnabas.net.feature.backup.MetadataBackup;
 import io.barnabas.net.feature.backup.read.PartitionBackup;
 import io.barnabas.net.feature.backup.read.StoredCluster;
@@ -52,7 +52,7 @@ final class RestoredPositions {
     }
 
     /** Chooses the backups that positions are taken from, and notes the groups that the choice affects. */
-    static RestoredPositions choose(StoredCluster source, List<Plan.Topic> topics, long untilMs, Notes notes)
+    static RestoredPositions choose(StoredCluster source, List<RestorePlan.Topic> topics, long untilMs, Notes notes)
             throws IOException {
         Optional<MetadataBackup> newest = topics.stream()
                 .flatMap(topic -> topic.stored().backup().stream())
@@ -93,7 +93,7 @@ final class RestoredPositions {
     }
 
     /** @param unsafe the ids of the topics that lack records of the chosen backup's time too */
-    private void explain(List<Plan.Topic> topics, Set<String> unsafe, Notes notes) {
+    private void explain(List<RestorePlan.Topic> topics, Set<String> unsafe, Notes notes) {
         Set<String> moved = new TreeSet<>();
         forEachPage(topics, moved::add, _ -> {});
         if (!moved.isEmpty()) {
@@ -119,27 +119,28 @@ final class RestoredPositions {
         }
     }
 
-    private static String names(List<Plan.Topic> topics, Set<String> ids) {
+    private static String names(List<RestorePlan.Topic> topics, Set<String> ids) {
         return Notes.named(topics.stream()
                 .filter(topic -> ids.contains(topic.stored().entry().id()))
-                .map(Plan.Topic::name)
+                .map(RestorePlan.Topic::name)
                 .toList());
     }
 
     /** A topic's own missing records only cut the positions on it. */
-    private static boolean isAnotherThan(Plan.Topic topic, Set<String> ids) {
+    private static boolean isAnotherThan(RestorePlan.Topic topic, Set<String> ids) {
         return ids.size() > (ids.contains(topic.stored().entry().id()) ? 1 : 0);
     }
 
     /** Visits the groups that have positions on some topics, a page at a time, with those positions as they are to be set. */
-    void forEachPage(List<Plan.Topic> topics, Consumer<Map<Item, Map<TopicPartition, GroupPosition>>> visitor) {
+    void forEachPage(
+            List<RestorePlan.Topic> topics, Consumer<Map<CopiedItem, Map<TopicPartition, GroupPosition>>> visitor) {
         forEachPage(topics, _ -> {}, visitor);
     }
 
     private void forEachPage(
-            List<Plan.Topic> topics,
+            List<RestorePlan.Topic> topics,
             Consumer<String> moved,
-            Consumer<Map<Item, Map<TopicPartition, GroupPosition>>> visitor) {
+            Consumer<Map<CopiedItem, Map<TopicPartition, GroupPosition>>> visitor) {
         topics.stream()
                 .filter(topic -> topic.stored().backup().isPresent())
                 .collect(Collectors.groupingBy(
@@ -154,17 +155,17 @@ final class RestoredPositions {
 
     /** Groups of one backup, which are looked up together in the earlier one. */
     private final class Page {
-        private final Map<String, Plan.Topic> byOldName = new HashMap<>();
+        private final Map<String, RestorePlan.Topic> byOldName = new HashMap<>();
         private final Consumer<String> moved;
-        private final Consumer<Map<Item, Map<TopicPartition, GroupPosition>>> visitor;
+        private final Consumer<Map<CopiedItem, Map<TopicPartition, GroupPosition>>> visitor;
         private final Optional<MetadataBackup> before;
         private final List<BackupEntry.Group> groups = new ArrayList<>();
         private int size;
 
         Page(
-                List<Plan.Topic> topics,
+                List<RestorePlan.Topic> topics,
                 Consumer<String> moved,
-                Consumer<Map<Item, Map<TopicPartition, GroupPosition>>> visitor) {
+                Consumer<Map<CopiedItem, Map<TopicPartition, GroupPosition>>> visitor) {
             topics.forEach(topic -> byOldName.put(topic.stored().entry().name(), topic));
             this.moved = moved;
             this.visitor = visitor;
@@ -187,7 +188,7 @@ final class RestoredPositions {
             }
         }
 
-        private Plan.Topic topicOf(BackupEntry.Position position) {
+        private RestorePlan.Topic topicOf(BackupEntry.Position position) {
             return Objects.requireNonNull(byOldName.get(position.topic()));
         }
 
@@ -195,10 +196,10 @@ final class RestoredPositions {
             if (!groups.isEmpty()) {
                 Map<Key, BackupEntry.Position> old =
                         before.map(this::positionsIn).orElse(Map.of());
-                Map<Item, Map<TopicPartition, GroupPosition>> page = new LinkedHashMap<>();
+                Map<CopiedItem, Map<TopicPartition, GroupPosition>> page = new LinkedHashMap<>();
                 for (BackupEntry.Group group : groups) {
                     Map<TopicPartition, GroupPosition> positions =
-                            page.computeIfAbsent(Item.group(group.id(), group.share()), _ -> new HashMap<>());
+                            page.computeIfAbsent(CopiedItem.group(group.id(), group.share()), _ -> new HashMap<>());
                     for (BackupEntry.Position one : group.positions()) {
                         positions.put(
                                 new TopicPartition(topicOf(one).name(), one.partition()), restored(group, one, old));
@@ -228,7 +229,7 @@ final class RestoredPositions {
 
         private GroupPosition restored(
                 BackupEntry.Group group, BackupEntry.Position newest, Map<Key, BackupEntry.Position> old) {
-            Plan.Topic topic = topicOf(newest);
+            RestorePlan.Topic topic = topicOf(newest);
             int partition = newest.partition();
             BackupEntry.Position taken = newest;
             if (before.isPresent() && isAnotherThan(topic, behind)) {

@@ -26,10 +26,13 @@ final class RestoredRetention {
      * @param setting returns the value of a key that is in force for a copy
      */
     static Map<String, Long> extensions(
-            List<Plan.Topic> topics, Request request, BiFunction<Plan.Topic, String, String> setting, Notes notes) {
+            List<RestorePlan.Topic> topics,
+            RestoreRequest request,
+            BiFunction<RestorePlan.Topic, String, String> setting,
+            Notes notes) {
         Map<String, Long> extended = new TreeMap<>();
         List<String> expiring = new ArrayList<>();
-        for (Plan.Topic topic : topics) {
+        for (RestorePlan.Topic topic : topics) {
             String retention = setting.apply(topic, RETENTION_MS_CONFIG).strip();
             OptionalLong ageMs = expiredAgeMs(topic, retention);
             if (ageMs.isEmpty() || !setting.apply(topic, CLEANUP_POLICY_CONFIG).contains(CLEANUP_POLICY_DELETE)) {
@@ -54,7 +57,7 @@ final class RestoredRetention {
     }
 
     /** Whether this run or an earlier one may have extended the retention that a topic has in the backup. */
-    static boolean isExtended(Plan.Topic topic, Request request) {
+    static boolean isExtended(RestorePlan.Topic topic, RestoreRequest request) {
         return !request.configs().containsKey(RETENTION_MS_CONFIG)
                 && expiredAgeMs(
                                 topic,
@@ -65,7 +68,7 @@ final class RestoredRetention {
     }
 
     /** Returns the age of a topic's oldest segment; empty unless it exceeds the retention. */
-    private static OptionalLong expiredAgeMs(Plan.Topic topic, String retention) {
+    private static OptionalLong expiredAgeMs(RestorePlan.Topic topic, String retention) {
         long nowMs = System.currentTimeMillis();
         return topic.backups().stream()
                 .flatMapToLong(partition -> partition.oldestSegmentMs().stream())

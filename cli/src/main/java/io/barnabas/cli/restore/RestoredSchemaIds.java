@@ -4,8 +4,8 @@ import io.barnabas.cli.follow.Copies;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Failures;
 import io.barnabas.net.common.compare.rules.Comparison;
+import io.barnabas.net.common.compare.rules.CopiedItem;
 import io.barnabas.net.common.compare.rules.Description;
-import io.barnabas.net.common.compare.rules.Item;
 import io.barnabas.net.feature.backup.read.Gap;
 import io.barnabas.net.feature.backup.read.PartitionBackup;
 import io.barnabas.net.feature.backup.read.StoredTopic;
@@ -44,39 +44,40 @@ import org.apache.kafka.common.utils.Utils;
  */
 final class RestoredSchemaIds {
 
-    private static final TopicPartition REGISTRY = new TopicPartition(Plan.SCHEMAS, 0);
+    private static final TopicPartition REGISTRY = new TopicPartition(RestorePlan.SCHEMAS, 0);
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(60);
     private static final int REPLICAS = 3;
 
-    private final Plan plan;
+    private final RestorePlan plan;
     private final Notes notes;
     private final NavigableMap<Integer, String> used;
-    private final Optional<Plan.Topic> restored;
+    private final Optional<RestorePlan.Topic> restored;
     private final SchemaIds source = new SchemaIds();
     private final Map<String, Integer> toReserve = new HashMap<>();
     private Optional<StoredTopic> stored = Optional.empty();
 
     /** @param used the numbers that look like ids in the restored records, each with a topic that has it */
-    RestoredSchemaIds(Plan plan, NavigableMap<Integer, String> used, Notes notes) {
+    RestoredSchemaIds(RestorePlan plan, NavigableMap<Integer, String> used, Notes notes) {
         this.plan = plan;
         this.notes = notes;
         this.used = used;
-        this.restored = plan.topics().stream().filter(Plan.Topic::isRegistry).findFirst();
+        this.restored =
+                plan.topics().stream().filter(RestorePlan.Topic::isRegistry).findFirst();
         try {
             if (restored.isPresent() || !used.isEmpty()) {
                 readSource();
             }
         } catch (IOException e) {
             throw new CommandFailedException(
-                    "the backup of " + Plan.SCHEMAS + " cannot be read: " + Failures.line(e), e);
+                    "the backup of " + RestorePlan.SCHEMAS + " cannot be read: " + Failures.line(e), e);
         }
     }
 
     /** Reads the registry to its end also for {@code --until}: the ids that it gave later stay taken. */
     private void readSource() throws IOException {
-        stored = restored.map(Plan.Topic::stored).filter(StoredTopic::isUploaded);
+        stored = restored.map(RestorePlan.Topic::stored).filter(StoredTopic::isUploaded);
         List<String> directories =
-                stored.isPresent() ? List.of() : plan.source().directoriesOf(Plan.SCHEMAS);
+                stored.isPresent() ? List.of() : plan.source().directoriesOf(RestorePlan.SCHEMAS);
         if (!directories.isEmpty()) {
             stored = Optional.of(plan.source().topic(directories, Long.MAX_VALUE, _ -> false, _ -> {}));
         }
@@ -128,10 +129,10 @@ final class RestoredSchemaIds {
      *
      * @param copy empty in a dry run, which reserves nothing
      */
-    Comparison protect(Target target, Optional<RecordCopy> copy) {
+    Comparison protect(TargetCluster target, Optional<RecordCopy> copy) {
         Description expected = new Description();
         Description found = new Description();
-        Uuid topicId = target.topicIds().get(Plan.SCHEMAS);
+        Uuid topicId = target.topicIds().get(RestorePlan.SCHEMAS);
         if (toReserve.isEmpty() || (restored.isEmpty() && topicId != null && isSource(topicId))) {
             return Comparison.of(expected, found);
         }
@@ -161,7 +162,7 @@ final class RestoredSchemaIds {
         if (!comparison.isEqual()) {
             notes.add("the records use schemas that this cluster's registry does not have under the same"
                     + " ids; while the registry is empty, a restore with --cluster "
-                    + plan.source().id() + " --topic " + Plan.SCHEMAS + " restores them");
+                    + plan.source().id() + " --topic " + RestorePlan.SCHEMAS + " restores them");
         }
         return comparison;
     }
@@ -173,16 +174,16 @@ final class RestoredSchemaIds {
     private void describe(SchemaIds registry, Description into) {
         registry.schemas().forEach((id, guid) -> {
             if (used.containsKey(id.id())) {
-                into.put(new Item(Item.Kind.SCHEMA, id.toString()), "GUID", guid);
+                into.put(new CopiedItem(CopiedItem.Kind.SCHEMA, id.toString()), "GUID", guid);
             }
         });
     }
 
-    private static long endOffset(Target target) {
+    private static long endOffset(TargetCluster target) {
         return Objects.requireNonNull(target.endOffsets(List.of(REGISTRY)).get(REGISTRY));
     }
 
-    private static SchemaIds read(Target target, long end) {
+    private static SchemaIds read(TargetCluster target, long end) {
         SchemaIds ids = new SchemaIds();
         long deadlineNs = System.nanoTime() + READ_TIMEOUT.toNanos();
         try (Consumer<byte[], byte[]> consumer =
@@ -200,17 +201,17 @@ final class RestoredSchemaIds {
                 }
             }
         } catch (KafkaException e) {
-            throw new CommandFailedException(Plan.SCHEMAS + " cannot be read: " + Failures.line(e), e);
+            throw new CommandFailedException(RestorePlan.SCHEMAS + " cannot be read: " + Failures.line(e), e);
         }
         return ids;
     }
 
-    private void reserve(Map<String, Integer> ids, boolean exists, long end, Target target, RecordCopy copy) {
+    private void reserve(Map<String, Integer> ids, boolean exists, long end, TargetCluster target, RecordCopy copy) {
         if (ids.isEmpty()) {
             return;
         }
         if (!exists) {
-            NewTopic topic = new NewTopic(Plan.SCHEMAS, 1, (short)
+            NewTopic topic = new NewTopic(RestorePlan.SCHEMAS, 1, (short)
                             Math.min(REPLICAS, target.nodes().size()))
                     .configs(Map.of(TopicConfig.CLEANUP_POLICY_CONFIG, TopicConfig.CLEANUP_POLICY_COMPACT));
             target.ask(admin -> admin.createTopics(List.of(topic)).all());
@@ -221,7 +222,7 @@ final class RestoredSchemaIds {
                 .map(change -> new SimpleRecord(nowMs, change.key(), change.value()))
                 .toArray(SimpleRecord[]::new);
         boolean isCopy = restored.isPresent()
-                && target.settingsOf(Plan.SCHEMAS::equals).values().stream()
+                && target.settingsOf(RestorePlan.SCHEMAS::equals).values().stream()
                         .anyMatch(settings -> settings.containsKey(Copies.FOLLOWS));
         copy.append(
                 REGISTRY,

@@ -58,12 +58,12 @@ final class RestoredSettings {
     private static final String URL = DynamicKeys.STORAGE_URL.name();
 
     private final MetadataBackup backup;
-    private final Target target;
+    private final TargetCluster target;
     private final Notes notes;
     private final boolean validateOnly;
 
     /** @param validateOnly whether the cluster only checks the changes */
-    RestoredSettings(MetadataBackup backup, Target target, Notes notes, boolean validateOnly) {
+    RestoredSettings(MetadataBackup backup, TargetCluster target, Notes notes, boolean validateOnly) {
         this.validateOnly = validateOnly;
         this.backup = backup;
         this.target = target;
@@ -94,7 +94,7 @@ final class RestoredSettings {
         // The cluster tests the store once, and a store that is busy may fail a test.
         for (int attempt = 1; ; attempt++) {
             try {
-                target.set(Target.ALL_NODES, Map.of(URL, root.get().toString()), validateOnly);
+                target.set(TargetCluster.ALL_NODES, Map.of(URL, root.get().toString()), validateOnly);
                 break;
             } catch (CommandFailedException e) {
                 if (attempt == STORE_TESTS) {
@@ -119,7 +119,7 @@ final class RestoredSettings {
                     Map<String, String> given = target.nodeSettings();
                     noteKept(values, given);
                     values.keySet().removeAll(given.keySet());
-                    set(Target.ALL_NODES, values, "the nodes");
+                    set(TargetCluster.ALL_NODES, values, "the nodes");
                 }
                 case BackupEntry.Settings.GROUP ->
                     set(
@@ -189,7 +189,7 @@ final class RestoredSettings {
         if (validateOnly) {
             return;
         }
-        for (List<List<BackupEntry.Credential>> page : Target.pages(List.copyOf(missing.values()))) {
+        for (List<List<BackupEntry.Credential>> page : TargetCluster.pages(List.copyOf(missing.values()))) {
             AlterUserScramCredentialsRequestData request = new AlterUserScramCredentialsRequestData()
                     .setUpsertions(page.stream()
                             .flatMap(List::stream)

@@ -42,14 +42,14 @@ final class RestoredTopics {
     private static final String MARKS_GROUP = "barnabas-restore";
     private static final String TIERED = TopicConfigs.REMOTE_STORAGE_ENABLE.name();
 
-    private final List<Plan.Topic> all;
-    private final Request request;
-    private final Target target;
+    private final List<RestorePlan.Topic> all;
+    private final RestoreRequest request;
+    private final TargetCluster target;
     private final Notes notes;
     /** The ids of the copies that this run has created or adopted. */
     private final Map<String, Uuid> ids = new HashMap<>();
 
-    RestoredTopics(List<Plan.Topic> all, Request request, Target target, Notes notes) {
+    RestoredTopics(List<RestorePlan.Topic> all, RestoreRequest request, TargetCluster target, Notes notes) {
         this.all = all;
         this.request = request;
         this.target = target;
@@ -57,8 +57,8 @@ final class RestoredTopics {
     }
 
     /** Returns the topics that an earlier run has not finished, and refuses when the cluster would not take them. Changes nothing. */
-    List<Plan.Topic> check() {
-        List<Plan.Topic> unfinished = unfinished();
+    List<RestorePlan.Topic> check() {
+        List<RestorePlan.Topic> unfinished = unfinished();
         create(unfinished, hasStore(), true);
         if (request.isWholeCluster()) {
             Set<String> planned = Set.copyOf(names(all));
@@ -71,15 +71,15 @@ final class RestoredTopics {
         return unfinished;
     }
 
-    private List<Plan.Topic> unfinished() {
+    private List<RestorePlan.Topic> unfinished() {
         Map<String, Map<String, String>> present = present(all);
         Map<TopicPartition, OffsetAndMetadata> opened = request.isWholeCluster() && !present.isEmpty()
                 ? target.ask(
                         admin -> admin.listConsumerGroupOffsets(MARKS_GROUP).partitionsToOffsetAndMetadata())
                 : Map.of();
-        List<Plan.Topic> unfinished = new ArrayList<>();
+        List<RestorePlan.Topic> unfinished = new ArrayList<>();
         List<String> taken = new ArrayList<>();
-        for (Plan.Topic topic : all) {
+        for (RestorePlan.Topic topic : all) {
             Map<String, String> settings = present.get(topic.name());
             String follows = settings == null ? "" : settings.getOrDefault(Copies.FOLLOWS, "");
             OffsetAndMetadata kept = opened.get(new TopicPartition(topic.name(), 0));
@@ -118,17 +118,17 @@ final class RestoredTopics {
                 : "";
     }
 
-    private Map<String, Map<String, String>> present(List<Plan.Topic> topics) {
+    private Map<String, Map<String, String>> present(List<RestorePlan.Topic> topics) {
         return target.settingsOf(Set.copyOf(names(topics))::contains);
     }
 
-    private static List<String> names(List<Plan.Topic> topics) {
-        return topics.stream().map(Plan.Topic::name).toList();
+    private static List<String> names(List<RestorePlan.Topic> topics) {
+        return topics.stream().map(RestorePlan.Topic::name).toList();
     }
 
-    private boolean isEmptyRegistry(Plan.Topic topic) {
-        return topic.name().equals(Plan.SCHEMAS)
-                && target.endOffsets(List.of(new TopicPartition(Plan.SCHEMAS, 0)))
+    private boolean isEmptyRegistry(RestorePlan.Topic topic) {
+        return topic.name().equals(RestorePlan.SCHEMAS)
+                && target.endOffsets(List.of(new TopicPartition(RestorePlan.SCHEMAS, 0)))
                         .containsValue(0L);
     }
 
@@ -136,7 +136,7 @@ final class RestoredTopics {
      * Creates the copies that are missing, and gives those of an earlier run this one's settings and partitions. Returns whether
      * the cluster can tier them.
      */
-    boolean create(List<Plan.Topic> topics) {
+    boolean create(List<RestorePlan.Topic> topics) {
         boolean canTier = noteChanges(topics, false);
         create(topics, canTier, false);
         return canTier;
@@ -147,7 +147,7 @@ final class RestoredTopics {
      *
      * @param getsStore whether the cluster would be given a store first
      */
-    boolean noteChanges(List<Plan.Topic> topics, boolean getsStore) {
+    boolean noteChanges(List<RestorePlan.Topic> topics, boolean getsStore) {
         int nodes = target.nodes().size();
         List<String> fewer = names(topics.stream()
                 .filter(topic -> topic.stored().entry().replicationFactor() > nodes)
@@ -168,7 +168,7 @@ final class RestoredTopics {
         return canTier;
     }
 
-    private void create(List<Plan.Topic> topics, boolean canTier, boolean validateOnly) {
+    private void create(List<RestorePlan.Topic> topics, boolean canTier, boolean validateOnly) {
         int nodes = target.nodes().size();
         try {
             create(topics, topic -> newTopic(topic, replicas(topic, nodes), canTier, validateOnly), validateOnly);
@@ -191,14 +191,15 @@ final class RestoredTopics {
     }
 
     /** Returns a copy's replication factor; empty for the cluster's default. */
-    private Optional<Short> replicas(Plan.Topic topic, int nodes) {
+    private Optional<Short> replicas(RestorePlan.Topic topic, int nodes) {
         return request.replicationFactor()
                 .or(() -> Optional.of((short) Math.min(topic.stored().entry().replicationFactor(), nodes))
                         .filter(known -> known > 0));
     }
 
-    private void create(List<Plan.Topic> topics, Function<Plan.Topic, NewTopic> newTopic, boolean validateOnly) {
-        for (List<Plan.Topic> page : Target.pages(topics)) {
+    private void create(
+            List<RestorePlan.Topic> topics, Function<RestorePlan.Topic, NewTopic> newTopic, boolean validateOnly) {
+        for (List<RestorePlan.Topic> page : TargetCluster.pages(topics)) {
             target.retries().call(() -> {
                 Map<String, Map<String, String>> present = present(page);
                 CreateTopicsResult created = target.admin()
@@ -266,7 +267,8 @@ final class RestoredTopics {
         }
     }
 
-    private NewTopic newTopic(Plan.Topic topic, Optional<Short> replicas, boolean canTier, boolean validateOnly) {
+    private NewTopic newTopic(
+            RestorePlan.Topic topic, Optional<Short> replicas, boolean canTier, boolean validateOnly) {
         // A whole cluster's defaults are restored only after the validation.
         Map<String, String> settings = new HashMap<>(validateOnly ? topic.inForce() : topic.settings());
         settings.put(Copies.FOLLOWS, topic.mark().toString());
@@ -276,7 +278,7 @@ final class RestoredTopics {
         return new NewTopic(topic.name(), Optional.of(topic.partitions()), replicas).configs(settings);
     }
 
-    private void adopt(Plan.Topic topic, Map<String, String> present, boolean validateOnly) {
+    private void adopt(RestorePlan.Topic topic, Map<String, String> present, boolean validateOnly) {
         String mark = topic.mark().toString();
         if (!mark.equals(present.get(Copies.FOLLOWS)) && !isEmptyRegistry(topic)) {
             throw new CommandFailedException("topic '" + topic.name() + "' was created by another client just now");
@@ -304,12 +306,12 @@ final class RestoredTopics {
     }
 
     /** Moves the log start offsets to where they were. */
-    void trim(List<Plan.Topic> topics) {
-        for (Plan.Topic topic : topics) {
-            Map<TopicPartition, RecordsToDelete> starts = Plan.partitionsOf(List.of(topic)).stream()
+    void trim(List<RestorePlan.Topic> topics) {
+        for (RestorePlan.Topic topic : topics) {
+            Map<TopicPartition, RecordsToDelete> starts = RestorePlan.partitionsOf(List.of(topic)).stream()
                     .filter(partition -> partition.backup().startOffset() > 0)
                     .collect(Collectors.toMap(
-                            Plan.Partition::id,
+                            RestorePlan.Partition::id,
                             partition -> RecordsToDelete.beforeOffset(
                                     partition.backup().startOffset())));
             try {
@@ -326,8 +328,8 @@ final class RestoredTopics {
     }
 
     /** Lets clients write to the copies. */
-    void open(List<Plan.Topic> topics) {
-        for (List<Plan.Topic> page : Target.pages(topics)) {
+    void open(List<RestorePlan.Topic> topics) {
+        for (List<RestorePlan.Topic> page : TargetCluster.pages(topics)) {
             if (request.isWholeCluster()) {
                 Map<TopicPartition, OffsetAndMetadata> marks = page.stream()
                         .collect(Collectors.toMap(

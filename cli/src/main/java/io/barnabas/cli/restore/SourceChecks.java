@@ -67,7 +67,7 @@ record SourceChecks(StoredCluster source, long untilMs, Notes notes) {
      *
      * @param listedMs a time before the backups were listed
      */
-    void noteStale(List<Plan.Topic> topics, long listedMs) throws IOException {
+    void noteStale(List<RestorePlan.Topic> topics, long listedMs) throws IOException {
         Optional<MetadataBackup> newest = source.backupAt(Long.MAX_VALUE, _ -> {});
         if (newest.isEmpty()) {
             // The search for the topics has reported that.
@@ -88,7 +88,7 @@ record SourceChecks(StoredCluster source, long untilMs, Notes notes) {
         List<String> behind = topics.stream()
                 .filter(topic -> endsBefore(
                         topic, dueEnds.getOrDefault(topic.stored().entry().directory(), Map.of())))
-                .map(Plan.Topic::name)
+                .map(RestorePlan.Topic::name)
                 .toList();
         if (!behind.isEmpty()) {
             notes.failed("the backup of " + Notes.named(behind) + " is stale: records from before " + Notes.time(dueMs)
@@ -96,7 +96,7 @@ record SourceChecks(StoredCluster source, long untilMs, Notes notes) {
         }
     }
 
-    private static boolean endsBefore(Plan.Topic topic, Map<Integer, Long> dueEnds) {
+    private static boolean endsBefore(RestorePlan.Topic topic, Map<Integer, Long> dueEnds) {
         // A recovery may have shortened the log since.
         Map<Integer, Long> ends = topic.stored().entry().highWatermarks();
         return IntStream.range(0, topic.records().size())

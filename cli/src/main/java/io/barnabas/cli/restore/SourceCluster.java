@@ -30,7 +30,12 @@ final class SourceCluster {
      * @param verifies whether a backup is only verified. An older directory must then not stand in for an unfinished one
      */
     static StoredCluster find(
-            StorageUrl url, BackupStore store, Request request, Optional<Target> target, boolean verifies, Notes notes)
+            StorageUrl url,
+            BackupStore store,
+            RestoreRequest request,
+            Optional<TargetCluster> target,
+            boolean verifies,
+            Notes notes)
             throws IOException {
         List<StoredCluster> all = store.clusters();
         if (all.isEmpty()) {
@@ -48,7 +53,7 @@ final class SourceCluster {
                 return cluster;
             }
         }
-        Optional<String> own = target.flatMap(Target::storageId);
+        Optional<String> own = target.flatMap(TargetCluster::storageId);
         StringBuilder choices = new StringBuilder();
         for (StoredCluster cluster : all) {
             choices.append(line(cluster)).append(own.equals(Optional.of(cluster.id())) ? " (this cluster)" : "");
@@ -70,9 +75,9 @@ final class SourceCluster {
     }
 
     private static Optional<String> choose(
-            BackupStore store, Request request, Optional<Target> target, boolean verifies, Notes notes)
+            BackupStore store, RestoreRequest request, Optional<TargetCluster> target, boolean verifies, Notes notes)
             throws IOException {
-        Optional<StoredCluster> own = target.flatMap(Target::storageId)
+        Optional<StoredCluster> own = target.flatMap(TargetCluster::storageId)
                 .flatMap(id -> store.clusters().stream()
                         .filter(cluster -> cluster.id().equals(id))
                         .findFirst());

@@ -31,23 +31,24 @@ public record TopicRestore(
     /** Fails if the topic can be neither created nor resumed. Changes nothing. */
     public void check(ClusterClient cluster, Admin admin, Progress progress) {
         Notes notes = new Notes(progress);
-        Target target = new Target(cluster, admin, new Retries(notes), MetadataLag.USUAL);
+        TargetCluster target = new TargetCluster(cluster, admin, new Retries(notes), MetadataLag.USUAL);
         new RestoredTopics(List.of(topic()), request(), target, notes).check();
     }
 
     /** Creates or resumes the topic, fills it and opens it to clients. Returns how it differs from its source. */
     public Comparison run(ClusterClient cluster, Admin admin, Progress progress) {
         Notes notes = new Notes(progress);
-        Target target = new Target(cluster, admin, new Retries(notes), MetadataLag.USUAL);
-        Request request = request();
-        List<Plan.Topic> topic = List.of(topic());
+        TargetCluster target = new TargetCluster(cluster, admin, new Retries(notes), MetadataLag.USUAL);
+        RestoreRequest request = request();
+        List<RestorePlan.Topic> topic = List.of(topic());
         RestoredTopics copy = new RestoredTopics(topic, request, target, notes);
         boolean canTier = copy.create(copy.check());
-        SourceRecords source = new SourceRecords();
+        BackupTallies source = new BackupTallies();
         try (RecordCopy records = new RecordCopy(target, copy::requireSame, notes)) {
-            Verification verification = new Verification(topic, RestoredPositions.UNMOVED, target, source, notes);
+            RestoreVerification verification =
+                    new RestoreVerification(topic, RestoredPositions.UNMOVED, target, source, notes);
             records.copy(
-                    Plan.partitionsOf(topic),
+                    RestorePlan.partitionsOf(topic),
                     partition -> source.begin(partition.id(), verification.rangeOf(partition)));
             copy.requireSame();
             copy.trim(topic);
@@ -61,14 +62,14 @@ public record TopicRestore(
         }
     }
 
-    private Request request() {
-        return new Request(
+    private RestoreRequest request() {
+        return new RestoreRequest(
                 List.of(name), Optional.empty(), OptionalLong.empty(), Optional.empty(), replicationFactor, settings);
     }
 
-    private Plan.Topic topic() {
+    private RestorePlan.Topic topic() {
         StoredTopic withoutBackup = new StoredTopic(
                 new BackupEntry.Topic("", name, partitions.size(), 0, settings, "", Map.of()), Optional.empty());
-        return new Plan.Topic(name, withoutBackup, mark, partitions.size(), settings, Map.of(), partitions);
+        return new RestorePlan.Topic(name, withoutBackup, mark, partitions.size(), settings, Map.of(), partitions);
     }
 }

@@ -176,7 +176,7 @@ record TopicSearch(StoredCluster source, long untilMs, Notes notes) {
 
     private void undescribed(String name) {
         notes.failed("no metadata backup describes " + name + ", so its settings and groups are not known"
-                + (name.equals(Plan.SCHEMAS) ? "" : "; it gets retention.ms=-1"));
+                + (name.equals(RestorePlan.SCHEMAS) ? "" : "; it gets retention.ms=-1"));
     }
 
     private void noteUnfinished(StoredTopic topic) {

@@ -257,7 +257,7 @@ class ClusterRestoreTest {
                         .startOffset());
         state.put("queue's setting", cluster.setting(QUEUE, "share.auto.offset.reset"));
         state.put("metrics", cluster.setting(METRICS, "metrics"));
-        state.put("nodes", cluster.setting(Target.ALL_NODES, "storage.backup.interval.ms"));
+        state.put("nodes", cluster.setting(TargetCluster.ALL_NODES, "storage.backup.interval.ms"));
         state.put(
                 "acls",
                 List.copyOf(admin.describeAcls(AclBindingFilter.ANY).values().get()));

@@ -74,7 +74,7 @@ class IncompleteBackupTest {
 
     private static void fill() throws Exception {
         long nowMs = System.currentTimeMillis();
-        old.set(Target.ALL_NODES, "log.retention.ms", "-1");
+        old.set(TargetCluster.ALL_NODES, "log.retention.ms", "-1");
         old.tiered(IN.topic(), 2, Map.of());
         for (TopicPartition partition : List.of(OUT, LARGE, TYPED)) {
             old.tiered(partition.topic(), 1, Map.of());
@@ -89,7 +89,7 @@ class IncompleteBackupTest {
         old.write(LARGE, nowMs, noise(5_000), "b");
         old.awaitUploaded(LARGE);
         old.write(LARGE, nowMs, noise(20_000));
-        for (TopicPartition partition : List.of(IN, OUT, LARGE, TYPED, new TopicPartition(Plan.SCHEMAS, 0))) {
+        for (TopicPartition partition : List.of(IN, OUT, LARGE, TYPED, new TopicPartition(RestorePlan.SCHEMAS, 0))) {
             old.awaitUploaded(partition);
         }
         old.set(Copies.resource(OUT.topic()), "remote.log.copy.disable", "true");

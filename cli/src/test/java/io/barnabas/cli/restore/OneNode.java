@@ -189,8 +189,8 @@ final class OneNode implements AutoCloseable {
 
     void backUpTo(Path store) throws Exception {
         Files.createDirectories(store);
-        set(Target.ALL_NODES, "storage.backup.interval.ms", "1000");
-        set(Target.ALL_NODES, "storage.url", store.toString());
+        set(TargetCluster.ALL_NODES, "storage.backup.interval.ms", "1000");
+        set(TargetCluster.ALL_NODES, "storage.url", store.toString());
     }
 
     void set(ConfigResource resource, String key, String value) throws Exception {

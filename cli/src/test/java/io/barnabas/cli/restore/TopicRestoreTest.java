@@ -66,7 +66,7 @@ class TopicRestoreTest {
     @Test
     @Order(0)
     void aNewTopicIsBackedUpWithoutWaitingForTheInterval() throws Exception {
-        cluster.set(Target.ALL_NODES, "storage.backup.interval.ms", "3600000");
+        cluster.set(TargetCluster.ALL_NODES, "storage.backup.interval.ms", "3600000");
         await().atMost(Duration.ofMinutes(1))
                 .until(() -> cluster.restore(store, "--dry-run").exit() == 0);
 
@@ -74,7 +74,7 @@ class TopicRestoreTest {
 
         await().atMost(Duration.ofMinutes(1))
                 .until(() -> cluster.restore(store, "--dry-run").out().contains("Would restore 1 topic,"));
-        cluster.set(Target.ALL_NODES, "storage.backup.interval.ms", "1000");
+        cluster.set(TargetCluster.ALL_NODES, "storage.backup.interval.ms", "1000");
     }
 
     @Test
@@ -153,10 +153,10 @@ class TopicRestoreTest {
         cluster.commit("reader", read, 1);
         cluster.awaitUploaded(read);
         OneNode.awaitBackup(store);
-        cluster.set(Target.ALL_NODES, "storage.backup.interval.ms", "3600000");
+        cluster.set(TargetCluster.ALL_NODES, "storage.backup.interval.ms", "3600000");
         cluster.commit("reader", read, 2);
         cluster.admin().deleteTopics(List.of("read")).all().get();
-        cluster.set(Target.ALL_NODES, "storage.backup.interval.ms", "1000");
+        cluster.set(TargetCluster.ALL_NODES, "storage.backup.interval.ms", "1000");
         OneNode.awaitBackup(store);
 
         Run run = cluster.restore(store, "--topic", "read");
@@ -315,7 +315,7 @@ class TopicRestoreTest {
         long deletedNs = System.nanoTime();
         delete(purged, 1);
 
-        cluster.set(Target.ALL_NODES, "storage.backup.retention.ms", "1500");
+        cluster.set(TargetCluster.ALL_NODES, "storage.backup.retention.ms", "1500");
         await().atMost(Duration.ofMinutes(1)).until(() -> objects("purged", "").isEmpty());
 
         assertThat(Duration.ofNanos(System.nanoTime() - deletedNs)).isGreaterThan(Duration.ofMillis(1500));

@@ -2,10 +2,10 @@ package io.barnabas.cli.compare;
 
 import io.barnabas.cli.shared.Progress;
 import io.barnabas.cli.shared.rules.Work;
-import io.barnabas.net.common.compare.RecordReader;
+import io.barnabas.net.common.compare.RangeReader;
 
 /** Shows the progress of reading a known number of offsets, in any number of partitions and clusters. Thread-safe. */
-public final class ReadProgress implements RecordReader.Listener {
+public final class ReadProgress implements RangeReader.Listener {
 
     private final Progress progress;
     private final String activity;

@@ -6,8 +6,8 @@ import io.barnabas.cli.registry.RegistryClient;
 import io.barnabas.cli.registry.RegistryRefusal;
 import io.barnabas.cli.registry.VersionRef;
 import io.barnabas.net.common.compare.rules.Comparison;
+import io.barnabas.net.common.compare.rules.CopiedItem;
 import io.barnabas.net.common.compare.rules.Description;
-import io.barnabas.net.common.compare.rules.Item;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -58,9 +58,9 @@ final class RegistryComparison {
             content.highestId(target, context)
                     .ifPresent(found -> result.put(config(context), HIGHEST_ID, Math.min(id, found)));
         });
-        Set<Item> ofTheMove = new HashSet<>();
+        Set<CopiedItem> ofTheMove = new HashSet<>();
         content.modes().forEach((scope, mode) -> {
-            Item item = new Item(Item.Kind.MODE, "of " + RegistryContent.name(scope));
+            CopiedItem item = new CopiedItem(CopiedItem.Kind.MODE, "of " + RegistryContent.name(scope));
             source.put(item, "in force", mode);
             result.put(item, "in force", SubjectSetting.MODE.inForce(target, scope));
             if (!RegistryImport.isCopied(scope, mode)) {
@@ -95,7 +95,7 @@ final class RegistryComparison {
     }
 
     private static void describeVersion(Description into, VersionRef version, JsonNode schema, boolean isDeleted) {
-        Item item = new Item(Item.Kind.SCHEMA, version.toString());
+        CopiedItem item = new CopiedItem(CopiedItem.Kind.SCHEMA, version.toString());
         String references = schema.path("references")
                 .valueStream()
                 .map(one -> one.path("name").asText() + "=" + VersionRef.ofReference(one, version.subject()))
@@ -114,7 +114,7 @@ final class RegistryComparison {
     }
 
     /** Adds each plain value of a JSON tree under its path, so that neither the order of fields nor nulls count. */
-    private static void describeFields(Description into, Item item, String path, JsonNode json) {
+    private static void describeFields(Description into, CopiedItem item, String path, JsonNode json) {
         if (json.isObject()) {
             json.forEachEntry(
                     (field, value) -> describeFields(into, item, path.isEmpty() ? field : path + "." + field, value));
@@ -144,15 +144,15 @@ final class RegistryComparison {
         return copy.retain(names);
     }
 
-    static Item item(JsonNode association) {
-        return new Item(
-                Item.Kind.ASSOCIATION,
+    static CopiedItem item(JsonNode association) {
+        return new CopiedItem(
+                CopiedItem.Kind.ASSOCIATION,
                 "of the " + association.path("associationType").asText() + "s of "
                         + association.path("resourceName").asText() + " in namespace "
                         + association.path("resourceNamespace").asText());
     }
 
-    private static Item config(String scope) {
-        return new Item(Item.Kind.CONFIG, "of " + RegistryContent.name(scope));
+    private static CopiedItem config(String scope) {
+        return new CopiedItem(CopiedItem.Kind.CONFIG, "of " + RegistryContent.name(scope));
     }
 }

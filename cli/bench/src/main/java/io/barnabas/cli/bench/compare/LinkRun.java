@@ -14,7 +14,7 @@ import io.barnabas.cli.report.Numbers;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Pause;
-import io.barnabas.net.common.compare.RecordReader;
+import io.barnabas.net.common.compare.RangeReader;
 import io.barnabas.net.common.compare.rules.RecordTally;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -211,7 +211,7 @@ public final class LinkRun {
         }
         Map<TopicPartition, RecordTally> tallies = new HashMap<>();
         ranges.forEach((id, range) -> tallies.put(id, new RecordTally(range)));
-        try (RecordReader reader = new RecordReader(client)) {
+        try (RangeReader reader = new RangeReader(client)) {
             reader.read(
                             ranges,
                             (id, record) ->

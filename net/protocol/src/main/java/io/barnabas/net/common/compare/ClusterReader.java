@@ -2,9 +2,9 @@ package io.barnabas.net.common.compare;
 
 import static java.util.Objects.requireNonNull;
 
+import io.barnabas.net.common.compare.rules.CopiedItem;
 import io.barnabas.net.common.compare.rules.Description;
 import io.barnabas.net.common.compare.rules.GroupPosition;
-import io.barnabas.net.common.compare.rules.Item;
 import io.barnabas.net.common.compare.rules.RecordTally;
 import io.barnabas.net.common.text.Causes;
 import java.util.ArrayList;
@@ -106,66 +106,66 @@ public record ClusterReader(ClusterAccess cluster, Admin admin) {
      * @return the partitions that could not be read, whose records are described as unknown
      */
     public Set<TopicPartition> records(
-            Description into, Map<TopicPartition, RecordTally> tallies, RecordReader.Listener progress) {
+            Description into, Map<TopicPartition, RecordTally> tallies, RangeReader.Listener progress) {
         Map<TopicPartition, RecordTally.Range> ranges = new HashMap<>();
         tallies.forEach((partition, tally) -> ranges.put(partition, tally.range()));
-        try (RecordReader reader = new RecordReader(cluster, progress)) {
+        try (RangeReader reader = new RangeReader(cluster, progress)) {
             Map<TopicPartition, String> failures = reader.read(
                     ranges,
                     (partition, record) ->
                             requireNonNull(tallies.get(partition)).add(record));
             tallies.forEach(into::records);
             failures.forEach(
-                    (partition, reason) -> into.unknown(Item.partition(partition), Description.RECORDS, reason));
+                    (partition, reason) -> into.unknown(CopiedItem.partition(partition), Description.RECORDS, reason));
             return failures.keySet();
         }
     }
 
     /** Lists the groups that can have positions. */
-    public List<Item> groups() {
+    public List<CopiedItem> groups() {
         return withPositions(cluster.get(admin.listGroups().all()));
     }
 
     /** Returns the consumer groups, Streams groups and share groups. Others, such as those of Kafka Connect, have no positions. */
-    public static List<Item> withPositions(Collection<GroupListing> groups) {
+    public static List<CopiedItem> withPositions(Collection<GroupListing> groups) {
         return groups.stream()
                 .filter(group -> PROTOCOLS.contains(group.protocol()))
-                .map(group -> Item.group(group.groupId(), group.protocol().equals(SHARE)))
+                .map(group -> CopiedItem.group(group.groupId(), group.protocol().equals(SHARE)))
                 .toList();
     }
 
     /** Adds the positions of the consumer groups and share groups among some items, such as those of another description. */
-    public void positions(Description into, Collection<Item> items) {
+    public void positions(Description into, Collection<CopiedItem> items) {
         into.positions(committed(items));
     }
 
     /** Returns the committed offsets of the consumer groups, and the start offsets of the share groups, among some items. */
-    public Map<Item, Map<TopicPartition, GroupPosition>> committed(Collection<Item> items) {
+    public Map<CopiedItem, Map<TopicPartition, GroupPosition>> committed(Collection<CopiedItem> items) {
         return committed(items, ClusterReader::fail);
     }
 
     /** As {@link #committed(Collection)}, but a group that cannot be read goes to {@code failures} and is left out. */
-    public Map<Item, Map<TopicPartition, GroupPosition>> committed(
-            Collection<Item> items, BiConsumer<Item, ClusterException> failures) {
-        Map<Item, Map<TopicPartition, GroupPosition>> all = new HashMap<>();
-        for (List<String> page : pages(names(items, Item.Kind.GROUP), PAGE)) {
+    public Map<CopiedItem, Map<TopicPartition, GroupPosition>> committed(
+            Collection<CopiedItem> items, BiConsumer<CopiedItem, ClusterException> failures) {
+        Map<CopiedItem, Map<TopicPartition, GroupPosition>> all = new HashMap<>();
+        for (List<String> page : pages(names(items, CopiedItem.Kind.GROUP), PAGE)) {
             var answers = admin.listConsumerGroupOffsets(
                     page.stream().collect(Collectors.toMap(id -> id, _ -> new ListConsumerGroupOffsetsSpec())));
             page.forEach(id -> add(
                     all,
-                    Item.group(id, false),
+                    CopiedItem.group(id, false),
                     () -> ofGroup(
                             id,
                             answers.partitionsToOffsetAndMetadata(id),
                             one -> new GroupPosition(one.offset(), one.metadata())),
                     failures));
         }
-        for (List<String> page : pages(names(items, Item.Kind.SHARE_GROUP), PAGE)) {
+        for (List<String> page : pages(names(items, CopiedItem.Kind.SHARE_GROUP), PAGE)) {
             var answers = admin.listShareGroupOffsets(
                     page.stream().collect(Collectors.toMap(id -> id, _ -> new ListShareGroupOffsetsSpec())));
             page.forEach(id -> add(
                     all,
-                    Item.group(id, true),
+                    CopiedItem.group(id, true),
                     () -> ofGroup(id, answers.partitionsToOffsetInfo(id), one -> new GroupPosition(one.startOffset())),
                     failures));
         }
@@ -190,10 +190,10 @@ public record ClusterReader(ClusterAccess cluster, Admin admin) {
         }
     }
 
-    private static List<String> names(Collection<Item> items, Item.Kind kind) {
+    private static List<String> names(Collection<CopiedItem> items, CopiedItem.Kind kind) {
         return items.stream()
                 .filter(item -> item.kind() == kind)
-                .map(Item::name)
+                .map(CopiedItem::name)
                 .distinct()
                 .toList();
     }

@@ -1,7 +1,7 @@
 package io.barnabas.net.common.compare;
 
+import io.barnabas.net.common.compare.rules.CopiedItem;
 import io.barnabas.net.common.compare.rules.Description;
-import io.barnabas.net.common.compare.rules.Item;
 import io.barnabas.net.common.compare.rules.RecordTally;
 import java.util.Collection;
 import java.util.List;
@@ -17,10 +17,10 @@ public interface ComparedCopy {
 
     /** As {@link ClusterReader#records}. */
     Set<TopicPartition> records(
-            Description into, Map<TopicPartition, RecordTally> tallies, RecordReader.Listener progress);
+            Description into, Map<TopicPartition, RecordTally> tallies, RangeReader.Listener progress);
 
     /** As {@link ClusterReader#positions}. */
-    void positions(Description into, Collection<Item> groups);
+    void positions(Description into, Collection<CopiedItem> groups);
 
     /** Returns the log start offsets. */
     Map<TopicPartition, Long> starts(Collection<TopicPartition> partitions);
@@ -29,7 +29,7 @@ public interface ComparedCopy {
     long size(TopicPartition partition);
 
     /** Whether a group has members here, which commit their own positions. */
-    boolean isInUse(Item group);
+    boolean isInUse(CopiedItem group);
 
     /** Whether the cluster has a {@code storage.url}, or does not show it to this user. */
     boolean mayHaveStore();

@@ -1,7 +1,7 @@
 package io.barnabas.net.common.compare;
 
+import io.barnabas.net.common.compare.rules.CopiedItem;
 import io.barnabas.net.common.compare.rules.GroupPosition;
-import io.barnabas.net.common.compare.rules.Item;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -15,14 +15,15 @@ public final class GroupPages {
     private static final int MAX_GROUPS = 200;
     private static final int OFFSET_BYTES = 200;
 
-    private final List<Item> groups;
-    private final Function<List<Item>, Map<Item, Map<TopicPartition, GroupPosition>>> reader;
+    private final List<CopiedItem> groups;
+    private final Function<List<CopiedItem>, Map<CopiedItem, Map<TopicPartition, GroupPosition>>> reader;
     private int from;
     private int size = 4;
     private long largestGroupBytes = 1;
 
     public GroupPages(
-            Collection<Item> groups, Function<List<Item>, Map<Item, Map<TopicPartition, GroupPosition>>> reader) {
+            Collection<CopiedItem> groups,
+            Function<List<CopiedItem>, Map<CopiedItem, Map<TopicPartition, GroupPosition>>> reader) {
         this.groups = List.copyOf(groups);
         this.reader = reader;
     }
@@ -31,9 +32,9 @@ public final class GroupPages {
         return from < groups.size();
     }
 
-    public Map<Item, Map<TopicPartition, GroupPosition>> next() {
+    public Map<CopiedItem, Map<TopicPartition, GroupPosition>> next() {
         int to = Math.min(groups.size(), from + size);
-        Map<Item, Map<TopicPartition, GroupPosition>> page = reader.apply(groups.subList(from, to));
+        Map<CopiedItem, Map<TopicPartition, GroupPosition>> page = reader.apply(groups.subList(from, to));
         from = to;
         for (Map<TopicPartition, GroupPosition> offsets : page.values()) {
             largestGroupBytes = Math.max(

@@ -2,8 +2,8 @@ package io.barnabas.net.common.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.net.common.compare.rules.CopiedItem;
 import io.barnabas.net.common.compare.rules.GroupPosition;
-import io.barnabas.net.common.compare.rules.Item;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,11 +18,11 @@ class GroupPagesTest {
     @ParameterizedTest
     @CsvSource({"0, 200", "100000, 41", "5000000, 4"})
     void everyGroupIsReadOnceInPagesThatFollowItsSize(int metadataBytes, int largestPage) {
-        List<Item> groups = IntStream.range(0, 500)
-                .mapToObj(i -> Item.group("g" + i, false))
+        List<CopiedItem> groups = IntStream.range(0, 500)
+                .mapToObj(i -> CopiedItem.group("g" + i, false))
                 .toList();
         var offsets = Map.of(new TopicPartition("t", 0), new GroupPosition(1, "m".repeat(metadataBytes)));
-        List<List<Item>> asked = new ArrayList<>();
+        List<List<CopiedItem>> asked = new ArrayList<>();
         GroupPages pages = new GroupPages(groups, page -> {
             asked.add(page);
             return page.stream().collect(Collectors.toMap(group -> group, _ -> offsets));

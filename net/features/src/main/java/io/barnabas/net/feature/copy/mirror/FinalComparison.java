@@ -4,12 +4,12 @@ import static java.util.Objects.requireNonNull;
 
 import io.barnabas.net.common.compare.ClusterReader;
 import io.barnabas.net.common.compare.ComparedCopy;
-import io.barnabas.net.common.compare.RecordReader;
+import io.barnabas.net.common.compare.RangeReader;
 import io.barnabas.net.common.compare.rules.Comparison;
+import io.barnabas.net.common.compare.rules.CopiedItem;
 import io.barnabas.net.common.compare.rules.Description;
 import io.barnabas.net.common.compare.rules.Difference;
 import io.barnabas.net.common.compare.rules.GroupPosition;
-import io.barnabas.net.common.compare.rules.Item;
 import io.barnabas.net.common.compare.rules.MovingStarts;
 import io.barnabas.net.common.compare.rules.RecordTally;
 import io.barnabas.net.common.compare.rules.RecordTally.Range;
@@ -109,7 +109,7 @@ public final class FinalComparison {
             TopicPartition id = partition.id();
             original.offsets(id, partition.start(), partition.end());
             if (partition.mismatch().isPresent()) {
-                addMismatch(Item.partition(id), partition.mismatch().get());
+                addMismatch(CopiedItem.partition(id), partition.mismatch().get());
             } else if (copied.contains(id)) {
                 long from = last.map(count -> partition.end() - count).orElse(0L);
                 ranges.put(
@@ -134,11 +134,11 @@ public final class FinalComparison {
     @FunctionalInterface
     public interface Originals {
         Set<TopicPartition> records(
-                Description into, Map<TopicPartition, RecordTally> tallies, RecordReader.Listener progress);
+                Description into, Map<TopicPartition, RecordTally> tallies, RangeReader.Listener progress);
     }
 
     /** Reads the records in both clusters, those of the source with Kafka's consumer. */
-    public Records addRecords(LongFunction<RecordReader.Listener> progress) {
+    public Records addRecords(LongFunction<RangeReader.Listener> progress) {
         return addRecords(source::records, progress);
     }
 
@@ -147,14 +147,14 @@ public final class FinalComparison {
      *
      * @param progress gets the number of offsets that will be read in all
      */
-    public Records addRecords(Originals reader, LongFunction<RecordReader.Listener> progress) {
+    public Records addRecords(Originals reader, LongFunction<RangeReader.Listener> progress) {
         Map<TopicPartition, Long> counts = new HashMap<>();
         Set<String> sampled = new TreeSet<>();
         long offsets = ranges.entrySet().stream()
                 .mapToLong(range ->
                         range.getValue().to() - Math.max(range.getValue().from(), start(original, range.getKey())))
                 .sum();
-        RecordReader.Listener read = progress.apply(2 * offsets);
+        RangeReader.Listener read = progress.apply(2 * offsets);
         List<TopicPartition> ordered = ranges.keySet().stream()
                 .sorted(Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition))
                 .toList();
@@ -171,7 +171,7 @@ public final class FinalComparison {
                 copies.put(id, new RecordTally(tally.range()));
                 counts.put(id, tally.count());
                 if (tally.range().sampleBits() > 0) {
-                    sampled.add(Item.partition(id).name());
+                    sampled.add(CopiedItem.partition(id).name());
                 }
             });
             failed.addAll(copy.records(result, copies, read));
@@ -185,9 +185,9 @@ public final class FinalComparison {
         Map<TopicPartition, Long> starts = new HashMap<>(copy.starts(ids));
         source.cluster().offsets(source.admin(), ids, OffsetSpec.earliest()).forEach((id, originalStart) -> {
             long copyStart = requireNonNull(starts.get(id));
-            result.put(Item.partition(id), Description.START, copyStart);
+            result.put(CopiedItem.partition(id), Description.START, copyStart);
             original.put(
-                    Item.partition(id),
+                    CopiedItem.partition(id),
                     Description.START,
                     Math.max(start(original, id), Math.min(originalStart, copyStart)));
             starts.put(id, Math.max(originalStart, copyStart));
@@ -196,7 +196,7 @@ public final class FinalComparison {
     }
 
     /** Adds the positions of the source's groups, which must have been copied, and those that the groups have in the copy. */
-    public void addGroups(Map<Item, Map<TopicPartition, GroupPosition>> groups) {
+    public void addGroups(Map<CopiedItem, Map<TopicPartition, GroupPosition>> groups) {
         original.positions(groups);
         copy.positions(result, groups.keySet());
     }
@@ -214,17 +214,17 @@ public final class FinalComparison {
             topic.settings().wanted().forEach((key, value) -> original.setting(name, key, value.text()));
             topic.settings().ignored().forEach((key, ignored) -> original.setting(name, key, ignored.value()));
         });
-        abandoned.forEach((name, reason) -> addMismatch(Item.topic(name), reason));
+        abandoned.forEach((name, reason) -> addMismatch(CopiedItem.topic(name), reason));
     }
 
-    private void addMismatch(Item item, String reason) {
+    private void addMismatch(CopiedItem item, String reason) {
         original.unknown(item, Description.RECORDS, reason);
         result.put(item, Description.RECORDS, EARLIER_RECORDS);
     }
 
     /** Looks at the source's end offsets once more, and returns the differences, with an explanation for those that do no harm. */
     public Comparison result() {
-        sourceEnds().forEach((id, end) -> original.put(Item.partition(id), Description.END, end));
+        sourceEnds().forEach((id, end) -> original.put(CopiedItem.partition(id), Description.END, end));
         return explainStarts(explainSettings(explainGroups(Comparison.of(original, result))));
     }
 
@@ -250,7 +250,7 @@ public final class FinalComparison {
                 "this cluster has no storage.url, so all records stay on its disks");
         for (Difference one : all.differences()) {
             Optional<String> reason = Optional.ofNullable(topics.get(one.item().name()))
-                    .filter(_ -> one.item().kind() == Item.Kind.TOPIC)
+                    .filter(_ -> one.item().kind() == CopiedItem.Kind.TOPIC)
                     .map(topic -> topic.settings().ignored().get(one.property()))
                     .map(ignored -> "not copied, because " + ignored.reason());
             if (reason.isPresent()) {
@@ -261,15 +261,15 @@ public final class FinalComparison {
     }
 
     private Comparison explainStarts(Comparison all) {
-        Set<Item> untrimmed = new HashSet<>();
-        Set<Item> expired = new HashSet<>();
+        Set<CopiedItem> untrimmed = new HashSet<>();
+        Set<CopiedItem> expired = new HashSet<>();
         for (Partition partition : partitions) {
             TopicPartition id = partition.id();
             boolean deletes = topic(id).hasPolicy(TopicConfig.CLEANUP_POLICY_DELETE);
             if (start(result, id) < partition.start() && !deletes) {
-                untrimmed.add(Item.partition(id));
+                untrimmed.add(CopiedItem.partition(id));
             } else if (start(result, id) > partition.start() && deletes && hasExpired(id)) {
-                expired.add(Item.partition(id));
+                expired.add(CopiedItem.partition(id));
             }
         }
         return all.expecting(
@@ -305,7 +305,7 @@ public final class FinalComparison {
     }
 
     private static long start(Description side, TopicPartition id) {
-        return side.find(Item.partition(id), Description.START)
+        return side.find(CopiedItem.partition(id), Description.START)
                 .map(Long::parseLong)
                 .orElse(0L);
     }

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.net.feature.copy.batch.CopiedBatches;
-import io.barnabas.net.feature.copy.link.reverse.rules.Tail;
 import io.barnabas.net.feature.copy.mirror.Destination.Removed;
 import io.barnabas.net.feature.copy.mirror.MirrorProblem.Kind;
 import io.barnabas.net.feature.copy.mirror.rules.Overlap;

@@ -22,7 +22,7 @@ public record Comparison(List<Difference> differences) {
 
     public static Comparison of(Description source, Description result) {
         List<Difference> differences = new ArrayList<>();
-        for (Item item : source.items()) {
+        for (CopiedItem item : source.items()) {
             Map<String, Value> expected = source.properties(item);
             Map<String, Value> found = result.properties(item);
             if (found.isEmpty()) {

@@ -28,7 +28,7 @@ public final class Description {
 
     private static final Pattern NUMBER = Pattern.compile("[+-]?\\d+(\\.\\d*)?([eE][+-]?\\d{1,2})?");
 
-    private final SortedMap<Item, Map<String, Value>> items = new TreeMap<>();
+    private final SortedMap<CopiedItem, Map<String, Value>> items = new TreeMap<>();
 
     /** @param text the value, or the reason why it is not known */
     record Value(String text, boolean isKnown) {
@@ -39,69 +39,69 @@ public final class Description {
     }
 
     /** Records a property of an item. Values are compared by their text. */
-    public Description put(Item item, String property, Object value) {
+    public Description put(CopiedItem item, String property, Object value) {
         return put(item, property, new Value(value.toString(), true));
     }
 
     /** Records that a property could not be read, which is a difference whatever the other side has. */
-    public Description unknown(Item item, String property, String reason) {
+    public Description unknown(CopiedItem item, String property, String reason) {
         return put(item, property, new Value(reason, false));
     }
 
-    private Description put(Item item, String property, Value value) {
+    private Description put(CopiedItem item, String property, Value value) {
         items.computeIfAbsent(item, _ -> new LinkedHashMap<>()).put(property, value);
         return this;
     }
 
     public Description topic(String name, int partitions) {
-        return put(Item.topic(name), PARTITIONS, partitions);
+        return put(CopiedItem.topic(name), PARTITIONS, partitions);
     }
 
     /** Records which topic the records come from: the topic's own id in a source, the id that a copy remembers in a result. */
     public Description topicId(String topic, String id) {
-        return put(Item.topic(topic), TOPIC_ID, id);
+        return put(CopiedItem.topic(topic), TOPIC_ID, id);
     }
 
     /** Records the value that is in force for a topic, whether it is set for the topic or inherited. */
     public Description setting(String topic, String key, String value) {
-        return put(Item.topic(topic), key, canonical(value));
+        return put(CopiedItem.topic(topic), key, canonical(value));
     }
 
     public Description offsets(TopicPartition partition, long start, long end) {
-        return put(Item.partition(partition), START, start).put(Item.partition(partition), END, end);
+        return put(CopiedItem.partition(partition), START, start).put(CopiedItem.partition(partition), END, end);
     }
 
     public Description records(TopicPartition partition, RecordTally tally) {
-        return put(Item.partition(partition), RECORDS, tally);
+        return put(CopiedItem.partition(partition), RECORDS, tally);
     }
 
     /** Records the committed offset of a consumer group, or the start offset of a share group. */
-    public Description position(Item group, TopicPartition partition, long offset) {
+    public Description position(CopiedItem group, TopicPartition partition, long offset) {
         return put(group, positionIn(partition), offset);
     }
 
-    public Description positions(Map<Item, Map<TopicPartition, GroupPosition>> groups) {
+    public Description positions(Map<CopiedItem, Map<TopicPartition, GroupPosition>> groups) {
         groups.forEach((group, positions) -> positions.forEach((id, one) -> position(group, id, one.offset())));
         return this;
     }
 
     /** Returns the name of the property that holds a group's position in a partition. */
     public static String positionIn(TopicPartition partition) {
-        return "position in " + Item.partition(partition).name();
+        return "position in " + CopiedItem.partition(partition).name();
     }
 
     /** Returns the value of a property; empty when it is missing or unknown. */
-    public Optional<String> find(Item item, String property) {
+    public Optional<String> find(CopiedItem item, String property) {
         return Optional.ofNullable(properties(item).get(property))
                 .filter(Value::isKnown)
                 .map(Value::text);
     }
 
-    public Set<Item> items() {
+    public Set<CopiedItem> items() {
         return Collections.unmodifiableSet(items.keySet());
     }
 
-    Map<String, Value> properties(Item item) {
+    Map<String, Value> properties(CopiedItem item) {
         return items.getOrDefault(item, Map.of());
     }
 

@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param explanation why the command expects this difference; empty when it makes the copy a failure
  */
 public record Difference(
-        Item item, String property, String source, Optional<String> result, Optional<String> explanation) {
+        CopiedItem item, String property, String source, Optional<String> result, Optional<String> explanation) {
 
     public boolean isExpected() {
         return explanation.isPresent();

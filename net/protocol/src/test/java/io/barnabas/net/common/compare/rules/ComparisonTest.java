@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ComparisonTest {
 
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
-    private static final Item BILLING = Item.group("billing", false);
+    private static final CopiedItem BILLING = CopiedItem.group("billing", false);
 
     private static Description orders() {
         return new Description()
@@ -50,7 +50,7 @@ class ComparisonTest {
 
     @Test
     void anUnknownValueEqualsNothing() {
-        Description unread = orders().unknown(Item.partition(ORDERS), Description.END, "no leader");
+        Description unread = orders().unknown(CopiedItem.partition(ORDERS), Description.END, "no leader");
 
         assertThat(Comparison.of(unread, unread).isEqual()).isFalse();
         assertThat(Comparison.of(unread, orders()).isEqual()).isFalse();

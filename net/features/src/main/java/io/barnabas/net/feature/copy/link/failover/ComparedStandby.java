@@ -9,11 +9,12 @@ import io.barnabas.net.admin.report.ReplicaCondition;
 import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.broker.objectstore.StorageLayout;
 import io.barnabas.net.broker.recordio.PartitionReader;
+import io.barnabas.net.broker.recordio.RecordReader;
 import io.barnabas.net.broker.recordio.RecordReader.Progress;
 import io.barnabas.net.common.compare.ComparedCopy;
-import io.barnabas.net.common.compare.RecordReader;
+import io.barnabas.net.common.compare.RangeReader;
+import io.barnabas.net.common.compare.rules.CopiedItem;
 import io.barnabas.net.common.compare.rules.Description;
-import io.barnabas.net.common.compare.rules.Item;
 import io.barnabas.net.common.compare.rules.RecordTally;
 import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.feature.copy.mirror.rules.CopySettings.Value;
@@ -92,13 +93,14 @@ final class ComparedStandby implements ComparedCopy {
 
     @Override
     public Set<TopicPartition> records(
-            Description into, Map<TopicPartition, RecordTally> tallies, RecordReader.Listener progress) {
+            Description into, Map<TopicPartition, RecordTally> tallies, RangeReader.Listener progress) {
         Set<TopicPartition> failed = new HashSet<>();
         tallies.forEach((id, tally) -> {
             long position = read(id, tally, progress);
             into.records(id, tally);
             if (position < tally.range().to()) {
-                into.unknown(Item.partition(id), Description.RECORDS, "offset " + position + " is not in the log");
+                into.unknown(
+                        CopiedItem.partition(id), Description.RECORDS, "offset " + position + " is not in the log");
                 failed.add(id);
             }
         });
@@ -106,8 +108,8 @@ final class ComparedStandby implements ComparedCopy {
     }
 
     /** Returns the offset up to which the range was read. */
-    private long read(TopicPartition id, RecordTally tally, RecordReader.Listener progress) {
-        var reader = new io.barnabas.net.broker.recordio.RecordReader(reader(id), broker.recordMemory(), READ_BYTES, 0);
+    private long read(TopicPartition id, RecordTally tally, RangeReader.Listener progress) {
+        RecordReader reader = new RecordReader(reader(id), broker.recordMemory(), READ_BYTES, 0);
         long position = tally.range().from();
         while (position < tally.range().to()) {
             LongAdder bytes = new LongAdder();
@@ -131,9 +133,9 @@ final class ComparedStandby implements ComparedCopy {
     }
 
     @Override
-    public void positions(Description into, Collection<Item> groups) {
-        for (Item group : groups) {
-            if (group.kind() == Item.Kind.SHARE_GROUP) {
+    public void positions(Description into, Collection<CopiedItem> groups) {
+        for (CopiedItem group : groups) {
+            if (group.kind() == CopiedItem.Kind.SHARE_GROUP) {
                 stored.progress(group.name())
                         .forEach(one -> into.position(
                                 group, new TopicPartition(one.topic(), one.partition()), one.startOffset()));
@@ -170,7 +172,7 @@ final class ComparedStandby implements ComparedCopy {
     }
 
     @Override
-    public boolean isInUse(Item group) {
+    public boolean isInUse(CopiedItem group) {
         if (groupsInUse == null) {
             Set<String> found = new HashSet<>();
             broker.image().nodes().values().stream()

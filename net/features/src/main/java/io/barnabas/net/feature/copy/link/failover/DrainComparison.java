@@ -9,12 +9,12 @@ import io.barnabas.net.admin.message.link.DrainProgress;
 import io.barnabas.net.broker.RecordMemory;
 import io.barnabas.net.common.compare.ClusterReader;
 import io.barnabas.net.common.compare.GroupPages;
-import io.barnabas.net.common.compare.RecordReader;
+import io.barnabas.net.common.compare.RangeReader;
 import io.barnabas.net.common.compare.rules.Comparison;
+import io.barnabas.net.common.compare.rules.CopiedItem;
 import io.barnabas.net.common.compare.rules.Description;
 import io.barnabas.net.common.compare.rules.Difference;
 import io.barnabas.net.common.compare.rules.GroupPosition;
-import io.barnabas.net.common.compare.rules.Item;
 import io.barnabas.net.common.config.Origin;
 import io.barnabas.net.common.text.Words;
 import io.barnabas.net.feature.copy.mirror.CopiedTopics;
@@ -65,7 +65,7 @@ record DrainComparison(
         session.say(comparison.announcement());
         session.step("the comparison of the records");
         FinalComparison.Records records = comparison.addRecords(
-                (into, tallies, read) -> new SourceRecords(source, memory, tallies, read).describe(into),
+                (into, tallies, read) -> new SourceTallies(source, memory, tallies, read).describe(into),
                 this::progress);
         session.show(null);
 
@@ -110,7 +110,7 @@ record DrainComparison(
         return held.stream().distinct().sorted().toList();
     }
 
-    private List<Difference> differences(Map<Item, Map<TopicPartition, GroupPosition>> groups) {
+    private List<Difference> differences(Map<CopiedItem, Map<TopicPartition, GroupPosition>> groups) {
         Description original = new Description().positions(groups);
         Description here = new Description();
         copy.positions(here, groups.keySet());
@@ -122,7 +122,7 @@ record DrainComparison(
                 && (one.property().equals(Description.END) || one.property().equals(Description.PARTITIONS));
     }
 
-    private RecordReader.Listener progress(long totalOffsets) {
+    private RangeReader.Listener progress(long totalOffsets) {
         AtomicLong readOffsets = new AtomicLong();
         AtomicLong readBytes = new AtomicLong();
         return (offsets, bytes) -> {
@@ -136,17 +136,17 @@ record DrainComparison(
     }
 
     /** Has the offsets of groups copied, and returns those that stood still meanwhile and yet differ here. */
-    private Map<Item, Map<TopicPartition, GroupPosition>> copyGroups(
+    private Map<CopiedItem, Map<TopicPartition, GroupPosition>> copyGroups(
             Map<TopicPartition, Long> ends, List<String> notes) {
         // If two hashes collide, a running group is compared too, which at worst fails this attempt.
-        Map<Item, Long> before = new HashMap<>();
+        Map<CopiedItem, Long> before = new HashMap<>();
         readPages(
                 source.reader().groups(),
                 ends,
                 page -> page.forEach((group, positions) -> before.put(group, hash(positions))));
         synchronize.run();
         SortedSet<String> running = new TreeSet<>();
-        Map<Item, Map<TopicPartition, GroupPosition>> differing = new HashMap<>();
+        Map<CopiedItem, Map<TopicPartition, GroupPosition>> differing = new HashMap<>();
         readPages(source.reader().groups(), ends, page -> {
             page.forEach((group, positions) -> {
                 if (!Objects.equals(before.get(group), hash(positions))) {
@@ -174,12 +174,12 @@ record DrainComparison(
 
     /** Reads the source's offsets on the mirror partitions. A link copies none beyond the end of its partition. */
     private void readPages(
-            List<Item> groups,
+            List<CopiedItem> groups,
             Map<TopicPartition, Long> ends,
-            Consumer<Map<Item, Map<TopicPartition, GroupPosition>>> action) {
+            Consumer<Map<CopiedItem, Map<TopicPartition, GroupPosition>>> action) {
         for (GroupPages pages = new GroupPages(groups, source.reader()::committed); pages.hasNext(); ) {
             session.check();
-            Map<Item, Map<TopicPartition, GroupPosition>> page = new HashMap<>();
+            Map<CopiedItem, Map<TopicPartition, GroupPosition>> page = new HashMap<>();
             pages.next()
                     .forEach((group, positions) -> positions.forEach((id, position) -> {
                         Long end = ends.get(id);

@@ -7,8 +7,8 @@ import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.GroupShards;
 import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.common.compare.ClusterReader;
+import io.barnabas.net.common.compare.rules.CopiedItem;
 import io.barnabas.net.common.compare.rules.GroupPosition;
-import io.barnabas.net.common.compare.rules.Item;
 import io.barnabas.net.common.text.Words;
 import io.barnabas.net.feature.copy.link.control.LinkCalls;
 import io.barnabas.net.feature.copy.link.failover.rules.QueueRule;
@@ -70,10 +70,10 @@ record DrainedQueues(MetadataQuorum quorum, SourceTopics source, ComparedStandby
         });
     }
 
-    private void forEachQueue(BiConsumer<Item, Map<TopicPartition, GroupPosition>> action) {
+    private void forEachQueue(BiConsumer<CopiedItem, Map<TopicPartition, GroupPosition>> action) {
         ClusterReader reader = source.reader();
-        List<Item> queues = reader.groups().stream()
-                .filter(group -> group.kind() == Item.Kind.SHARE_GROUP)
+        List<CopiedItem> queues = reader.groups().stream()
+                .filter(group -> group.kind() == CopiedItem.Kind.SHARE_GROUP)
                 .toList();
         reader.committed(queues).forEach((queue, starts) -> {
             session.check();
@@ -82,7 +82,10 @@ record DrainedQueues(MetadataQuorum quorum, SourceTopics source, ComparedStandby
     }
 
     private static Optional<String> skipped(
-            Item queue, Set<TopicPartition> read, Set<TopicPartition> positioned, Map<TopicPartition, Long> ends) {
+            CopiedItem queue,
+            Set<TopicPartition> read,
+            Set<TopicPartition> positioned,
+            Map<TopicPartition, Long> ends) {
         return Optional.of(QueueRule.withoutPosition(read, positioned, ends))
                 .filter(unknown -> !unknown.isEmpty())
                 .map(
@@ -92,7 +95,7 @@ record DrainedQueues(MetadataQuorum quorum, SourceTopics source, ComparedStandby
 
     /** The comparison accepts a later start offset if retention explains it, but a queue may still need those records. */
     private Optional<String> expired(
-            Item queue, Map<TopicPartition, GroupPosition> starts, Map<TopicPartition, Long> ends) {
+            CopiedItem queue, Map<TopicPartition, GroupPosition> starts, Map<TopicPartition, Long> ends) {
         Map<TopicPartition, Long> needed = new HashMap<>();
         starts.forEach((id, start) -> {
             if (start.offset() < ends.getOrDefault(id, 0L)) {
@@ -113,7 +116,7 @@ record DrainedQueues(MetadataQuorum quorum, SourceTopics source, ComparedStandby
                         + " has unfinished records that only the source still has, in " + Words.some(lacking) + ".");
     }
 
-    private static String repeats(Item queue) {
+    private static String repeats(CopiedItem queue) {
         return "Not all progress of share group " + queue.name()
                 + " can be copied, so records that it has finished at the source may be delivered again.";
     }
@@ -124,12 +127,12 @@ record DrainedQueues(MetadataQuorum quorum, SourceTopics source, ComparedStandby
     }
 
     /** Returns the source's progress, if it shows it and this cluster can take it. */
-    private Optional<List<ShareProgress>> copyable(Item queue) {
+    private Optional<List<ShareProgress>> copyable(CopiedItem queue) {
         return source.progress(queue.name())
                 .filter(_ -> !standby.isInUse(queue) && quorum.image().has(FeatureLevels.Feature.REJECTED_RECORDS));
     }
 
-    private void copyProgress(Item queue, List<ShareProgress> theirs, Map<TopicPartition, Long> ends) {
+    private void copyProgress(CopiedItem queue, List<ShareProgress> theirs, Map<TopicPartition, Long> ends) {
         int shard = GroupShards.of(queue.name());
         for (List<ShareProgress> some :
                 QueueRule.toCopy(theirs, quorum.groupRecords().progress(queue.name()), ends).stream()

@@ -84,7 +84,7 @@ final class Failover {
         if (link.state() == Link.State.FAILED_OVER) {
             return repeated(link);
         }
-        SourceProbe probe = new SourceProbe(link);
+        ReachabilityProbe probe = new ReachabilityProbe(link);
         boolean needsProbe = order.dryRun() || !order.isConfirmed();
         if (needsProbe) {
             probe.await();

@@ -20,7 +20,6 @@ import io.barnabas.net.broker.objectstore.StorageLayout;
 import io.barnabas.net.common.config.TopicConfigs;
 import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.feature.copy.batch.CopiedBatches;
-import io.barnabas.net.feature.copy.link.reverse.rules.Tail;
 import io.barnabas.net.feature.copy.mirror.Destination;
 import io.barnabas.net.feature.copy.mirror.MirrorPartition;
 import java.io.IOException;

@@ -65,7 +65,7 @@ final class LostWriter {
             }
             MemoryRecords batch = MemoryRecords.readableRecords(
                     BatchHeader.parse(bytes, 0).copied(bytes, records.getLast().offset()));
-            Waiting.forFirstLeader(() -> Waiting.of(
+            ReverseWaits.forFirstLeader(() -> ReverseWaits.of(
                     new RecordWriter(broker).write(Optional.empty(), lost, partition, batch),
                     "records cannot be saved to " + lost.name() + ":" + partition));
         }
@@ -116,6 +116,6 @@ final class LostWriter {
     }
 
     private void propose(MetadataCommand command) throws IOException {
-        Waiting.propose(quorum, FencedPlacement.complete(broker.image(), command));
+        ReverseWaits.propose(quorum, FencedPlacement.complete(broker.image(), command));
     }
 }

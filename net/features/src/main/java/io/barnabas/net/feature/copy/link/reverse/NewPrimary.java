@@ -61,7 +61,7 @@ final class NewPrimary implements AutoCloseable {
             throw new IOException(
                     ("the new primary cannot be read. " + problem.text() + " " + problem.advice()).strip(), e);
         } catch (InterruptedException e) {
-            throw Waiting.interrupted();
+            throw ReverseWaits.interrupted();
         }
     }
 

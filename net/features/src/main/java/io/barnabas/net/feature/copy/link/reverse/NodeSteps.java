@@ -157,7 +157,7 @@ final class NodeSteps implements ReverseSteps {
         TopicIdPartition id = new TopicIdPartition(TopicIds.toKafka(topic.id()), partition, topic.name());
         return new FetchedLog("the old cluster", id, broker.recordMemory(), (version, request) -> {
             NodeInfo leader = leader(topic, partition);
-            return Waiting.of(
+            return ReverseWaits.of(
                     broker.peers().ask(leader, version, request, TIMEOUT), "node " + leader.id() + " does not respond");
         });
     }
@@ -172,7 +172,7 @@ final class NodeSteps implements ReverseSteps {
         return LostTopic.find(broker.image(), partition.topic())
                 .filter(lost -> partition.partition() < lost.partitions().size())
                 .map(lost -> local(lost, partition.partition()))
-                .map(log -> from -> Waiting.forFirstLeader(() -> log.read(from)));
+                .map(log -> from -> ReverseWaits.forFirstLeader(() -> log.read(from)));
     }
 
     @Override
@@ -186,7 +186,7 @@ final class NodeSteps implements ReverseSteps {
 
     /** Returns an image with all that was committed before the call, if the link is unchanged in it. */
     private MetadataImage currentImage() throws IOException {
-        Waiting.propose(quorum, MetadataCommand.NOTHING);
+        ReverseWaits.propose(quorum, MetadataCommand.NOTHING);
         MetadataImage now = broker.image();
         if (!now.links().withId(link.id()).map(Link::ref).equals(Optional.of(link.ref()))) {
             throw new Blocked("the link was changed");
@@ -218,7 +218,7 @@ final class NodeSteps implements ReverseSteps {
         } catch (ExecutionException e) {
             throw new IOException("the offsets of groups cannot be lowered: " + Causes.message(e), e);
         } catch (InterruptedException e) {
-            throw Waiting.interrupted();
+            throw ReverseWaits.interrupted();
         }
     }
 
@@ -258,7 +258,7 @@ final class NodeSteps implements ReverseSteps {
             } else {
                 LOG.info("link {}: replacing {} with an empty topic", link.name(), topic.name());
                 List<Long> generations = found.stream().map(Found::generation).toList();
-                Waiting.propose(
+                ReverseWaits.propose(
                         quorum,
                         new LinkCommand.ReplaceMirrorTopic(
                                 link.ref(),
@@ -269,7 +269,7 @@ final class NodeSteps implements ReverseSteps {
             }
         }
         if (!truncations.isEmpty()) {
-            Waiting.propose(quorum, new LinkCommand.TruncatePartitions(link.ref(), truncations, endOffsets));
+            ReverseWaits.propose(quorum, new LinkCommand.TruncatePartitions(link.ref(), truncations, endOffsets));
         }
     }
 
@@ -297,7 +297,7 @@ final class NodeSteps implements ReverseSteps {
     @Override
     public void follow() throws IOException {
         recordUnsaved();
-        Waiting.propose(quorum, new LinkCommand.FinishReverse(link.ref(), broker.nowMs()));
+        ReverseWaits.propose(quorum, new LinkCommand.FinishReverse(link.ref(), broker.nowMs()));
     }
 
     /** Stores which offsets beyond the fork offsets are gone, before a truncation or the link moves the log start offsets. */
@@ -320,7 +320,7 @@ final class NodeSteps implements ReverseSteps {
                             topic.name(),
                             number);
                     if (image.has(gap.cause().feature())) {
-                        Waiting.propose(quorum, new LinkCommand.RecordMirrorGap(link.ref(), topic.id(), gap));
+                        ReverseWaits.propose(quorum, new LinkCommand.RecordMirrorGap(link.ref(), topic.id(), gap));
                     }
                 }
             }
@@ -357,7 +357,7 @@ final class NodeSteps implements ReverseSteps {
             }
         }
         if (results.size() < partitions.size()) {
-            throw Waiting.interrupted();
+            throw ReverseWaits.interrupted();
         }
         return results;
     }

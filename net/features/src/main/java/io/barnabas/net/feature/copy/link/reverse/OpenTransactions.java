@@ -68,7 +68,7 @@ record OpenTransactions(PeerAccess broker, Link link) {
     }
 
     private ApiMessage ask(NodeInfo node, ApiMessage request) throws IOException {
-        return Waiting.of(
+        return ReverseWaits.of(
                 broker.peers().ask(node, (short) 0, request, TIMEOUT), "node " + node.id() + " does not respond");
     }
 }

@@ -12,9 +12,9 @@ import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.common.config.LostTopic;
 import io.barnabas.net.common.config.TopicConfigs;
 import io.barnabas.net.common.text.Words;
+import io.barnabas.net.feature.copy.link.reverse.rules.DivergentTail;
 import io.barnabas.net.feature.copy.link.reverse.rules.LogStarts;
 import io.barnabas.net.feature.copy.link.reverse.rules.ReverseMachine;
-import io.barnabas.net.feature.copy.link.reverse.rules.Tail;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,7 +37,7 @@ final class Rehearsal {
     private final ReplicaAccess broker;
     private final MetadataImage image;
     private final List<TopicInfo> topics;
-    private final Map<TopicPartition, Tail> tails = new ConcurrentHashMap<>();
+    private final Map<TopicPartition, DivergentTail> tails = new ConcurrentHashMap<>();
     private final Set<TopicPartition> partlyCounted = ConcurrentHashMap.newKeySet();
     private final Map<TopicPartition, LogStarts> starts = new ConcurrentHashMap<>();
     private volatile String failure = "counting takes more than " + TIMEOUT.toSeconds() + " s";
@@ -69,7 +69,7 @@ final class Rehearsal {
         Thread thread = Thread.startVirtualThread(new FutureTask<>(() -> steps.forEach(partitions, partition -> {
             try {
                 starts.put(partition, machine.starts(partition));
-                Tail tail = machine.preview(partition);
+                DivergentTail tail = machine.preview(partition);
                 tails.put(partition, tail);
                 if (tail.to() < ends.getOrDefault(partition, 0L)) {
                     partlyCounted.add(partition);
@@ -90,7 +90,7 @@ final class Rehearsal {
             }
         } catch (InterruptedException e) {
             thread.interrupt();
-            throw Waiting.interrupted();
+            throw ReverseWaits.interrupted();
         }
     }
 
@@ -100,18 +100,18 @@ final class Rehearsal {
                 .toList();
     }
 
-    private List<Tail> tails(TopicInfo topic) {
+    private List<DivergentTail> tails(TopicInfo topic) {
         return partitions(topic).stream()
                 .flatMap(partition -> Optional.ofNullable(tails.get(partition)).stream())
                 .toList();
     }
 
     private PlannedTopic planned(TopicInfo topic) {
-        List<Tail> known = tails(topic);
+        List<DivergentTail> known = tails(topic);
         return new PlannedTopic(
                 topic.name(),
-                known.stream().mapToLong(Tail::records).sum(),
-                known.stream().mapToLong(Tail::lost).sum(),
+                known.stream().mapToLong(DivergentTail::records).sum(),
+                known.stream().mapToLong(DivergentTail::lost).sum(),
                 LostTopic.name(image, topic.name()),
                 (int) partitions(topic).stream()
                         .filter(partition -> !tails.containsKey(partition) || partlyCounted.contains(partition))
@@ -123,12 +123,12 @@ final class Rehearsal {
         note(notes, topic -> planned(topic).uncounted() > 0, "Not all partitions were counted (" + failure + ")");
         note(
                 notes,
-                topic -> has(topic, tail -> tail.belowFork() == Tail.Agreement.DIFFERENT),
+                topic -> has(topic, tail -> tail.belowFork() == DivergentTail.Agreement.DIFFERENT),
                 "The clusters may also differ below the fork offset, so records are saved starting after the"
                         + " last one that both have");
         note(
                 notes,
-                topic -> has(topic, tail -> tail.belowFork() == Tail.Agreement.UNKNOWN),
+                topic -> has(topic, tail -> tail.belowFork() == DivergentTail.Agreement.UNKNOWN),
                 "The new primary has deleted the records at the fork offset, so they cannot be compared");
         note(
                 notes,
@@ -155,7 +155,7 @@ final class Rehearsal {
         return notes;
     }
 
-    private boolean has(TopicInfo topic, Predicate<Tail> condition) {
+    private boolean has(TopicInfo topic, Predicate<DivergentTail> condition) {
         return tails(topic).stream().anyMatch(condition);
     }
 

@@ -28,7 +28,7 @@ import io.barnabas.net.feature.copy.link.control.LinkCalls;
 import io.barnabas.net.feature.copy.link.control.LinkControl;
 import io.barnabas.net.feature.copy.link.control.LinkViews;
 import io.barnabas.net.feature.copy.link.control.SourceCheck;
-import io.barnabas.net.feature.copy.link.reverse.rules.Completion;
+import io.barnabas.net.feature.copy.link.reverse.rules.CompletionRule;
 import io.barnabas.net.feature.copy.link.reverse.rules.ReversePlan;
 import io.barnabas.net.feature.copy.link.status.LinkCheckpoints;
 import io.barnabas.net.feature.copy.link.status.LinkSurvey;
@@ -140,7 +140,7 @@ public record ReverseRequests(
                 long fork = mirror == null
                         ? 0
                         : mirror.forkOffset(partition.partition()).orElse(0);
-                Stage reached = Completion.stage(partition, fork);
+                Stage reached = CompletionRule.stage(partition, fork);
                 boolean lacksTail = mirror != null && !MirroredBackRule.hasSharedTail(partition, mirror);
                 stages.add(reached == Stage.FOLLOWING && lacksTail ? Stage.COPYING : reached);
             }

@@ -61,7 +61,7 @@ record AccessTasks(Standby standby, Set<String> echoed) {
                 SecurityKeys.OPEN_WITHOUT_RULES.in(nodeSettings()));
     }
 
-    void users(Round round, SourceUsers.Answer source) {
+    void users(SyncRound round, SourceUsers.Answer source) {
         if (source.error() != Errors.NONE) {
             throw new ClusterException(source.error().message(), source.error().exception());
         }
@@ -127,7 +127,7 @@ record AccessTasks(Standby standby, Set<String> echoed) {
         }
     }
 
-    void acls(Round round) {
+    void acls(SyncRound round) {
         Set<String> owned = standby.owned(ItemKind.ACL);
         boolean isEnforced = !SecurityKeys.AUTHORIZER.in(nodeSettings()).isEmpty();
         Optional<Collection<AclBinding>> bindings = readAcls(round);
@@ -197,7 +197,7 @@ record AccessTasks(Standby standby, Set<String> echoed) {
     }
 
     /** Returns nothing when the source has no authorizer. */
-    private static Optional<Collection<AclBinding>> readAcls(Round round) {
+    private static Optional<Collection<AclBinding>> readAcls(SyncRound round) {
         try {
             return Optional.of(round.get(
                     round.source().admin().describeAcls(AclBindingFilter.ANY).values()));
@@ -227,7 +227,7 @@ record AccessTasks(Standby standby, Set<String> echoed) {
         return rules;
     }
 
-    void quotas(Round round) {
+    void quotas(SyncRound round) {
         Map<String, QuotaEntity> entities = new HashMap<>();
         Map<String, Map<String, Double>> source = new HashMap<>();
         round.get(round.source()

@@ -29,7 +29,7 @@ import org.apache.kafka.common.errors.UnsupportedVersionException;
  *
  * @param echoed as in {@link AccessTasks}
  */
-record GroupSettingsTask(Standby standby, Set<String> echoed, Round round) {
+record GroupSettingsTask(Standby standby, Set<String> echoed, SyncRound round) {
 
     void run() {
         Set<String> owned = standby.owned(ItemKind.GROUP_SETTINGS);

@@ -132,7 +132,7 @@ final class LinkSync {
         return tasks.start(task, "link-" + link.name() + "-" + subject);
     }
 
-    private void run(Part task, boolean isRequested, Consumer<Round> work) {
+    private void run(Part task, boolean isRequested, Consumer<SyncRound> work) {
         long begunNs = System.nanoTime();
         try {
             run(task, begunNs, begin(task, isRequested), work);
@@ -144,7 +144,7 @@ final class LinkSync {
     private void runAccess(boolean isRequested) {
         long begunNs = System.nanoTime();
         try {
-            Round round = begin(Part.USERS, isRequested);
+            SyncRound round = begin(Part.USERS, isRequested);
             SourceUsers.Answer answer = users.read(round, standby.image().clusterId());
             Set<String> echoed = takeOver(answer.brought().orElse(List.of()));
             AccessTasks tasks = new AccessTasks(standby, echoed);
@@ -190,14 +190,14 @@ final class LinkSync {
         return lasting.computeIfAbsent(task, _ -> new KnownProblems(standby, task.name()));
     }
 
-    private Round begin(Part task, boolean isRequested) {
+    private SyncRound begin(Part task, boolean isRequested) {
         ClusterReader reader = connect();
         DescribeClusterResult cluster = reader.admin().describeCluster();
         String id = String.valueOf(reader.cluster().get(cluster.clusterId()));
         if (!id.equals(link.source().clusterId())) {
             throw new WrongClusterException(id);
         }
-        return new Round(
+        return new SyncRound(
                 reader,
                 reader.cluster().get(cluster.nodes()).stream()
                         .findFirst()
@@ -220,7 +220,7 @@ final class LinkSync {
         }
     }
 
-    private void run(Part task, long begunNs, Round round, Consumer<Round> work) {
+    private void run(Part task, long begunNs, SyncRound round, Consumer<SyncRound> work) {
         boolean isComplete = false;
         try {
             work.accept(round);

@@ -64,7 +64,7 @@ final class MirrorTopics implements TopicDestination {
     }
 
     /** Begins a round, whose guard decides on settings that keep fewer records. */
-    void begin(Round round) {
+    void begin(SyncRound round) {
         guard = round::held;
         sourceStarts = partitions -> round.offsets(partitions, OffsetSpec.earliest(), ALL_ORIGINALS);
     }

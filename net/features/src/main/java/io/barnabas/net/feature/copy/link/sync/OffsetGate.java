@@ -2,7 +2,7 @@ package io.barnabas.net.feature.copy.link.sync;
 
 import io.barnabas.net.admin.message.link.LinkProblem;
 import io.barnabas.net.broker.PartitionEnds;
-import io.barnabas.net.common.compare.rules.Item;
+import io.barnabas.net.common.compare.rules.CopiedItem;
 import io.barnabas.net.feature.copy.link.sync.rules.MirrorEnds;
 import io.barnabas.net.feature.copy.link.sync.rules.OffsetPlan.Sides;
 import io.barnabas.net.feature.copy.link.sync.rules.OffsetSnapshots;
@@ -45,7 +45,7 @@ final class OffsetGate {
     record Read(long atNs, long readNs, PackedOffsets groups, boolean isComplete, Set<TopicPartition> ahead) {}
 
     /** Decides once for all groups. Returns the action that lowers the source's side of a group to the offsets that are safe. */
-    BiConsumer<Item, Sides> holdBack(Round round, Read read, MirrorEnds here) {
+    BiConsumer<CopiedItem, Sides> holdBack(SyncRound round, Read read, MirrorEnds here) {
         Snapshot now = new Snapshot(
                 read.atNs(),
                 read.readNs(),
@@ -75,7 +75,7 @@ final class OffsetGate {
     }
 
     /** Includes the topics and partitions that are too new to have a mirror. */
-    private Map<TopicPartition, Long> sourceEnds(Round round, MirrorEnds here) {
+    private Map<TopicPartition, Long> sourceEnds(SyncRound round, MirrorEnds here) {
         Admin admin = round.source().admin();
         Set<String> names = new HashSet<>(round.get(
                 admin.listTopics(new ListTopicsOptions().listInternal(true)).names()));

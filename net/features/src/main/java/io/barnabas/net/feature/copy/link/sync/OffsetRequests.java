@@ -3,8 +3,8 @@ package io.barnabas.net.feature.copy.link.sync;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.admin.field.Tags;
+import io.barnabas.net.common.compare.rules.CopiedItem;
 import io.barnabas.net.common.compare.rules.GroupPosition;
-import io.barnabas.net.common.compare.rules.Item;
 import io.barnabas.net.common.kafkaclient.TopicIds;
 import io.barnabas.net.feature.copy.link.sync.rules.OffsetPlan;
 import java.time.Duration;
@@ -34,7 +34,7 @@ record OffsetRequests(Standby standby, Map<String, TopicInfo> mirrors) {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     /** Carries out a group's plan. The future never fails. */
-    CompletableFuture<Errors> write(Item group, OffsetPlan plan) {
+    CompletableFuture<Errors> write(CopiedItem group, OffsetPlan plan) {
         Map<TopicPartition, GroupPosition> positions = new HashMap<>(plan.written());
         plan.removed().forEach(id -> positions.put(id, new GroupPosition(-1)));
         Map<String, OffsetCommitRequestData.OffsetCommitRequestTopic> topics = new HashMap<>();
@@ -47,7 +47,7 @@ record OffsetRequests(Standby standby, Map<String, TopicInfo> mirrors) {
         OffsetCommitRequestData request =
                 new OffsetCommitRequestData().setGroupId(group.name()).setTopics(List.copyOf(topics.values()));
         Tags.COMMIT_LINK_ID.put(request, standby.ref().id().toString());
-        if (group.kind() == Item.Kind.SHARE_GROUP) {
+        if (group.kind() == CopiedItem.Kind.SHARE_GROUP) {
             Tags.COMMIT_IS_SHARE.put(request, "true");
         }
         return ask(standby.image().coordinator(group.name()).nodeId(), COMMIT_VERSION, request)

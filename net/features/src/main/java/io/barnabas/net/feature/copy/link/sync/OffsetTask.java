@@ -10,8 +10,8 @@ import io.barnabas.net.admin.message.link.LinkProblem.Kind;
 import io.barnabas.net.common.compare.ClusterException;
 import io.barnabas.net.common.compare.ClusterReader;
 import io.barnabas.net.common.compare.GroupPages;
+import io.barnabas.net.common.compare.rules.CopiedItem;
 import io.barnabas.net.common.compare.rules.GroupPosition;
-import io.barnabas.net.common.compare.rules.Item;
 import io.barnabas.net.common.config.GroupConfigs;
 import io.barnabas.net.common.config.Origin;
 import io.barnabas.net.feature.copy.link.status.LinkSurvey;
@@ -52,13 +52,13 @@ final class OffsetTask {
     private static final int MAX_REMOVALS = 50_000;
 
     private final Standby standby;
-    private final Round round;
+    private final SyncRound round;
     private final Link link;
     private final Map<String, TopicInfo> mirrors;
-    private final Set<Item> owned = new HashSet<>();
+    private final Set<CopiedItem> owned = new HashSet<>();
 
     /** The groups that the link is to own after this round. */
-    private final Set<Item> owning = new HashSet<>();
+    private final Set<CopiedItem> owning = new HashSet<>();
 
     private final PackedOffsets differing = new PackedOffsets();
     private final Set<TopicPartition> ahead = new HashSet<>();
@@ -67,15 +67,15 @@ final class OffsetTask {
     private boolean hasOutdated;
     private boolean isComplete = true;
 
-    private record Removal(Item group, TopicPartition id) {}
+    private record Removal(CopiedItem group, TopicPartition id) {}
 
-    OffsetTask(Standby standby, Round round) {
+    OffsetTask(Standby standby, SyncRound round) {
         this.standby = standby;
         this.round = round;
         this.link = standby.link();
         this.mirrors = standby.mirrors();
-        ItemKind.GROUP_OFFSETS.names(link.items()).forEach(id -> owned.add(Item.group(id, false)));
-        ItemKind.SHARE_OFFSETS.names(link.items()).forEach(id -> owned.add(Item.group(id, true)));
+        ItemKind.GROUP_OFFSETS.names(link.items()).forEach(id -> owned.add(CopiedItem.group(id, false)));
+        ItemKind.SHARE_OFFSETS.names(link.items()).forEach(id -> owned.add(CopiedItem.group(id, true)));
         owning.addAll(owned);
         this.expiringBeforeMs = standby.broker().nowMs()
                 - TimeUnit.MINUTES.toMillis(GroupConfigs.OFFSETS_RETENTION_MINUTES.in(
@@ -93,14 +93,14 @@ final class OffsetTask {
         PackedOffsets source = differing.without(ends.diverged()::contains);
         ahead.removeAll(ends.diverged());
         removals.removeIf(removal -> ends.diverged().contains(removal.id()));
-        BiConsumer<Item, Sides> holdBack =
+        BiConsumer<CopiedItem, Sides> holdBack =
                 gate.holdBack(round, new OffsetGate.Read(atNs, readNs, source, isComplete, ahead), ends);
         OffsetRequests requests = new OffsetRequests(standby, mirrors);
-        for (List<Item> batch : source.groups().stream()
+        for (List<CopiedItem> batch : source.groups().stream()
                 .gather(Gatherers.windowFixed(pages.fitting()))
                 .toList()) {
-            Map<Item, CompletableFuture<Errors>> writes = new HashMap<>();
-            for (Item group : batch) {
+            Map<CopiedItem, CompletableFuture<Errors>> writes = new HashMap<>();
+            for (CopiedItem group : batch) {
                 Sides sides = sides(group, source.of(group));
                 // Any other offset that the source lacks was left out or is held.
                 sides.here()
@@ -123,7 +123,7 @@ final class OffsetTask {
     /** The groups that this round makes equal leave room in the next one. */
     private void readAll(GroupPages pages) {
         while (pages.hasNext() && differing.bytes() <= 2 * MAX_BYTES) {
-            Map<Item, Sides> groups = new HashMap<>();
+            Map<CopiedItem, Sides> groups = new HashMap<>();
             pages.next().forEach((group, committed) -> {
                 Sides sides = sides(group, new HashMap<>(committed));
                 sides.source().keySet().removeIf(id -> mirror(id).isEmpty());
@@ -148,7 +148,7 @@ final class OffsetTask {
     }
 
     /** A consumer without an offset would skip records, so missing offsets are mirrored also beyond the limit, without metadata. */
-    private void keepMissing(Item group, Sides sides) {
+    private void keepMissing(CopiedItem group, Sides sides) {
         Map<TopicPartition, GroupPosition> missing = new HashMap<>();
         sides.source().forEach((id, position) -> {
             if (!sides.here().containsKey(id)) {
@@ -162,7 +162,7 @@ final class OffsetTask {
         }
     }
 
-    private void keepIfDifferent(Item group, Sides sides) {
+    private void keepIfDifferent(CopiedItem group, Sides sides) {
         boolean isOutdated = !sides.outdated().isEmpty();
         Set<TopicPartition> removable = sides.removable();
         if ((isOutdated || !removable.isEmpty()) && differing.bytes() > MAX_BYTES) {
@@ -190,9 +190,9 @@ final class OffsetTask {
     }
 
     /** Also returns the link's groups that are not listed: a listing leaves out what this user may not see, without an error. */
-    private Set<Item> list() {
+    private Set<CopiedItem> list() {
         ListGroupsResult listing = round.source().admin().listGroups();
-        Set<Item> groups = new HashSet<>(ClusterReader.withPositions(round.get(listing.valid())));
+        Set<CopiedItem> groups = new HashSet<>(ClusterReader.withPositions(round.get(listing.valid())));
         if (!round.get(listing.errors()).isEmpty()) {
             round.delays()
                     .add(new LinkProblem(
@@ -204,7 +204,7 @@ final class OffsetTask {
         return groups;
     }
 
-    private Map<Item, Map<TopicPartition, GroupPosition>> read(List<Item> groups) {
+    private Map<CopiedItem, Map<TopicPartition, GroupPosition>> read(List<CopiedItem> groups) {
         return round.source().committed(groups, (group, failure) -> {
             if (failure.isCausedBy(AuthorizationException.class)) {
                 round.problems()
@@ -226,10 +226,10 @@ final class OffsetTask {
         });
     }
 
-    private Sides sides(Item group, Map<TopicPartition, GroupPosition> source) {
+    private Sides sides(CopiedItem group, Map<TopicPartition, GroupPosition> source) {
         Sides sides = new Sides(source, new HashMap<>(), new HashSet<>(), owned.contains(group));
         GroupRecords store = standby.quorum().groupRecords();
-        if (group.kind() == Item.Kind.SHARE_GROUP) {
+        if (group.kind() == CopiedItem.Kind.SHARE_GROUP) {
             store.progress(group.name()).forEach(progress -> {
                 TopicPartition id = new TopicPartition(progress.topic(), progress.partition());
                 mirror(id).ifPresent(_ -> sides.here().put(id, new GroupPosition(progress.startOffset())));
@@ -257,7 +257,7 @@ final class OffsetTask {
      * Leaves out the topics that the source has deleted, hidden, shrunk or created again. Their offsets there are missing or belong to
      * other records. This is checked after the offsets were read, so that it holds for them.
      */
-    private void leaveOutOtherTopics(Map<Item, Sides> groups) {
+    private void leaveOutOtherTopics(Map<CopiedItem, Sides> groups) {
         Set<String> changed = new HashSet<>();
         groups.values().forEach(sides -> {
             sides.outdated().forEach(id -> changed.add(id.topic()));
@@ -331,7 +331,7 @@ final class OffsetTask {
                         "Run 'barnabas status'.");
     }
 
-    private void written(Item group, Errors error) {
+    private void written(CopiedItem group, Errors error) {
         if (error == Errors.NONE) {
             owning.add(group);
         } else if (error == Errors.NON_EMPTY_GROUP) {
@@ -364,11 +364,12 @@ final class OffsetTask {
     }
 
     /** Returns the keys of the groups that only the first set has. */
-    private static List<String> keys(Set<Item> groups, Set<Item> without) {
+    private static List<String> keys(Set<CopiedItem> groups, Set<CopiedItem> without) {
         List<String> keys = new ArrayList<>();
-        for (Item group : groups) {
+        for (CopiedItem group : groups) {
             if (!without.contains(group)) {
-                ItemKind kind = group.kind() == Item.Kind.SHARE_GROUP ? ItemKind.SHARE_OFFSETS : ItemKind.GROUP_OFFSETS;
+                ItemKind kind =
+                        group.kind() == CopiedItem.Kind.SHARE_GROUP ? ItemKind.SHARE_OFFSETS : ItemKind.GROUP_OFFSETS;
                 keys.add(kind.key(group.name()));
             }
         }

@@ -46,7 +46,7 @@ final class SourceUsers implements AutoCloseable {
         }
     }
 
-    Answer read(Round round, String standbyId) {
+    Answer read(SyncRound round, String standbyId) {
         DescribeUserScramCredentialsRequestData request = new DescribeUserScramCredentialsRequestData();
         Tags.USERS_STANDBY_ID.put(request, standbyId);
         for (boolean isNew = connection == null; true; isNew = true) {

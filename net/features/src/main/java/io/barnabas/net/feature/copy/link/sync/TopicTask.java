@@ -50,7 +50,7 @@ final class TopicTask {
         return leftOut;
     }
 
-    void run(Round round) {
+    void run(SyncRound round) {
         here.begin(round);
         releaseUnselected();
         if (topics == null) {
@@ -163,7 +163,7 @@ final class TopicTask {
     }
 
     /** Asks for the topics that the listing should have had: only a request by name shows that a right is missing. */
-    private void reportUnlisted(Round round) {
+    private void reportUnlisted(SyncRound round) {
         Set<String> mirrors = here.names();
         Set<String> expected = new HashSet<>(mirrors);
         for (String name : selection.named()) {

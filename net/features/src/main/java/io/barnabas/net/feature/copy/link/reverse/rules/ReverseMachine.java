@@ -42,7 +42,7 @@ public final class ReverseMachine {
     }
 
     /** Returns the tail that a partition has now, without open transactions, and changes nothing. */
-    public Tail preview(TopicPartition partition) throws IOException {
+    public DivergentTail preview(TopicPartition partition) throws IOException {
         long end = steps.old(partition).read(Long.MAX_VALUE).end();
         return new TailSaver(steps, partition, fork(partition), end).preview();
     }
@@ -93,7 +93,7 @@ public final class ReverseMachine {
     /** Returns the point at which a partition may be truncated, after its lost records were saved and read back. */
     private Found save(TopicPartition partition, long end) throws IOException {
         Fork fork = fork(partition);
-        Tail tail = new TailSaver(steps, partition, fork, end).save(batchBytes);
+        DivergentTail tail = new TailSaver(steps, partition, fork, end).save(batchBytes);
         return tail.isEmpty() ? new Found(fork.generation(), end, end) : point(partition, tail.from());
     }
 

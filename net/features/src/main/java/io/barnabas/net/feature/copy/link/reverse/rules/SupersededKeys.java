@@ -17,7 +17,7 @@ final class SupersededKeys {
     private SupersededKeys() {}
 
     /** Whether {@code other} has a later record for every key that {@code log} has from {@code from} to below {@code to}. */
-    static boolean all(Cursor log, long from, long to, Cursor other) throws IOException {
+    static boolean all(LogCursor log, long from, long to, LogCursor other) throws IOException {
         SequencedMap<UUID, Long> offsets = new LinkedHashMap<>();
         long next = from;
         for (Optional<LogRecord> record; (record = log.first(next, to)).isPresent(); ) {

@@ -1,6 +1,6 @@
 package io.barnabas.net.feature.copy.link.reverse.rules;
 
-import io.barnabas.net.feature.copy.link.reverse.rules.Tail.Agreement;
+import io.barnabas.net.feature.copy.link.reverse.rules.DivergentTail.Agreement;
 import io.barnabas.net.feature.copy.mirror.rules.Overlap;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Finds the {@link Tail} of one partition, and saves its lost records.
+ * Finds the {@link DivergentTail} of one partition, and saves its lost records.
  *
  * <p>Saving keeps no state. Each pass first reads the lost topic to learn which records it has, and then appends the others at the
  * offset where that read ended. So a record is saved once, also after a crash or while a former leader of the quorum still works.
@@ -24,8 +24,8 @@ final class TailSaver {
     private final TopicPartition partition;
     private final Fork fork;
     private final long end;
-    private final Cursor old;
-    private final Cursor primary;
+    private final LogCursor old;
+    private final LogCursor primary;
 
     /** The offset of the last equal record that {@link #firstMismatch} has passed in its latest call, or -1. */
     private long lastEqual;
@@ -36,12 +36,12 @@ final class TailSaver {
         this.partition = partition;
         this.fork = fork;
         this.end = end;
-        this.old = new Cursor(steps.old(partition), end);
-        this.primary = new Cursor(steps.primary(partition), 0);
+        this.old = new LogCursor(steps.old(partition), end);
+        this.primary = new LogCursor(steps.primary(partition), 0);
     }
 
     /** Returns the tail, and changes nothing. */
-    Tail preview() throws IOException {
+    DivergentTail preview() throws IOException {
         return count(locate(), _ -> {});
     }
 
@@ -50,14 +50,14 @@ final class TailSaver {
      *
      * @param batchBytes the size above which a batch has only one record
      */
-    Tail save(long batchBytes) throws IOException {
-        Tail located = locate();
+    DivergentTail save(long batchBytes) throws IOException {
+        DivergentTail located = locate();
         if (located.isEmpty()) {
             return located;
         }
         while (true) {
             Pass pass = new Pass(located.from(), batchBytes);
-            Tail tail = count(located, pass::require);
+            DivergentTail tail = count(located, pass::require);
             pass.flush();
             if (!pass.hasAppended) {
                 return tail;
@@ -66,10 +66,10 @@ final class TailSaver {
     }
 
     /** Finds the offset below which both logs agree. The fork offset is only the place where the search begins. */
-    private Tail locate() throws IOException {
+    private DivergentTail locate() throws IOException {
         long expected = Math.min(fork.offset(), end);
         if (end == 0) {
-            return new Tail(0, 0, 0, 0, Agreement.EQUAL);
+            return new DivergentTail(0, 0, 0, 0, Agreement.EQUAL);
         }
         long lowest = Math.max(0, expected - Overlap.OFFSETS);
         Log.Chunk there = primary.chunkAt(lowest);
@@ -91,7 +91,7 @@ final class TailSaver {
             from = mismatch;
         }
         if (from < expected || mayHideDifference(proven, start, expected)) {
-            return new Tail(Math.min(from, proven), end, 0, 0, Agreement.DIFFERENT);
+            return new DivergentTail(Math.min(from, proven), end, 0, 0, Agreement.DIFFERENT);
         }
         // A fork offset may be too low. Records that are the same above it need not be copied again.
         from = firstMismatch(from, Math.min(end, there.end()), false);
@@ -101,7 +101,7 @@ final class TailSaver {
             from = expected;
         }
         boolean isUnknown = oldStart < expected && there.start() >= expected;
-        return new Tail(from, end, 0, 0, isUnknown ? Agreement.UNKNOWN : Agreement.EQUAL);
+        return new DivergentTail(from, end, 0, 0, isUnknown ? Agreement.UNKNOWN : Agreement.EQUAL);
     }
 
     /**
@@ -145,7 +145,7 @@ final class TailSaver {
         void accept(LogRecord record) throws IOException;
     }
 
-    private Tail count(Tail tail, LostRecords receiver) throws IOException {
+    private DivergentTail count(DivergentTail tail, LostRecords receiver) throws IOException {
         long records = 0;
         long lost = 0;
         long next = tail.from();
@@ -156,7 +156,7 @@ final class TailSaver {
             }
             next = record.get().offset() + 1;
         }
-        return new Tail(tail.from(), end, records, lost, tail.belowFork());
+        return new DivergentTail(tail.from(), end, records, lost, tail.belowFork());
     }
 
     /** One comparison of the tail with the lost topic. */
@@ -176,7 +176,7 @@ final class TailSaver {
         /** Reads the lost topic. A record of an earlier reverse may have the same original offset, so contents are compared. */
         Pass(long from, long batchBytes) throws IOException {
             this.batchBytes = batchBytes;
-            Optional<Cursor> lost = steps.lost(partition).map(log -> new Cursor(log, 0));
+            Optional<LogCursor> lost = steps.lost(partition).map(log -> new LogCursor(log, 0));
             if (lost.isEmpty()) {
                 return;
             }
@@ -213,7 +213,7 @@ final class TailSaver {
                 throw new Blocked("the replicas of " + ReverseMachine.name(partition) + " have changed");
             }
             steps.appendLost(partition, List.copyOf(batch));
-            Cursor stored = new Cursor(
+            LogCursor stored = new LogCursor(
                     steps.lost(partition).orElseThrow(() -> new Blocked("the topic for the lost records was deleted")),
                     0);
             for (LogRecord record : batch) {

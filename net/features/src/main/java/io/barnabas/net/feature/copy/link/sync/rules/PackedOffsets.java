@@ -2,8 +2,8 @@ package io.barnabas.net.feature.copy.link.sync.rules;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.barnabas.net.common.compare.rules.CopiedItem;
 import io.barnabas.net.common.compare.rules.GroupPosition;
-import io.barnabas.net.common.compare.rules.Item;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -26,7 +26,7 @@ public final class PackedOffsets {
     private static final int MAX_NUMBERS_BYTES = 20;
 
     private final List<TopicPartition> partitions;
-    private final Map<Item, byte[]> groups;
+    private final Map<CopiedItem, byte[]> groups;
     private final Map<TopicPartition, Integer> numbers = new HashMap<>();
     private final BitSet removed = new BitSet();
     private long bytes;
@@ -35,13 +35,13 @@ public final class PackedOffsets {
         this(new ArrayList<>(), new HashMap<>());
     }
 
-    private PackedOffsets(List<TopicPartition> partitions, Map<Item, byte[]> groups) {
+    private PackedOffsets(List<TopicPartition> partitions, Map<CopiedItem, byte[]> groups) {
         this.partitions = partitions;
         this.groups = groups;
     }
 
     /** Adds a group that is not present yet. */
-    public void add(Item group, Map<TopicPartition, GroupPosition> positions) {
+    public void add(CopiedItem group, Map<TopicPartition, GroupPosition> positions) {
         ByteBuffer out = ByteBuffer.allocate(positions.values().stream()
                 .mapToInt(
                         position -> MAX_NUMBERS_BYTES + 3 * position.metadata().length())
@@ -62,7 +62,7 @@ public final class PackedOffsets {
     }
 
     /** Returns a modifiable copy of a group's offsets; empty for an unknown group. */
-    public Map<TopicPartition, GroupPosition> of(Item group) {
+    public Map<TopicPartition, GroupPosition> of(CopiedItem group) {
         Map<TopicPartition, GroupPosition> positions = new HashMap<>();
         ByteBuffer in = ByteBuffer.wrap(groups.getOrDefault(group, new byte[0]));
         while (in.hasRemaining()) {
@@ -86,7 +86,7 @@ public final class PackedOffsets {
         return view;
     }
 
-    public Set<Item> groups() {
+    public Set<CopiedItem> groups() {
         return groups.keySet();
     }
 

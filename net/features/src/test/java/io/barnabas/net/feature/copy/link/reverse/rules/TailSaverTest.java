@@ -3,7 +3,7 @@ package io.barnabas.net.feature.copy.link.reverse.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.log.TruncationPoint;
-import io.barnabas.net.feature.copy.link.reverse.rules.Tail.Agreement;
+import io.barnabas.net.feature.copy.link.reverse.rules.DivergentTail.Agreement;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -21,13 +21,13 @@ class TailSaverTest {
     private final Logs logs = new Logs();
     private boolean hasDiverged;
 
-    private Tail save(String old, String primary, long fork, boolean isCompacted) throws IOException {
+    private DivergentTail save(String old, String primary, long fork, boolean isCompacted) throws IOException {
         logs.old = old;
         logs.primary = primary;
         TailSaver saver = new TailSaver(
                 logs, new TopicPartition("orders", 0), new Fork(fork, isCompacted, hasDiverged, 1), old.length());
         int before = logs.lost.size();
-        Tail preview = saver.preview();
+        DivergentTail preview = saver.preview();
         assertThat(logs.lost).hasSize(before);
         assertThat(saver.save(500)).isEqualTo(preview);
         return preview;
@@ -41,9 +41,9 @@ class TailSaverTest {
 
     @Test
     void aLongDifferenceBelowTheForkIsFollowedToItsBeginning() throws IOException {
-        Tail tail = save("a".repeat(500) + "b".repeat(1_000), "a".repeat(500) + "c".repeat(900), 1_400, false);
+        DivergentTail tail = save("a".repeat(500) + "b".repeat(1_000), "a".repeat(500) + "c".repeat(900), 1_400, false);
 
-        assertThat(tail).isEqualTo(new Tail(500, 1_500, 1_000, 1_000, Agreement.DIFFERENT));
+        assertThat(tail).isEqualTo(new DivergentTail(500, 1_500, 1_000, 1_000, Agreement.DIFFERENT));
         assertThat(savedOffsets()).hasSize(1_000).isSorted().doesNotHaveDuplicates();
     }
 
@@ -51,31 +51,31 @@ class TailSaverTest {
     void recordsThatRetentionHasDeletedOnTheNewPrimaryAreSavedFromTheForkOn() throws IOException {
         logs.primaryStart = 5;
 
-        assertThat(save("aaabbbb", ".....bxx", 3, false)).isEqualTo(new Tail(3, 7, 4, 3, Agreement.UNKNOWN));
+        assertThat(save("aaabbbb", ".....bxx", 3, false)).isEqualTo(new DivergentTail(3, 7, 4, 3, Agreement.UNKNOWN));
         assertThat(savedOffsets()).containsExactly(3L, 4L, 6L);
     }
 
     @Test
     void aRecordThatOneSideLacksIsADifferenceUnlessTheTopicIsCompacted() throws IOException {
-        assertThat(save("a.cd", ".bcx", 3, true)).isEqualTo(new Tail(3, 4, 1, 1, Agreement.EQUAL));
-        assertThat(save("a.cd", ".bcx", 3, false)).isEqualTo(new Tail(0, 4, 3, 2, Agreement.DIFFERENT));
+        assertThat(save("a.cd", ".bcx", 3, true)).isEqualTo(new DivergentTail(3, 4, 1, 1, Agreement.EQUAL));
+        assertThat(save("a.cd", ".bcx", 3, false)).isEqualTo(new DivergentTail(0, 4, 3, 2, Agreement.DIFFERENT));
         assertThat(savedOffsets()).containsExactly(3L, 0L);
     }
 
     @Test
     void aDifferenceIsFoundBehindARangeThatOneSideHasCompacted() throws IOException {
-        Tail tail = save("aapp" + ".".repeat(500) + "h", "aa." + "g".repeat(400), 403, true);
-        assertThat(tail).isEqualTo(new Tail(2, 505, 3, 3, Agreement.DIFFERENT));
+        DivergentTail tail = save("aapp" + ".".repeat(500) + "h", "aa." + "g".repeat(400), 403, true);
+        assertThat(tail).isEqualTo(new DivergentTail(2, 505, 3, 3, Agreement.DIFFERENT));
     }
 
     @Test
     void recordsThatCompactionCannotHaveRemovedFromTheNewPrimaryAreSaved() throws IOException {
         logs.hasKeys = true;
 
-        assertThat(save("abpq", "ab..hh", 4, true)).isEqualTo(new Tail(2, 4, 2, 2, Agreement.DIFFERENT));
+        assertThat(save("abpq", "ab..hh", 4, true)).isEqualTo(new DivergentTail(2, 4, 2, 2, Agreement.DIFFERENT));
         assertThat(savedOffsets()).containsExactly(2L, 3L);
-        assertThat(save("abpqr", "ab..qh", 4, true)).isEqualTo(new Tail(2, 5, 3, 3, Agreement.DIFFERENT));
-        assertThat(save("ab.h", "abu.h", 4, true)).isEqualTo(new Tail(2, 4, 1, 1, Agreement.DIFFERENT));
+        assertThat(save("abpqr", "ab..qh", 4, true)).isEqualTo(new DivergentTail(2, 5, 3, 3, Agreement.DIFFERENT));
+        assertThat(save("ab.h", "abu.h", 4, true)).isEqualTo(new DivergentTail(2, 4, 1, 1, Agreement.DIFFERENT));
     }
 
     @Test
@@ -83,7 +83,7 @@ class TailSaverTest {
         logs.hasKeys = true;
 
         assertThat(save("abhih", "ab...xih", 5, true).isEmpty()).isTrue();
-        assertThat(save("ab.hi", "abi.h", 4, true)).isEqualTo(new Tail(4, 5, 1, 1, Agreement.EQUAL));
+        assertThat(save("ab.hi", "abi.h", 4, true)).isEqualTo(new DivergentTail(4, 5, 1, 1, Agreement.EQUAL));
     }
 
     @Test
@@ -91,22 +91,22 @@ class TailSaverTest {
         logs.hasKeys = true;
         hasDiverged = true;
 
-        assertThat(save("abhi", "ab..hi", 4, true)).isEqualTo(new Tail(2, 4, 2, 2, Agreement.DIFFERENT));
+        assertThat(save("abhi", "ab..hi", 4, true)).isEqualTo(new DivergentTail(2, 4, 2, 2, Agreement.DIFFERENT));
         assertThat(save("ab", "ab..hi", 4, true).isEmpty()).isTrue();
         logs.primaryStart = 4;
-        assertThat(save("abpq", "....hi", 4, false)).isEqualTo(new Tail(0, 4, 4, 4, Agreement.DIFFERENT));
+        assertThat(save("abpq", "....hi", 4, false)).isEqualTo(new DivergentTail(0, 4, 4, 4, Agreement.DIFFERENT));
     }
 
     @Test
     void aDifferenceAtTheStartOfTheNewPrimaryMayBeginEarlier() throws IOException {
         logs.primaryStart = 3;
 
-        assertThat(save("abpq", "...xy", 4, false)).isEqualTo(new Tail(0, 4, 4, 4, Agreement.DIFFERENT));
+        assertThat(save("abpq", "...xy", 4, false)).isEqualTo(new DivergentTail(0, 4, 4, 4, Agreement.DIFFERENT));
     }
 
     @Test
     void aTailThatCompactionHasEmptiedOnBothClustersIsStillTruncated() throws IOException {
-        assertThat(save(".b.", "ab.x", 2, true)).isEqualTo(new Tail(2, 3, 0, 0, Agreement.EQUAL));
+        assertThat(save(".b.", "ab.x", 2, true)).isEqualTo(new DivergentTail(2, 3, 0, 0, Agreement.EQUAL));
         assertThat(save("a.c", "a.cx", 1, true).isEmpty()).isTrue();
         assertThat(save("ab.", "ab.x", 3, true).isEmpty()).isTrue();
     }
@@ -122,7 +122,7 @@ class TailSaverTest {
     @Test
     void nothingIsWrittenIfTheNewPrimaryHasEveryRecord() throws IOException {
         assertThat(save("abcdefghij", "abcdefghijk", 0, false).isEmpty()).isTrue();
-        assertThat(save("ab..", "abx", 2, false)).isEqualTo(new Tail(2, 4, 0, 0, Agreement.EQUAL));
+        assertThat(save("ab..", "abx", 2, false)).isEqualTo(new DivergentTail(2, 4, 0, 0, Agreement.EQUAL));
         assertThat(logs.lost).isEmpty();
     }
 

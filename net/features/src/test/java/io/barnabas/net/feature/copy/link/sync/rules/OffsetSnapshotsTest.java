@@ -2,8 +2,8 @@ package io.barnabas.net.feature.copy.link.sync.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.net.common.compare.rules.CopiedItem;
 import io.barnabas.net.common.compare.rules.GroupPosition;
-import io.barnabas.net.common.compare.rules.Item;
 import io.barnabas.net.feature.copy.link.sync.rules.OffsetPlan.Sides;
 import io.barnabas.net.feature.copy.link.sync.rules.OffsetSnapshots.Snapshot;
 import io.barnabas.seeds.Seeds;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class OffsetSnapshotsTest {
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
     private static final TopicPartition INVOICES = new TopicPartition("invoices", 0);
-    private static final Item GROUP = Item.group("billing", false);
+    private static final CopiedItem GROUP = CopiedItem.group("billing", false);
 
     private OffsetSnapshots snapshots = new OffsetSnapshots();
     private Map<TopicPartition, GroupPosition> here = Map.of();
@@ -87,15 +87,15 @@ class OffsetSnapshotsTest {
         GroupPosition large = new GroupPosition(Long.MAX_VALUE, "\u20ac".repeat(4_096));
         Map<TopicPartition, GroupPosition> unusual = Map.of(ORDERS, large, INVOICES, new GroupPosition(-1, "m"));
         PackedOffsets packed = new PackedOffsets();
-        packed.add(Item.group("usual", false), usual);
+        packed.add(CopiedItem.group("usual", false), usual);
         assertThat(packed.bytes()).isLessThan(500);
         packed.add(GROUP, unusual);
 
         assertThat(packed.without(INVOICES::equals).without(_ -> false).of(GROUP))
                 .isEqualTo(Map.of(ORDERS, large));
         assertThat(packed.of(GROUP)).isEqualTo(unusual);
-        assertThat(packed.of(Item.group("usual", false))).isEqualTo(usual);
-        assertThat(packed.of(Item.group("usual", true))).isEmpty();
+        assertThat(packed.of(CopiedItem.group("usual", false))).isEqualTo(usual);
+        assertThat(packed.of(CopiedItem.group("usual", true))).isEmpty();
     }
 
     private long round(long committed, long sourceEnd, long mirrored) {

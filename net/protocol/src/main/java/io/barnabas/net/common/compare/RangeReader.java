@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * Reads committed records with Kafka's own consumer. The comparison thus sees what applications will see, and shares no code with
  * the copying that it checks.
  */
-public final class RecordReader implements AutoCloseable {
+public final class RangeReader implements AutoCloseable {
 
     private static final Duration POLL = Duration.ofMillis(100);
 
@@ -43,11 +43,11 @@ public final class RecordReader implements AutoCloseable {
         void advanced(long offsets, long bytes);
     }
 
-    public RecordReader(ClusterAccess cluster) {
+    public RangeReader(ClusterAccess cluster) {
         this(cluster, (_, _) -> {});
     }
 
-    public RecordReader(ClusterAccess cluster, Listener listener) {
+    public RangeReader(ClusterAccess cluster, Listener listener) {
         this.cluster = cluster;
         this.listener = listener;
     }

@@ -4,9 +4,9 @@ import io.barnabas.net.admin.message.link.LinkStatus;
 import io.barnabas.net.admin.message.link.ReverseMessages.Stage;
 
 /** Decides when a reverse is complete for a partition whose link has become active. */
-public final class Completion {
+public final class CompletionRule {
 
-    private Completion() {}
+    private CompletionRule() {}
 
     /**
      * Returns the stage of a partition. One that was truncated below its fork offset lacks records that both clusters had before

@@ -11,7 +11,7 @@ import java.util.OptionalLong;
  * @param topics names, each with or without {@code /} and the start of a topic id; none for the whole cluster
  * @param configs settings of the restored topics that replace those of the backup
  */
-record Request(
+record RestoreRequest(
         List<String> topics,
         Optional<String> newName,
         OptionalLong untilMs,

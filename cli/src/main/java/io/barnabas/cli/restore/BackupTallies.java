@@ -1,6 +1,6 @@
 package io.barnabas.cli.restore;
 
-import io.barnabas.net.common.compare.RecordReader;
+import io.barnabas.net.common.compare.RangeReader;
 import io.barnabas.net.common.compare.rules.RecordTally;
 import io.barnabas.net.feature.copy.batch.CopiedBatches;
 import io.barnabas.net.feature.copy.batch.RecordSource;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * partition that one run copies from its beginning is read once for both purposes. Any other is read again from its beginning, so
  * that damage which an earlier run has passed is found again. For any thread.
  */
-final class SourceRecords {
+final class BackupTallies {
 
     private static final int PARTITIONS_AT_ONCE = 4;
 
@@ -123,7 +123,7 @@ final class SourceRecords {
     }
 
     /** Reads the partitions that were not read for these ranges yet. */
-    void read(Map<Plan.Partition, RecordTally.Range> ranges, RecordReader.Listener progress) {
+    void read(Map<RestorePlan.Partition, RecordTally.Range> ranges, RangeReader.Listener progress) {
         Workers.run(
                 PARTITIONS_AT_ONCE,
                 ranges.entrySet().stream()
@@ -131,7 +131,7 @@ final class SourceRecords {
                         .toList());
     }
 
-    private Summary read(Plan.Partition partition, RecordTally.Range range, RecordReader.Listener progress)
+    private Summary read(RestorePlan.Partition partition, RecordTally.Range range, RangeReader.Listener progress)
             throws IOException {
         Summary known = summaries.get(partition.id());
         if (known == null || !known.range().equals(range)) {

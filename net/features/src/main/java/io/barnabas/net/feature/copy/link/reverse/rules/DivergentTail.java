@@ -8,7 +8,7 @@ package io.barnabas.net.feature.copy.link.reverse.rules;
  * @param records the number of committed records in between
  * @param lost the number of those that the new primary does not have at the same offset
  */
-public record Tail(long from, long to, long records, long lost, Agreement belowFork) {
+public record DivergentTail(long from, long to, long records, long lost, Agreement belowFork) {
 
     /** The result of comparing the two logs below the fork offset. */
     public enum Agreement {

@@ -26,7 +26,7 @@ import org.apache.kafka.common.TopicPartition;
  * @param cluster the backup of the whole cluster; empty when only topics are restored
  * @param nodeDefaults the settings that the target's nodes will have, as far as they are known
  */
-record Plan(
+record RestorePlan(
         Optional<StorageUrl> root,
         StoredCluster source,
         Optional<MetadataBackup> cluster,

@@ -5,8 +5,8 @@ import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Counts;
 import io.barnabas.cli.shared.Output;
 import io.barnabas.cli.shared.PartitionRef;
+import io.barnabas.net.common.compare.rules.CopiedItem;
 import io.barnabas.net.common.compare.rules.Difference;
-import io.barnabas.net.common.compare.rules.Item;
 import io.barnabas.net.feature.backup.read.Gap;
 import io.barnabas.net.feature.backup.read.PartitionBackup;
 import io.barnabas.net.feature.backup.rules.BackupEntry;
@@ -23,19 +23,19 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 
 /** The report of a restore: a row for each partition, with what it has and lacks, and the sums. */
-record Report(Plan plan, Restoration.Done done, Notes notes, boolean isDryRun) {
+record RestoreReport(RestorePlan plan, Restoration.Done done, Notes notes, boolean isDryRun) {
 
     /** The gaps of one partition that a table names. */
     private static final int NAMED_GAPS = 3;
 
     void print(Output output, PrintWriter out) {
         boolean isJson = output.format() == Output.Format.JSON;
-        Set<Item> differing =
+        Set<CopiedItem> differing =
                 done.comparison().unexpected().stream().map(Difference::item).collect(Collectors.toSet());
         List<Map<String, Object>> rows = new ArrayList<>();
-        for (Plan.Topic topic : plan.topics()) {
+        for (RestorePlan.Topic topic : plan.topics()) {
             for (int partition = 0; partition < topic.partitions(); partition++) {
-                Item item = Item.partition(new TopicPartition(topic.name(), partition));
+                CopiedItem item = CopiedItem.partition(new TopicPartition(topic.name(), partition));
                 rows.add(row(topic, partition, differing.contains(item), isJson));
             }
         }
@@ -59,7 +59,7 @@ record Report(Plan plan, Restoration.Done done, Notes notes, boolean isDryRun) {
         }
     }
 
-    private static Map<String, Object> row(Plan.Topic topic, int partition, boolean differs, boolean isJson) {
+    private static Map<String, Object> row(RestorePlan.Topic topic, int partition, boolean differs, boolean isJson) {
         Optional<PartitionBackup> backup =
                 topic.records().isEmpty() ? Optional.empty() : Optional.of(topic.backup(partition));
         List<Gap> gaps = new ArrayList<>(backup.isPresent() ? topic.gaps(partition) : List.of());
@@ -84,7 +84,7 @@ record Report(Plan plan, Restoration.Done done, Notes notes, boolean isDryRun) {
                         .orElse(null));
         if (isJson) {
             row.put("tiered", backup.isPresent());
-            row.put("missing", gaps.stream().map(Report::fields).toList());
+            row.put("missing", gaps.stream().map(RestoreReport::fields).toList());
         } else {
             row.put("missing", backup.isEmpty() ? "all: not tiered" : inWords(gaps));
         }
@@ -178,7 +178,7 @@ record Report(Plan plan, Restoration.Done done, Notes notes, boolean isDryRun) {
 
     private Optional<String> shortfall() {
         List<String> damaged = new ArrayList<>();
-        for (Plan.Topic topic : plan.topics()) {
+        for (RestorePlan.Topic topic : plan.topics()) {
             for (int partition = 0; partition < topic.records().size(); partition++) {
                 if (topic.gaps(partition).stream().anyMatch(Gap::isLoss)) {
                     damaged.add(PartitionRef.name(new TopicPartition(topic.name(), partition)));

@@ -9,10 +9,10 @@ import org.apache.kafka.common.TopicPartition;
  *
  * @param name the name in the result, also where the source has another one
  */
-public record Item(Kind kind, String name) implements Comparable<Item> {
+public record CopiedItem(Kind kind, String name) implements Comparable<CopiedItem> {
 
-    private static final Comparator<Item> ORDER =
-            Comparator.comparing(Item::kind).thenComparing(Item::name);
+    private static final Comparator<CopiedItem> ORDER =
+            Comparator.comparing(CopiedItem::kind).thenComparing(CopiedItem::name);
 
     /** The kinds of items, in the order in which their differences are reported. */
     public enum Kind {
@@ -26,16 +26,16 @@ public record Item(Kind kind, String name) implements Comparable<Item> {
         ASSOCIATION
     }
 
-    public static Item topic(String name) {
-        return new Item(Kind.TOPIC, name);
+    public static CopiedItem topic(String name) {
+        return new CopiedItem(Kind.TOPIC, name);
     }
 
-    public static Item partition(TopicPartition partition) {
-        return new Item(Kind.PARTITION, partition.topic() + ":" + partition.partition());
+    public static CopiedItem partition(TopicPartition partition) {
+        return new CopiedItem(Kind.PARTITION, partition.topic() + ":" + partition.partition());
     }
 
-    public static Item group(String id, boolean share) {
-        return new Item(share ? Kind.SHARE_GROUP : Kind.GROUP, id);
+    public static CopiedItem group(String id, boolean share) {
+        return new CopiedItem(share ? Kind.SHARE_GROUP : Kind.GROUP, id);
     }
 
     /** Whether this is a consumer group or a share group. */
@@ -44,7 +44,7 @@ public record Item(Kind kind, String name) implements Comparable<Item> {
     }
 
     @Override
-    public int compareTo(Item other) {
+    public int compareTo(CopiedItem other) {
         return ORDER.compare(this, other);
     }
 

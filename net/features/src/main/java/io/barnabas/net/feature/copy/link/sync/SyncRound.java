@@ -25,7 +25,7 @@ import org.apache.kafka.common.TopicPartition;
  * @param problems what lasts until an operator acts
  * @param delays what the next round will probably achieve, as after an election; the round has not succeeded
  */
-record Round(
+record SyncRound(
         ClusterReader source,
         Node sourceNode,
         boolean isRequested,
@@ -63,8 +63,8 @@ record Round(
     }
 
     /** Returns a round for the next task. */
-    Round another(DeletionGuard next) {
-        return new Round(source, sourceNode, isRequested, new Problems(), new Problems(), next);
+    SyncRound another(DeletionGuard next) {
+        return new SyncRound(source, sourceNode, isRequested, new Problems(), new Problems(), next);
     }
 
     /** Returns those of the changes that the guard holds back. */

@@ -5,9 +5,9 @@ import static java.util.Objects.requireNonNull;
 import io.barnabas.net.broker.RecordMemory;
 import io.barnabas.net.broker.recordio.PartitionReader.Batches;
 import io.barnabas.net.broker.recordio.RecordReader;
-import io.barnabas.net.common.compare.RecordReader.Listener;
+import io.barnabas.net.common.compare.RangeReader.Listener;
+import io.barnabas.net.common.compare.rules.CopiedItem;
 import io.barnabas.net.common.compare.rules.Description;
-import io.barnabas.net.common.compare.rules.Item;
 import io.barnabas.net.common.compare.rules.RecordTally;
 import io.barnabas.net.common.kafkaclient.KafkaConnection;
 import io.barnabas.net.common.text.Causes;
@@ -35,7 +35,7 @@ import org.apache.kafka.common.requests.FetchRequest;
  * Counts the records of a few partitions of the source, for the comparison of a drain. It streams them, whereas Kafka's consumer
  * would hold them decompressed in the node's heap.
  */
-final class SourceRecords {
+final class SourceTallies {
 
     /** The last version of Fetch in which topics have names. */
     private static final short FETCH_VERSION = 12;
@@ -58,7 +58,7 @@ final class SourceRecords {
     private final Map<TopicPartition, String> failures = new HashMap<>();
     private long progressNs = System.nanoTime();
 
-    SourceRecords(
+    SourceTallies(
             SourceTopics source, RecordMemory memory, Map<TopicPartition, RecordTally> tallies, Listener progress) {
         this.source = source;
         this.memory = memory;
@@ -87,7 +87,7 @@ final class SourceRecords {
             }
         }
         tallies.forEach(into::records);
-        failures.forEach((id, reason) -> into.unknown(Item.partition(id), Description.RECORDS, reason));
+        failures.forEach((id, reason) -> into.unknown(CopiedItem.partition(id), Description.RECORDS, reason));
         return failures.keySet();
     }
 

@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Finds records of a log by offset, and keeps one chunk in memory. Ascending offsets are cheapest. */
-final class Cursor {
+final class LogCursor {
 
     private final Log log;
     private Log.@Nullable Chunk chunk;
@@ -19,7 +19,7 @@ final class Cursor {
     /** The highest end that the log is known to have. */
     private long knownEnd;
 
-    Cursor(Log log, long knownEnd) {
+    LogCursor(Log log, long knownEnd) {
         this.log = log;
         this.knownEnd = knownEnd;
     }

@@ -26,8 +26,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The maker of a {@link Plan}, which reads the store and the target's defaults, and changes nothing. */
-final class Planner {
+/** The maker of a {@link RestorePlan}, which reads the store and the target's defaults, and changes nothing. */
+final class RestorePlanner {
 
     private static final int THREADS = 8;
 
@@ -41,18 +41,18 @@ final class Planner {
             TopicConfigs.FOLLOWER_THROTTLED_REPLICAS.name());
 
     private final StoredCluster source;
-    private final Request request;
+    private final RestoreRequest request;
     private final Notes notes;
     private final long untilMs;
 
-    Planner(StoredCluster source, Request request, Notes notes) {
+    RestorePlanner(StoredCluster source, RestoreRequest request, Notes notes) {
         this.source = source;
         this.request = request;
         this.notes = notes;
         this.untilMs = request.untilMs().orElse(Long.MAX_VALUE);
     }
 
-    Plan plan(Optional<StorageUrl> root, Optional<Target> target) throws IOException {
+    RestorePlan plan(Optional<StorageUrl> root, Optional<TargetCluster> target) throws IOException {
         long begunMs = System.currentTimeMillis();
         if (!source.hasMarker()) {
             notes.add("warning: " + source.id() + " has no cluster.json; if the store is a copy, it may be incomplete");
@@ -69,21 +69,21 @@ final class Planner {
                             !request.names().contains(schedule.entry().name()))
                     .ifPresent(stored::add);
         }
-        Optional<Map<String, String>> defaults = target.map(Target::nodeDefaults)
+        Optional<Map<String, String>> defaults = target.map(TargetCluster::nodeDefaults)
                 .map(inForce -> cluster.isEmpty() || stored.isEmpty()
                         ? inForce
                         : InheritedSettings.afterRestore(
                                 inForce,
                                 target.get().nodeSettings(),
                                 stored.getFirst().nodeSettings()));
-        List<Plan.Topic> topics = examine(stored, defaults);
+        List<RestorePlan.Topic> topics = examine(stored, defaults);
         noteInherited(topics);
         noteOldMetadata(topics, begunMs);
         notePurged(topics);
         noteSchedules(topics);
         List<String> empty = topics.stream()
                 .filter(topic -> !topic.stored().isUploaded())
-                .map(Plan.Topic::name)
+                .map(RestorePlan.Topic::name)
                 .toList();
         if (!empty.isEmpty()) {
             notes.add("these topics were not tiered, so they are restored without records: " + Notes.named(empty));
@@ -92,7 +92,7 @@ final class Planner {
             notes.add("each partition is restored up to its first record later than " + Notes.time(untilMs)
                     + "; a transaction or a change that spans partitions may be only partly restored");
         }
-        return new Plan(
+        return new RestorePlan(
                 root,
                 source,
                 cluster,
@@ -101,11 +101,11 @@ final class Planner {
                 defaults.orElse(Map.of()));
     }
 
-    private void noteSchedules(List<Plan.Topic> topics) {
+    private void noteSchedules(List<RestorePlan.Topic> topics) {
         List<String> schedules = topics.stream()
                 .filter(topic ->
                         topic.stored().isUploaded() && ScheduleNames.isSchedule(topic.name(), topic.settings()))
-                .map(Plan.Topic::name)
+                .map(RestorePlan.Topic::name)
                 .toList();
         if (!schedules.isEmpty()) {
             notes.add("the delayed records in " + Notes.named(schedules)
@@ -113,7 +113,7 @@ final class Planner {
         }
     }
 
-    private void noteInherited(List<Plan.Topic> topics) {
+    private void noteInherited(List<RestorePlan.Topic> topics) {
         Map<String, List<String>> bySetting = new TreeMap<>();
         topics.forEach(topic -> topic.inherited().forEach((key, value) -> {
             if (topic.settings().containsKey(key)) {
@@ -128,7 +128,7 @@ final class Planner {
     }
 
     /** Deleted records are purged after a time, and the backup then no longer shows where the log began before. */
-    private void notePurged(List<Plan.Topic> topics) {
+    private void notePurged(List<RestorePlan.Topic> topics) {
         List<String> purged = topics.stream()
                 .filter(topic -> {
                     long keptMs = DynamicKeys.STORAGE_BACKUP_RETENTION_MS.in(
@@ -137,7 +137,7 @@ final class Planner {
                             .anyMatch(partition ->
                                     partition.startOffset() > 0 && partition.uploadedMs() - keptMs > untilMs);
                 })
-                .map(Plan.Topic::name)
+                .map(RestorePlan.Topic::name)
                 .toList();
         if (!purged.isEmpty()) {
             notes.add("warning: --until is older than storage.backup.retention.ms, so records deleted since"
@@ -146,8 +146,8 @@ final class Planner {
     }
 
     /** A cluster that uploads also backs its metadata up, so a long time between the two means that backups are missing. */
-    private void noteOldMetadata(List<Plan.Topic> topics, long listedMs) {
-        for (Plan.Topic topic : topics) {
+    private void noteOldMetadata(List<RestorePlan.Topic> topics, long listedMs) {
+        for (RestorePlan.Topic topic : topics) {
             Optional<Long> metadataMs =
                     topic.stored().backup().map(backup -> backup.name().timeMs());
             long uploadedMs = topic.backups().stream()
@@ -169,7 +169,7 @@ final class Planner {
         }
     }
 
-    private List<Plan.Topic> examine(List<StoredTopic> stored, Optional<Map<String, String>> defaults) {
+    private List<RestorePlan.Topic> examine(List<StoredTopic> stored, Optional<Map<String, String>> defaults) {
         List<Integer> counts = Workers.run(
                 THREADS,
                 stored.stream()
@@ -189,7 +189,7 @@ final class Planner {
         Iterator<PartitionBackup> examined = Workers.run(
                         THREADS, tasks, () -> notes.progress("examining partition " + begun + " of " + tasks.size()))
                 .iterator();
-        List<Plan.Topic> topics = new ArrayList<>();
+        List<RestorePlan.Topic> topics = new ArrayList<>();
         for (int i = 0; i < stored.size(); i++) {
             List<PartitionBackup> records = Stream.generate(examined::next)
                     .limit(stored.get(i).isUploaded() ? counts.get(i) : 0)
@@ -208,7 +208,7 @@ final class Planner {
                 : topic.entry().partitions();
     }
 
-    private Plan.Topic topic(
+    private RestorePlan.Topic topic(
             StoredTopic stored, int partitions, List<PartitionBackup> records, Optional<Map<String, String>> defaults) {
         BackupEntry.Topic entry = stored.entry();
         boolean isNamed = request.names().contains(entry.name());
@@ -223,7 +223,8 @@ final class Planner {
                     + " because a backup does not include links");
         }
         settings.keySet().removeAll(LEFT_OUT);
-        if (!(request.isWholeCluster() && name.equals(Plan.SCHEMAS)) && !ScheduleNames.isSchedule(name, settings)) {
+        if (!(request.isWholeCluster() && name.equals(RestorePlan.SCHEMAS))
+                && !ScheduleNames.isSchedule(name, settings)) {
             settings.putAll(request.configs());
         }
         Map<String, String> inherited = InheritedSettings.of(settings, stored.nodeSettings());
@@ -240,6 +241,6 @@ final class Planner {
         }
         RestoreMark mark =
                 new RestoreMark(source.id(), stored.isUploaded() ? entry.directory() : entry.id(), request.untilMs());
-        return new Plan.Topic(name, stored, mark, partitions, settings, inherited, records);
+        return new RestorePlan.Topic(name, stored, mark, partitions, settings, inherited, records);
     }
 }

@@ -7,7 +7,7 @@ import io.barnabas.net.admin.message.link.ReverseMessages.Stage;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class CompletionTest {
+class CompletionRuleTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource({
@@ -22,6 +22,6 @@ class CompletionTest {
             String name, Long end, Long sourceEnd, long fork, Stage stage) {
         var partition = new LinkStatus.Partition(0, 1, end, sourceEnd, null, null, null, null);
 
-        assertThat(Completion.stage(partition, fork)).isEqualTo(stage);
+        assertThat(CompletionRule.stage(partition, fork)).isEqualTo(stage);
     }
 }

@@ -5,9 +5,9 @@ import io.barnabas.cli.follow.Copies;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.net.common.compare.ClusterReader;
 import io.barnabas.net.common.compare.rules.Comparison;
+import io.barnabas.net.common.compare.rules.CopiedItem;
 import io.barnabas.net.common.compare.rules.Description;
 import io.barnabas.net.common.compare.rules.Difference;
-import io.barnabas.net.common.compare.rules.Item;
 import io.barnabas.net.common.compare.rules.MovingStarts;
 import io.barnabas.net.common.compare.rules.RecordTally;
 import io.barnabas.net.common.config.TopicConfigs;
@@ -30,21 +30,26 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.TopicConfig;
 
 /** The comparison of the target with the backup, with which a restore ends. It covers the topics of earlier runs too. */
-final class Verification {
+final class RestoreVerification {
 
     private static final String REPLICAS = "replication factor";
 
-    private final List<Plan.Topic> all;
+    private final List<RestorePlan.Topic> all;
     private final RestoredPositions positions;
-    private final Target target;
-    private final SourceRecords records;
+    private final TargetCluster target;
+    private final BackupTallies records;
     private final Notes notes;
     private final ClusterReader reader;
     private final Map<String, Config> inForce;
-    private final Map<String, Plan.Topic> topics = new HashMap<>();
+    private final Map<String, RestorePlan.Topic> topics = new HashMap<>();
 
     /** Reads the settings of the copies, which must all exist. */
-    Verification(List<Plan.Topic> all, RestoredPositions positions, Target target, SourceRecords records, Notes notes) {
+    RestoreVerification(
+            List<RestorePlan.Topic> all,
+            RestoredPositions positions,
+            TargetCluster target,
+            BackupTallies records,
+            Notes notes) {
         this.all = all;
         this.positions = positions;
         this.target = target;
@@ -56,28 +61,29 @@ final class Verification {
     }
 
     /** Returns the value that is in force for a copy. */
-    String setting(Plan.Topic topic, String key) {
+    String setting(RestorePlan.Topic topic, String key) {
         return Objects.requireNonNull(inForce.get(topic.name())).get(key).value();
     }
 
     /** Returns the range of all restored records of a partition. */
-    RecordTally.Range rangeOf(Plan.Partition partition) {
+    RecordTally.Range rangeOf(RestorePlan.Partition partition) {
         return rangeOf(partition, 0);
     }
 
-    private RecordTally.Range rangeOf(Plan.Partition partition, long copyStart) {
-        Plan.Topic topic = Objects.requireNonNull(topics.get(partition.id().topic()));
+    private RecordTally.Range rangeOf(RestorePlan.Partition partition, long copyStart) {
+        RestorePlan.Topic topic =
+                Objects.requireNonNull(topics.get(partition.id().topic()));
         return new RecordTally.Range(
                 Math.max(partition.backup().startOffset(), copyStart),
                 partition.backup().endOffset(),
                 hasPolicy(topic, TopicConfig.CLEANUP_POLICY_COMPACT));
     }
 
-    private boolean hasPolicy(Plan.Topic topic, String policy) {
+    private boolean hasPolicy(RestorePlan.Topic topic, String policy) {
         return setting(topic, TopicConfig.CLEANUP_POLICY_CONFIG).contains(policy);
     }
 
-    private boolean expires(Plan.Topic topic) {
+    private boolean expires(RestorePlan.Topic topic) {
         return hasPolicy(topic, TopicConfig.CLEANUP_POLICY_DELETE)
                 && Stream.of(TopicConfig.RETENTION_MS_CONFIG, TopicConfig.RETENTION_BYTES_CONFIG)
                         .anyMatch(key -> !setting(topic, key).equals("-1"));
@@ -89,9 +95,9 @@ final class Verification {
      * @param unfinished the topics that were still closed to clients when this run began
      * @param canTier whether the cluster has a store
      */
-    Comparison compare(List<Plan.Topic> unfinished, Request request, boolean canTier) {
-        Set<String> closed = unfinished.stream().map(Plan.Topic::name).collect(Collectors.toSet());
-        Predicate<Plan.Topic> isOpen = topic -> !closed.contains(topic.name());
+    Comparison compare(List<RestorePlan.Topic> unfinished, RestoreRequest request, boolean canTier) {
+        Set<String> closed = unfinished.stream().map(RestorePlan.Topic::name).collect(Collectors.toSet());
+        Predicate<RestorePlan.Topic> isOpen = topic -> !closed.contains(topic.name());
         // Positions come first: clients may read already, and soon commit others.
         List<Difference> differences = new ArrayList<>(comparePositions());
         Description source = new Description();
@@ -105,14 +111,14 @@ final class Verification {
         request.replicationFactor().ifPresent(wanted -> describeReplicas(wanted, source, result));
         compareRecords(source, result);
         differences.addAll(Comparison.of(source, result).differences());
-        Set<Item> open = partitions(isOpen);
-        Set<Item> expiring = partitions(this::expires);
-        Set<Item> untrimmable = partitions(topic -> !hasPolicy(topic, TopicConfig.CLEANUP_POLICY_DELETE));
-        Set<Item> registry = partitions(Plan.Topic::isRegistry);
+        Set<CopiedItem> open = partitions(isOpen);
+        Set<CopiedItem> expiring = partitions(this::expires);
+        Set<CopiedItem> untrimmable = partitions(topic -> !hasPolicy(topic, TopicConfig.CLEANUP_POLICY_DELETE));
+        Set<CopiedItem> registry = partitions(RestorePlan.Topic::isRegistry);
         Set<String> openPositions = ids(isOpen).map(Description::positionIn).collect(Collectors.toSet());
-        Set<Item> extended = all.stream()
+        Set<CopiedItem> extended = all.stream()
                 .filter(topic -> RestoredRetention.isExtended(topic, request))
-                .map(topic -> Item.topic(topic.name()))
+                .map(topic -> CopiedItem.topic(topic.name()))
                 .collect(Collectors.toSet());
         return new Comparison(differences)
                 .expecting(
@@ -135,24 +141,24 @@ final class Verification {
                         "the cluster has no storage.url");
     }
 
-    private static boolean isGreater(Difference difference, String property, Set<Item> items) {
+    private static boolean isGreater(Difference difference, String property, Set<CopiedItem> items) {
         return difference.property().equals(property)
                 && items.contains(difference.item())
                 && difference.isGreaterInResult();
     }
 
-    private Stream<TopicPartition> ids(Predicate<Plan.Topic> which) {
+    private Stream<TopicPartition> ids(Predicate<RestorePlan.Topic> which) {
         return all.stream()
                 .filter(which)
                 .flatMap(topic ->
                         IntStream.range(0, topic.partitions()).mapToObj(i -> new TopicPartition(topic.name(), i)));
     }
 
-    private Set<Item> partitions(Predicate<Plan.Topic> which) {
-        return ids(which).map(Item::partition).collect(Collectors.toSet());
+    private Set<CopiedItem> partitions(Predicate<RestorePlan.Topic> which) {
+        return ids(which).map(CopiedItem::partition).collect(Collectors.toSet());
     }
 
-    private static void describe(Plan.Topic topic, Description source) {
+    private static void describe(RestorePlan.Topic topic, Description source) {
         source.topic(topic.name(), topic.partitions());
         topic.inForce().forEach((key, value) -> source.setting(topic.name(), key, value));
         for (int i = 0; i < topic.partitions(); i++) {
@@ -161,11 +167,11 @@ final class Verification {
     }
 
     private void describeReplicas(short wanted, Description source, Description result) {
-        for (List<String> page : Target.pages(List.copyOf(topics.keySet()))) {
+        for (List<String> page : TargetCluster.pages(List.copyOf(topics.keySet()))) {
             target.ask(admin -> admin.describeTopics(page).allTopicNames()).forEach((name, topic) -> {
-                source.put(Item.topic(name), REPLICAS, wanted);
+                source.put(CopiedItem.topic(name), REPLICAS, wanted);
                 result.put(
-                        Item.topic(name),
+                        CopiedItem.topic(name),
                         REPLICAS,
                         topic.partitions().getFirst().replicas().size());
             });
@@ -173,23 +179,23 @@ final class Verification {
     }
 
     private void compareRecords(Description source, Description result) {
-        Map<TopicPartition, Plan.Partition> partitions = new LinkedHashMap<>();
-        Plan.partitionsOf(all).forEach(partition -> partitions.put(partition.id(), partition));
+        Map<TopicPartition, RestorePlan.Partition> partitions = new LinkedHashMap<>();
+        RestorePlan.partitionsOf(all).forEach(partition -> partitions.put(partition.id(), partition));
         // A partition that this run has not copied from its beginning is read from the backup too.
         long offsets = partitions.values().stream()
                 .mapToLong(partition -> partition.offsets() * (records.isRead(partition.id()) ? 1 : 2))
                 .sum();
         ReadProgress read = new ReadProgress(notes.progress(), "Comparing the restored data with its source", offsets);
         MovingStarts.read(List.copyOf(partitions.keySet()), ids -> starts(ids, result), starts -> {
-            Map<Plan.Partition, RecordTally.Range> ranges = new HashMap<>();
+            Map<RestorePlan.Partition, RecordTally.Range> ranges = new HashMap<>();
             starts.forEach((id, start) -> {
-                Plan.Partition partition = Objects.requireNonNull(partitions.get(id));
+                RestorePlan.Partition partition = Objects.requireNonNull(partitions.get(id));
                 ranges.put(partition, rangeOf(partition, start));
             });
             records.read(ranges, read);
             starts.keySet()
                     .forEach(id -> source.put(
-                            Item.partition(id),
+                            CopiedItem.partition(id),
                             Description.RECORDS,
                             records.of(id).tally()));
             return target.retries().call(() -> readBack(starts.keySet(), result, read));
@@ -201,7 +207,7 @@ final class Verification {
         Map<TopicPartition, RecordTally> tallies = new HashMap<>();
         for (TopicPartition id : ids) {
             // A copy that ends early differs, and is not waited for.
-            long copyEnd = result.find(Item.partition(id), Description.END)
+            long copyEnd = result.find(CopiedItem.partition(id), Description.END)
                     .map(Long::parseLong)
                     .orElse(0L);
             RecordTally.Range range = records.of(id).counted();
@@ -217,7 +223,7 @@ final class Verification {
     private Map<TopicPartition, Long> starts(Collection<TopicPartition> ids, Description result) {
         Map<TopicPartition, Long> starts =
                 target.retries().call(() -> target.cluster().offsets(target.admin(), ids, OffsetSpec.earliest()));
-        starts.forEach((id, start) -> result.put(Item.partition(id), Description.START, start));
+        starts.forEach((id, start) -> result.put(CopiedItem.partition(id), Description.START, start));
         return starts;
     }
 

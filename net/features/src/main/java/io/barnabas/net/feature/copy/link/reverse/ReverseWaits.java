@@ -13,12 +13,12 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /** Waits for the results of steps, and turns each failure into an IOException that says what has failed. */
-final class Waiting {
+final class ReverseWaits {
 
     private static final Duration FIRST_ELECTION = Duration.ofSeconds(3);
     private static final long PAUSE_MS = 25;
 
-    private Waiting() {}
+    private ReverseWaits() {}
 
     /** A step that may be repeated. */
     @FunctionalInterface

@@ -13,7 +13,7 @@ import org.apache.kafka.common.errors.AuthenticationException;
 import org.jspecify.annotations.Nullable;
 
 /** Finds out in the background whether the source of a link answers. Not even a hanging name lookup delays the result. */
-final class SourceProbe {
+final class ReachabilityProbe {
 
     private static final int TIMEOUT_MS = 2_500;
 
@@ -23,7 +23,7 @@ final class SourceProbe {
     private final long startNs = System.nanoTime();
     private final CompletableFuture<Boolean> answer;
 
-    SourceProbe(Link link) {
+    ReachabilityProbe(Link link) {
         answer = CompletableFuture.supplyAsync(
                         () -> ask(link),
                         task -> Thread.ofPlatform().daemon().name("link-probe").start(task))
