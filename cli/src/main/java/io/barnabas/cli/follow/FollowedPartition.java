@@ -5,9 +5,7 @@ import io.barnabas.cli.shared.rules.Work;
 import io.barnabas.net.feature.copy.mirror.MirrorPartition;
 import io.barnabas.net.feature.copy.mirror.MirrorProblem;
 import java.util.Optional;
-import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
-import org.jspecify.annotations.Nullable;
 
 /** One partition of the other cluster as the command last saw it, and the progress of its copy. */
 final class FollowedPartition {
@@ -17,12 +15,12 @@ final class FollowedPartition {
     private MirrorPartition.Progress atReset;
 
     /**
-     * The offsets of the partition in the other cluster, and the leader of its copy.
+     * The offsets of the partition in the other cluster.
      *
      * @param start the first offset in the other cluster
      * @param end the end offset in the other cluster
      */
-    record Place(@Nullable Node copyLeader, long start, long end) {}
+    record Place(long start, long end) {}
 
     FollowedPartition(MirrorPartition copy, Place place) {
         this.copy = copy;

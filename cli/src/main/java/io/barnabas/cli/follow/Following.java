@@ -265,8 +265,8 @@ final class Following implements AutoCloseable {
                 .collect(Collectors.toMap(
                         TopicDescription::name, topic -> Objects.requireNonNullElse(topic.topicId(), Uuid.ZERO_UUID)));
         for (TopicPartition id : leaders.keySet()) {
-            FollowedPartition.Place place = new FollowedPartition.Place(
-                    copyLeaders.get(id), requireNonNull(starts.get(id)), requireNonNull(ends.get(id)));
+            FollowedPartition.Place place =
+                    new FollowedPartition.Place(requireNonNull(starts.get(id)), requireNonNull(ends.get(id)));
             Uuid topicId = requireNonNull(topicIds.get(id.topic()));
             partitions
                     .computeIfAbsent(
