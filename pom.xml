@@ -124,7 +124,16 @@
     <nullaway.version>0.14.4</nullaway.version>
     <!-- Fields with these annotations are set by picocli. -->
     <nullaway.injected>picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.ArgGroup,picocli.CommandLine.Mixin,picocli.CommandLine.Spec,picocli.CommandLine.ParentCommand</nullaway.injected>
-    <errorprone.plugin>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:MissingCasesInEnumSwitch:ERROR -Xep:DefaultLocale:ERROR -Xep:StringCaseLocaleUsage:ERROR -XepExcludedPaths:.*/generated-sources/.*</errorprone.plugin>
+    <!-- Every other warning fails the lint. These are matters of style, or ask for Guava and Error Prone's annotations. -->
+    <errorprone.style>-Xep:AnnotateFormatMethod:OFF -Xep:AssignmentExpression:OFF -Xep:BadImport:OFF -Xep:BadInstanceof:OFF -Xep:BoxingComparator:OFF -Xep:CanonicalDuration:OFF -Xep:ImmutableEnumChecker:OFF -Xep:InlineMeSuggester:OFF -Xep:JdkObsolete:OFF -Xep:MissingSummary:OFF -Xep:OperatorPrecedence:OFF -Xep:StringSplitter:OFF -Xep:UnnecessaryLambda:OFF</errorprone.style>
+    <!--
+      These object to deliberate practice: loopback addresses, bytes in records, ordinals that golden files pin, metrics as doubles,
+      and background threads that yield. Netty's futures are dropped on purpose, and ArchitectureTest checks the others.
+    -->
+    <errorprone.deliberate>-Xep:AddressSelection:OFF -Xep:ArrayRecordComponent:OFF -Xep:EnumOrdinal:OFF -Xep:LongDoubleConversion:OFF -Xep:ThreadPriorityCheck:OFF -Xep:FutureReturnValueIgnored:OFF</errorprone.deliberate>
+    <!-- Tests compute with small numbers, allocate their own buffers, and compare their own objects. -->
+    <errorprone.tests>-Xep:NullAway:OFF -Xep:ByteBufferBackingArray:OFF -Xep:IntLongMath:OFF -Xep:NarrowCalculation:OFF -Xep:NonApiType:OFF -Xep:ReferenceEquality:OFF</errorprone.tests>
+    <errorprone.plugin>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:MissingCasesInEnumSwitch:ERROR -Xep:DefaultLocale:ERROR -Xep:StringCaseLocaleUsage:ERROR ${errorprone.style} ${errorprone.deliberate} -XepExcludedPaths:.*/generated-sources/.*</errorprone.plugin>
 
     <compiler-plugin.version>3.16.0</compiler-plugin.version>
     <toolchains-plugin.version>3.3.0</toolchains-plugin.version>
@@ -950,7 +959,7 @@
         <test.forks>2</test.forks>
       </properties>
     </profile>
-    <!-- Error Prone on all sources and NullAway on the main ones: mvn -B -Plint test-compile -->
+    <!-- Error Prone on all sources and NullAway on the main ones, where any warning is a failure: mvn -B -Plint test-compile -->
     <profile>
       <id>lint</id>
       <build>
@@ -964,6 +973,9 @@
               <fork>true</fork>
               <compilerArgs combine.children="append">
                 <arg>-Xlint:all,-processing,-serial,-classfile,-this-escape</arg>
+                <arg>-Werror</arg>
+                <!-- No annotation suppresses the warning about ExtendedOpenOption, which direct I/O needs. -->
+                <arg>-XDignore.symbol.file</arg>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
@@ -1005,7 +1017,9 @@
                 <id>default-testCompile</id>
                 <configuration>
                   <compilerArgs combine.children="append">
-                    <arg>${errorprone.plugin} -Xep:NullAway:OFF</arg>
+                    <arg>${errorprone.plugin} ${errorprone.tests}</arg>
+                    <!-- Tests close resources early, and open some only for their effect. -->
+                    <arg>-Xlint:-try</arg>
                   </compilerArgs>
                 </configuration>
               </execution>

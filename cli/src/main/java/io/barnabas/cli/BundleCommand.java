@@ -147,7 +147,7 @@ final class BundleCommand implements Runnable {
                 return FileVisitResult.CONTINUE;
             }
 
-            /** A running node deletes files meanwhile. */
+            // A running node deletes files meanwhile.
             @Override
             public FileVisitResult visitFileFailed(Path file, IOException e) throws IOException {
                 if (e instanceof NoSuchFileException && !file.equals(directory)) {

@@ -40,6 +40,7 @@ final class ImagePublisher implements AutoCloseable {
     private MetadataImage published = MetadataImage.EMPTY;
 
     /** Called by one thread at a time. Most entries hold records of groups, and leave the image as it is. */
+    @SuppressWarnings("ReferenceEquality") // The same instance is meant.
     void publish(MetadataImage image, long index) {
         if (image != offered) {
             offered = image;

@@ -153,6 +153,7 @@ final class LeaderDuties implements AutoCloseable {
      * may still need it to elect a leader. A node that catches up passes through old configurations, in which it may have
      * been the only voter.
      */
+    @SuppressWarnings("ReferenceEquality") // The same instance is meant.
     synchronized void standOrRest(RaftServer.Division division) throws IOException {
         if (catchUpIndex >= 0 && quorum.appliedIndex() >= catchUpIndex) {
             stored.markComplete();

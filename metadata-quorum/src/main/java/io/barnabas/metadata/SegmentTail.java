@@ -79,6 +79,7 @@ final class SegmentTail {
         return false;
     }
 
+    @SuppressWarnings("ByteBufferBackingArray") // The array starts where the buffer starts.
     private boolean isEntry(int at) {
         try {
             CodedInputStream in = CodedInputStream.newInstance(bytes.array(), at, bytes.limit() - at);

@@ -20,6 +20,7 @@ class RatisThreadNamesTest {
     private static final String ADVICE = "Ratis names its threads differently now; adapt AwaitForSignal.UPDATER";
 
     @Test
+    @SuppressWarnings("rawtypes") // AssertJ erases the type.
     void theUpdaterIsRecognisedAndTheCacheEvictionIsNot(@TempDir Path directory) throws Exception {
         try (LocalQuorum quorum = new LocalQuorum(directory, 1, 1000)) {
             RaftServer.Division division = quorum.node(quorum.leader()).division();

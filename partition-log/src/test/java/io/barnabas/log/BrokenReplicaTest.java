@@ -36,8 +36,6 @@ class BrokenReplicaTest {
 
     private static final LogConfig SMALL = LogConfig.DEFAULT.with(new LogConfig.Segments(600, 60_000, 100));
 
-    private static final int LEADER_EPOCH_AT = 12;
-
     @TempDir
     Path directory;
 

@@ -26,6 +26,8 @@ abstract class JournaledNode {
     static final int NODE = 1;
     static final JournalConfig NO_CHECKPOINTS =
             new JournalConfig(1 << 20, 1 << 20, 64 << 10, TimeUnit.HOURS.toMillis(1), 200);
+
+    @SuppressWarnings("StaticAssignmentOfThrowable") // Tests compare it by identity.
     static final IOException BROKEN = new IOException("Input/output error");
 
     @TempDir

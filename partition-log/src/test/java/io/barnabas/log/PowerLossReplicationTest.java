@@ -148,7 +148,7 @@ class PowerLossReplicationTest {
     private void stop(int victims, SplittableRandom random) throws Exception {
         down = new ArrayList<>(List.of(1, 2, 3));
         while (down.size() > victims) {
-            down.remove(random.nextInt(down.size()));
+            down.remove(/* index */ random.nextInt(down.size()));
         }
         cutPower(0);
         List<Thread> stopping = down.stream()

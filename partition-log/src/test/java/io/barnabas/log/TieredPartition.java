@@ -163,6 +163,7 @@ final class TieredPartition implements AutoCloseable {
         return readAll(record -> record.offset() + "=" + StandardCharsets.UTF_8.decode(record.value()));
     }
 
+    @SuppressWarnings("ModifiedButNotUsed") // removeIf reads it.
     <T> List<T> readAll(Function<Record, T> view) throws IOException {
         PartitionReplica leader = leader();
         List<T> all = new ArrayList<>();

@@ -532,6 +532,7 @@ class TransactionsTest {
     }
 
     /** Reads as Kafka's consumer does with {@code isolation.level=read_committed}. */
+    @SuppressWarnings("ModifiedButNotUsed") // removeIf reads it.
     private static List<String> committed(PartitionReplica replica) throws Exception {
         List<String> values = new ArrayList<>();
         long offset = replica.offsets().logStartOffset();

@@ -29,7 +29,6 @@ public final class OwnPorts {
                 return listen(FIRST + BLOCK * ((some + i) % BLOCKS));
             } catch (IOException e) {
                 // Another process has this block.
-                continue;
             }
         }
         throw new IllegalStateException("all blocks of ports are taken");

@@ -25,6 +25,7 @@ final class Libc {
 
     private Libc() {}
 
+    @SuppressWarnings("restricted") // The launcher enables native access.
     private static MethodHandle function(String name, FunctionDescriptor shape, Linker.Option... options) {
         return LINKER.downcallHandle(LINKER.defaultLookup().findOrThrow(name), shape, options);
     }

@@ -36,6 +36,7 @@ final class NodeFiles {
     }
 
     /** Deletes a random file or directory. Each top-level entry is equally likely, however many files it has. */
+    @SuppressWarnings("StreamResourceLeak") // The callee closes the stream.
     String deleteAny() throws IOException {
         return delete(any(sorted(Files.walk(any(sorted(Files.list(data)))))));
     }
@@ -61,6 +62,7 @@ final class NodeFiles {
      * Deletes about half of the replicas' directories of which no byte has survived a power cut. Their logs were never synced,
      * so they may vanish. ext4 nearly always keeps them, because the sync of any file commits all names.
      */
+    @SuppressWarnings("StreamResourceLeak") // The callee closes the stream.
     List<String> deleteUnsyncedReplicas() throws IOException {
         List<String> deleted = new ArrayList<>();
         for (Path replica : entriesOf(data.resolve(PARTITIONS))) {
@@ -102,6 +104,7 @@ final class NodeFiles {
         return paths.get(random.nextInt(paths.size()));
     }
 
+    @SuppressWarnings("StreamResourceLeak") // The callee closes the stream.
     private static List<Path> entriesOf(Path directory) throws IOException {
         return Files.isDirectory(directory) ? sorted(Files.list(directory)) : List.of();
     }

@@ -85,7 +85,7 @@ final class Nemesis {
         if (!found.why().isEmpty()) {
             targets.add(found.why());
         }
-        List<String> details = details(fault, found.nodes().getFirst());
+        List<String> details = details(fault);
         Set<Integer> peers = others(nodes);
         if (fault instanceof Fault.Partial partial) {
             Victims.Found peer = victims.find(partial.peers(), nodes);
@@ -134,7 +134,7 @@ final class Nemesis {
         };
     }
 
-    private static List<String> details(Fault fault, int node) {
+    private static List<String> details(Fault fault) {
         return switch (fault) {
             case Fault.Lossy lossy -> List.of("one packet in " + lossy.oneIn());
             case Fault.Slow slow -> List.of(slow.kilobitsPerSecond() + " kbit/s");

@@ -59,6 +59,7 @@ class FullDiskIT {
     private ClusterClient clients;
 
     @Test
+    @SuppressWarnings("ClosingStandardOutputStreams") // Only the cluster is closed.
     void producersWaitForRoomAndEverythingElseGoesOn() throws Exception {
         assumeTrue(HostRights.isRoot(), "this user may mount a file system");
         ChaosCluster.Options options = new ChaosCluster.Options(

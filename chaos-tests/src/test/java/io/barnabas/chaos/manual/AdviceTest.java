@@ -219,7 +219,7 @@ class AdviceTest {
         @Override
         public Void visitBinary(BinaryTree binary, Void unused) {
             if (binary.getKind() != Tree.Kind.PLUS) {
-                return super.visitBinary(binary, unused);
+                return super.visitBinary(binary, null);
             }
             reader.accept(joined(binary));
             return null;

@@ -267,6 +267,7 @@ final class Operator {
         }
 
         @Override
+        @SuppressWarnings("InputStreamSlowMultibyteRead") // It carries a few bytes.
         public int read() throws IOException {
             if (typed == null) {
                 Matcher question = QUESTION.matcher(screen.toString());

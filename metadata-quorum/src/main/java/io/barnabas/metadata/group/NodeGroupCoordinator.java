@@ -320,6 +320,7 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
         appliedImage = image;
     }
 
+    @SuppressWarnings("ReferenceEquality") // The same instance is meant.
     private void startAddedPartitions(MetadataImage image) {
         boolean hasGrown = appliedImage.topics() != image.topics()
                 && appliedImage.topics().values().stream()
@@ -334,6 +335,7 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // The same instance is meant.
     private void forgetTopics(MetadataImage image) {
         if (appliedImage.topicNames() == image.topicNames()) {
             return;

@@ -299,6 +299,7 @@ final class Shard {
         }
     }
 
+    @SuppressWarnings("CollectionUndefinedEquality") // Futures are equal by identity.
     private void end(TransactionEnding decided, TransactionMachine transactions, Moment moment) {
         CompletableFuture<Void> told = markers.write(number, epoch, decided);
         ending.add(told);

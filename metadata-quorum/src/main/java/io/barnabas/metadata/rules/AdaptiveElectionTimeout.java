@@ -53,14 +53,14 @@ public final class AdaptiveElectionTimeout {
     public int look(long nowMs, long nowTerm, boolean nowLed) {
         long lastedMs = nowMs - sinceMs;
         if (led && (!nowLed || nowTerm != term)) {
-            shortReigns = lastedMs < SHORT_REIGN * factor * timeoutMs ? shortReigns + 1 : 0;
+            shortReigns = lastedMs < SHORT_REIGN * (long) factor * timeoutMs ? shortReigns + 1 : 0;
             if (shortReigns >= SUSPICIOUS) {
                 change(nowMs, Math.min(MOST, 2 * factor));
             }
             sinceMs = nowMs;
         } else if (!led && nowLed) {
             sinceMs = nowMs;
-        } else if (!led && lastedMs > LONG_SEARCH * factor * timeoutMs) {
+        } else if (!led && lastedMs > LONG_SEARCH * (long) factor * timeoutMs) {
             // When the longest timeouts did not help, too few voters run, and voters that come back must not wait.
             change(nowMs, factor == MOST ? 1 : 2 * factor);
             sinceMs = nowMs;

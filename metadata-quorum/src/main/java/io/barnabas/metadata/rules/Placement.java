@@ -97,7 +97,7 @@ public final class Placement {
         }
         while (chosen.size() < replicationFactor) {
             Integer follower = least(others, order);
-            others.remove(follower);
+            others.remove(/* element */ follower);
             take(follower, chosen, racks);
         }
         return chosen;

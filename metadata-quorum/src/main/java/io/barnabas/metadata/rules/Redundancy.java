@@ -51,7 +51,7 @@ public record Redundancy(MetadataImage image, PartitionInfo partition, Set<Integ
     }
 
     private void replace(Integer node, List<Integer> target, List<Integer> leaving) {
-        target.remove(node);
+        target.remove(/* element */ node);
         List<Integer> original = ReassignmentRules.original(partition);
         leaving.stream()
                 .filter(other -> !target.contains(other) && (inSync.contains(other) || original.contains(other)))

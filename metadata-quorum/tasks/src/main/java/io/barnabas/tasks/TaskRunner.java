@@ -35,7 +35,7 @@ public final class TaskRunner {
         ScheduledThreadPoolExecutor executor =
                 new ScheduledThreadPoolExecutor(
                         count, (count == 1 ? threads.name(name) : threads.name(name + "-", 0)).factory()) {
-                    /** This executor keeps the exception of a task in a future, even for {@code execute}, which returns none. */
+                    // This executor keeps the exception of a task in a future, even for execute, which returns none.
                     @Override
                     protected void afterExecute(Runnable task, @Nullable Throwable thrown) {
                         if (task instanceof Future<?> future && future.state() == Future.State.FAILED) {

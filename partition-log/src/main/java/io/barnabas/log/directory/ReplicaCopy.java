@@ -272,6 +272,7 @@ final class ReplicaCopy {
     }
 
     /** Copies a file up to a position or to its end, durably; returns the size of the copy. */
+    @SuppressWarnings("NonAtomicVolatileUpdate") // Only one thread writes.
     private long transfer(Path file, long end, IoThrottle throttle) throws IOException {
         FileTime modified = Files.getLastModifiedTime(file);
         long kept = bytesKept(file);

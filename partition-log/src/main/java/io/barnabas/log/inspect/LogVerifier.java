@@ -48,7 +48,7 @@ public final class LogVerifier {
     private long tornAt = Long.MAX_VALUE;
 
     /** The progress of reading one segment. */
-    private final class Reading {
+    private static final class Reading {
         final SegmentPath segment;
         final boolean last;
         /** Whether the journal has the log from {@link #next} on, in place of what the segments have. */

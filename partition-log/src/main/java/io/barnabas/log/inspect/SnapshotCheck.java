@@ -33,7 +33,6 @@ final class SnapshotCheck {
                 take(file, ProducerSnapshot.read(ReadOnlyFiles.INSTANCE, file), findings);
             } catch (NoSuchFileException e) {
                 // A running node has replaced the file by a newer one meanwhile.
-                continue;
             } catch (IOException e) {
                 findings.accept(Finding.damage(file, DiskFault.reasonOf(e)));
             }

@@ -105,7 +105,7 @@ final class Journal {
             return false;
         }
         // A recovery reads the files to their ends, and needs the sizes only to notice that one was cut.
-        CompletableFuture<Void> unused = storeMark(0);
+        CompletableFuture<Void> _ = storeMark(0);
         return true;
     }
 

@@ -108,7 +108,7 @@ public final class EvictedProducers implements AutoCloseable {
     /** Takes the entries of different producers, and writes them in the background. */
     public void add(List<ProducerEntry> entries) {
         if (enqueue(entries)) {
-            CompletableFuture<Boolean> unused = inBackground(this::writeUnwritten);
+            CompletableFuture<Boolean> _ = inBackground(this::writeUnwritten);
             mergeSoon();
         }
     }

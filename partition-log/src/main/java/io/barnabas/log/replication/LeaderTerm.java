@@ -110,6 +110,7 @@ final class LeaderTerm {
         answer(leaderOnly, offset);
     }
 
+    @SuppressWarnings("ReferenceEquality") // The same instance is meant.
     private void answer(PriorityQueue<Answer> due, long upTo) {
         while (!due.isEmpty() && due.peek().above() <= upTo) {
             Answer next = due.remove();

@@ -258,6 +258,7 @@ final class LogFiles {
         aborted.trim(offset);
     }
 
+    @SuppressWarnings("NonAtomicVolatileUpdate") // Only one thread writes.
     private void truncate(long endOffset) throws IOException {
         beginTruncation(endOffset);
         ProducerSnapshot.deleteAbove(setting.files(), setting.directory(), endOffset);
@@ -267,6 +268,7 @@ final class LogFiles {
         truncations++;
     }
 
+    @SuppressWarnings("NonAtomicVolatileUpdate") // Only one thread writes.
     private void resetTo(ProducerSnapshot beginning) throws IOException {
         long offset = beginning.offset();
         beginTruncation(0);

@@ -144,7 +144,7 @@ final class MessageCodec {
 
     static ByteBuffer encode(UUID partition, ReplicaId from, ReplicaId to, Message message) {
         ByteBuffer out = ByteBuffer.allocate(COMMON + sizeOf(message));
-        out.put((byte) kindOf(message).code)
+        out.put(kindOf(message).code)
                 .putLong(partition.getMostSignificantBits())
                 .putLong(partition.getLeastSignificantBits())
                 .putLong(from.incarnation())

@@ -77,6 +77,8 @@ final class OutOfSpaceReplicas {
     }
 
     /** Begins to reopen the replicas whose time has come. */
+    @SuppressWarnings({"CollectionUndefinedEquality", "ModifyCollectionInEnhancedForLoop"
+    }) // The map is concurrent. Futures are equal by identity.
     void reopenDue() {
         long nowNs = System.nanoTime();
         for (Stopped one : stopped.values()) {

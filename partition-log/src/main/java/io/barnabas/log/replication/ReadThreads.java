@@ -24,8 +24,7 @@ final class ReadThreads {
      */
     void execute(Path directory, Runnable read) {
         pools.computeIfAbsent(
-                        directory,
-                        unused -> ThreadPools.onDemand("log-read", MachineSize.HERE.readThreads(), MAX_WAITING))
+                        directory, _ -> ThreadPools.onDemand("log-read", MachineSize.HERE.readThreads(), MAX_WAITING))
                 .execute(read);
     }
 

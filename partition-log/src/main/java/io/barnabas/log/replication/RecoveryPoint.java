@@ -182,7 +182,7 @@ final class RecoveryPoint {
     /** Writes the recovery point if it has changed, without waiting for the disk. */
     void keepUp() {
         if (!reached.equals(written)) {
-            CompletableFuture<Void> unused = write();
+            CompletableFuture<Void> _ = write();
         }
     }
 

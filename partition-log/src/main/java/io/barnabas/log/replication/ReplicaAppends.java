@@ -86,6 +86,7 @@ final class ReplicaAppends implements AppendableReplica {
      * Counts the memory of a batch that the topic's settings have changed: the changed one is held beside the original, for
      * as long.
      */
+    @SuppressWarnings("ReferenceEquality") // The same instance is meant.
     private Runnable counted(BatchCheck.Valid stored, ByteBuffer sent, Runnable release) {
         if (stored.bytes() == sent) {
             return release;

@@ -22,8 +22,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Carries out what {@link ReplicaRules} decide for one replica. Events and their effects are handled one after the other on
@@ -31,8 +29,6 @@ import org.slf4j.LoggerFactory;
  * batches too.
  */
 final class ReplicaDriver {
-
-    private static final Logger LOG = LoggerFactory.getLogger(ReplicaDriver.class);
 
     /** The most producers (those seen last) sent to a follower whose log is reset: up to 2 MB, which fit a frame. */
     private static final int MAX_PRODUCERS = 10_000;

@@ -120,6 +120,7 @@ public final class StartOffsetFile {
         write(offset);
     }
 
+    @SuppressWarnings("ByteBufferBackingArray") // The array starts where the buffer starts.
     private static int crcOf(ByteBuffer bytes, int at) {
         CRC32C crc = new CRC32C();
         crc.update(bytes.array(), at, UNDER_CRC);

@@ -32,7 +32,7 @@ final class PackedBatch implements Pieces, AutoCloseable {
         this.codec = compression.type();
         this.limit = limit;
         int most = Math.max(limit, SMALLEST_LIMIT);
-        this.out = new Limited((int) Math.clamp(expectedBytes, SMALLEST_LIMIT, most), most);
+        this.out = new Limited(Math.clamp(expectedBytes, SMALLEST_LIMIT, most), most);
         out.write(like.slice(like.position(), BatchHeader.SIZE));
         this.packed = compression.wrapForOutput(out, BatchHeader.MAGIC);
     }

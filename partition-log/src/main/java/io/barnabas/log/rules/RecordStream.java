@@ -70,6 +70,7 @@ public final class RecordStream implements AutoCloseable {
     private int valueLength;
     private int headersLeft;
 
+    @SuppressWarnings("ByteBufferBackingArray") // The array starts where the buffer starts.
     private RecordStream(ByteBuffer records, BatchHeader header, Limits limits, @Nullable Pieces copy)
             throws UnreadableRecordsException {
         CompressionType codec = codecOf(header);
@@ -445,6 +446,7 @@ public final class RecordStream implements AutoCloseable {
         throw broken("it contains an unterminated varint");
     }
 
+    @SuppressWarnings("IntLongMath") // A short value is decoded as an int.
     private long readVarlong() throws UnreadableRecordsException {
         if (at < end && window[at] >= 0) {
             int raw = window[at++];

@@ -110,6 +110,7 @@ final class CleanShutdown {
         return Optional.of(new CleanShutdown(parts));
     }
 
+    @SuppressWarnings("ByteBufferBackingArray") // The array starts where the buffer starts.
     private static int crcOf(ByteBuffer bytes, int length) {
         CRC32C crc = new CRC32C();
         crc.update(bytes.array(), 0, length);

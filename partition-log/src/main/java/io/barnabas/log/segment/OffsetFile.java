@@ -109,6 +109,7 @@ public final class OffsetFile {
         files.delete(file);
     }
 
+    @SuppressWarnings("ByteBufferBackingArray") // The array starts where the buffer starts.
     private static int crcOf(ByteBuffer bytes) {
         CRC32C crc = new CRC32C();
         crc.update(bytes.array(), 0, UNDER_CRC);

@@ -111,6 +111,7 @@ public final class ReplicaScrub {
         return replica.segments().filter(now -> now == log).isPresent();
     }
 
+    @SuppressWarnings("NonAtomicVolatileUpdate") // Only one thread writes.
     private boolean verify(SegmentLog open, LongPredicate goOn) throws IOException {
         bytes = 0;
         boolean isComplete = open.verify(replica.offsets().highWatermark(), read -> {

@@ -58,6 +58,7 @@ public enum ScrubbedFile {
         }
     }
 
+    @SuppressWarnings("ByteBufferBackingArray") // The array starts where the buffer starts.
     private static int crcOf(ByteBuffer bytes) {
         CRC32C crc = new CRC32C();
         crc.update(bytes.array(), 0, UNDER_CRC);

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class ReplicaFailureTest {
 
+    @SuppressWarnings("StaticAssignmentOfThrowable") // Tests compare it by identity.
     private static final IOException NO_SPACE = new IOException("No space left on device");
 
     @Test

@@ -153,6 +153,7 @@ public final class PowerLossFiles implements SegmentFiles {
         return next;
     }
 
+    @SuppressWarnings("RefactorSwitch")
     private static byte[] leftOf(Inode file, SplittableRandom chance) {
         // None, all and some are the cases; among hundreds of sectors chance alone seldom gives the first two.
         int mode = chance.nextInt(3);

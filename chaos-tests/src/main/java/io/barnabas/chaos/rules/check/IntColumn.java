@@ -23,6 +23,7 @@ final class IntColumn {
         return chunk(index >> BITS)[(int) (index & MASK)];
     }
 
+    @SuppressWarnings("ReferenceEquality") // The same instance is meant.
     void set(long index, int number) {
         long key = index >> BITS;
         int[] chunk = chunk(key);

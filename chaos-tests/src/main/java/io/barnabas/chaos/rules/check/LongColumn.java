@@ -21,6 +21,7 @@ final class LongColumn {
         return chunk(index >> BITS)[(int) (index & MASK)];
     }
 
+    @SuppressWarnings("ReferenceEquality") // The same instance is meant.
     void set(long index, long number) {
         long key = index >> BITS;
         long[] chunk = chunk(key);

@@ -33,7 +33,6 @@ final class GroupLoad extends TopicLoad {
     private static final int POLLS_PER_COMMIT = 4;
     private static final Duration BETWEEN_MEMBERS = Duration.ofMillis(500);
     private static final Duration BETWEEN_QUESTIONS = Duration.ofMillis(400);
-    private static final Duration ADMIN_TIMEOUT = Duration.ofSeconds(10);
 
     GroupLoad(LoadContext context) {
         super(context, new LoadTopic(NAME, PARTITIONS, Map.of()));

@@ -56,7 +56,7 @@ public final class Site {
     }
 
     public Machine machine(String name) {
-        return machines.computeIfAbsent(name, unused -> new Machine(this, name));
+        return machines.computeIfAbsent(name, _ -> new Machine(this, name));
     }
 
     /** Opens a page or a {@link Section}. The test fails at its end unless it has run or skipped all its commands. */

@@ -24,6 +24,7 @@ import org.apache.kafka.common.TopicPartition;
 final class Run {
 
     /** A record that was acknowledged. */
+    @SuppressWarnings("AvoidCommonTypeNames")
     record Record(TopicPartition partition, long value, long offset, long operation) {}
 
     /** Two acknowledged records of one session. The first was sent first and has the lower offset. */

@@ -126,6 +126,7 @@ class JournalTest {
     }
 
     @Test
+    @SuppressWarnings("DuplicateAssertion") // The second pass is the subject.
     void aHistoryInAJournalIsGoneThroughAgain() throws IOException {
         StringWriter journal = new StringWriter();
         write(journal, everyKind());

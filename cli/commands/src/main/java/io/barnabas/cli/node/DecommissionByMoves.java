@@ -70,7 +70,7 @@ final class DecommissionByMoves {
             empty(admin, replicas, out);
             for (Integer node : nodes) {
                 unregister(admin, replicas, node, out);
-                unfinished.remove(node);
+                unfinished.remove(/* element */ node);
             }
             return moves;
         } catch (CommandFailedException e) {

@@ -137,7 +137,7 @@ record OfflinePartition(PartitionHealth health, SurvivorRule survivors, List<Int
         spare.removeAll(target);
         while (target.size() < wanted.size() && !spare.isEmpty()) {
             // Partitions take turns, so that one node does not get all new replicas.
-            target.add(spare.remove(health.partition() % spare.size()));
+            target.add(spare.remove(/* index */ health.partition() % spare.size()));
         }
         return target.equals(List.of(survivor))
                 ? Optional.empty()

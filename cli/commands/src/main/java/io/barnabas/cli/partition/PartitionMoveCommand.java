@@ -100,6 +100,7 @@ final class PartitionMoveCommand implements Runnable {
         @Option(
                 names = "--cancel",
                 description = "Cancel a move that is in progress, and return to the previous replicas.")
+        @SuppressWarnings("UnusedVariable") // It makes picocli require one of the two options.
         private boolean cancel;
     }
 

@@ -311,6 +311,7 @@ public final class ProduceCommand implements Runnable {
                         topic, partition.get(), record.timestamp(), record.key(), record.value(), record.headers());
     }
 
+    @SuppressWarnings("SystemConsoleNull") // It is null again since JDK 25.
     private static @Nullable ProgressBar progress(long size) {
         Console console = System.console();
         boolean watched = console != null && console.isTerminal();

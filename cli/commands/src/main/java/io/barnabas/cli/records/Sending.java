@@ -81,7 +81,7 @@ public final class Sending {
     }
 
     private static long size(ProducerRecord<byte[], byte[]> record) {
-        return (record.key() == null ? 0 : record.key().length) + (record.value() == null ? 0 : record.value().length);
+        return (record.key() == null ? 0L : record.key().length) + (record.value() == null ? 0 : record.value().length);
     }
 
     private void fail(Exception error, long line) {

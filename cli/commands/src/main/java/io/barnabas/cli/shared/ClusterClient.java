@@ -401,7 +401,6 @@ public final class ClusterClient implements ClusterAccess {
                 }
             } catch (TimeoutException e) {
                 // The same, as the client tells it.
-                continue;
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new CommandFailedException("interrupted", e);

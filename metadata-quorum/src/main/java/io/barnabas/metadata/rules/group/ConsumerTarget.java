@@ -76,6 +76,7 @@ final class ConsumerTarget {
     }
 
     /** Checks whether topics have changed since the last call in a way that concerns the group. */
+    @SuppressWarnings("ReferenceEquality") // The same instance is meant.
     void watch(Turn turn) {
         if (turn.image().topics() != seenTopics
                 || (!hasSeenOffsetsTopic && OffsetsTopic.of(turn.image()).isPresent())) {

@@ -91,6 +91,7 @@ final class ShareGroup implements Group {
         return request.memberEpoch() == JOINING;
     }
 
+    @SuppressWarnings("ReferenceEquality") // The same instance is meant.
     void heartbeat(ShareHeartbeat request, long ticket, Turn turn) {
         Optional<Refused> refusal = refusal(request);
         if (refusal.isPresent()) {

@@ -243,6 +243,7 @@ final class StreamsGroup implements Group {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // The same instance is meant.
     private void layOut(MetadataImage image) {
         if (image.topics() != seenTopics) {
             long hash = SubscribedTopics.hash(topology.topics(), image);

@@ -9,6 +9,7 @@ import io.barnabas.metadata.rules.codec.Tag;
  * @param host the advertised host name or address
  * @param port the advertised port
  */
+@SuppressWarnings("InvalidParam") // The comment names a setting.
 public record Endpoint(
         @Tag(1) String listener,
         @Tag(2) String host,

@@ -90,6 +90,7 @@ final class PartitionList extends AbstractList<PartitionInfo> implements RandomA
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // The same instance is meant.
     private static void compare(Object[] one, Object[] other, int shift, int first, IntConsumer numbers) {
         for (int slot = 0; slot < one.length; slot++) {
             if (one[slot] == other[slot]) {

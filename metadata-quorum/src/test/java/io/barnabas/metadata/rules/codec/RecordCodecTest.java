@@ -46,6 +46,7 @@ class RecordCodecTest {
 
     private sealed interface Shape {
         @Tag(1)
+        @SuppressWarnings("UnusedMethod") // The codec reads it by reflection.
         String id();
 
         @Tag(2)
@@ -68,6 +69,7 @@ class RecordCodecTest {
     private record TwiceTheSame(@Tag(1) int x, @Tag(1) int y) {}
 
     private sealed interface Unnumbered {
+        @SuppressWarnings("UnusedNestedClass") // The codec finds it by reflection.
         record One(@Tag(1) int x) implements Unnumbered {}
     }
 

@@ -110,6 +110,7 @@ final class Reconciler implements AutoCloseable {
     }
 
     /** Takes a new image. Older ones that were not looked at yet are skipped, since the newest is complete. */
+    @SuppressWarnings("ReferenceEquality") // The same instance is meant.
     private void offer(MetadataImage next) {
         MetadataImage last = newest;
         newest = next;

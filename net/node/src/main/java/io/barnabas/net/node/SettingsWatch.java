@@ -17,6 +17,7 @@ final class SettingsWatch implements AutoCloseable {
     private final MetadataQuorum.Subscription subscription;
     private Map<String, String> applied;
 
+    @SuppressWarnings("ReferenceEquality") // The same instance is meant.
     SettingsWatch(MetadataQuorum quorum, NodeConfig config) {
         this.quorum = quorum;
         this.config = config;

@@ -26,6 +26,7 @@ public final class NettyLeaks implements BeforeAllCallback, AfterAllCallback {
         ResourceLeakDetector.setLevel(ResourceLeakDetector.Level.PARANOID);
         ResourceLeakDetectorFactory.setResourceLeakDetectorFactory(new ResourceLeakDetectorFactory() {
             @Override
+            @SuppressWarnings("deprecation") // Netty declares it abstract.
             public <T> ResourceLeakDetector<T> newResourceLeakDetector(
                     Class<T> resource, int interval, long maxActive) {
                 return newResourceLeakDetector(resource, interval);

@@ -141,6 +141,7 @@ final class GroupInbox {
         return known != null && known.getMemberId().getGroupId().equals(groupId) ? known : null;
     }
 
+    @SuppressWarnings("ReferenceEquality") // The same instance is meant.
     private RaftServer.Division current(RaftGroupId groupId) throws IOException {
         RaftServer.Division known = known(groupId);
         if (known != null && known.getInfo().getLifeCycleState().isRunning()) {

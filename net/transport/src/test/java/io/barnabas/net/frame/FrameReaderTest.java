@@ -80,6 +80,7 @@ class FrameReaderTest {
     }
 
     @Test
+    @SuppressWarnings("cast") // The cast chooses the overload.
     void aFrameForWhichThereIsNoMemoryWaitsAndNothingIsReadMeanwhile() {
         List<EmbeddedChannel> others = new ArrayList<>();
         for (int i = 0; i < 4; i++) {
@@ -123,6 +124,7 @@ class FrameReaderTest {
     }
 
     @Test
+    @SuppressWarnings("cast") // The cast chooses the overload.
     void aStalledConnectionThatHoldsMemoryIsClosedWhenOthersWait() {
         List<EmbeddedChannel> halves = new ArrayList<>();
         for (int i = 0; i < 4; i++) {
@@ -143,6 +145,7 @@ class FrameReaderTest {
     }
 
     @Test
+    @SuppressWarnings("cast") // The cast chooses the overload.
     void theSearchForStalledSendersEndsWithTheWaitItIsFor() {
         channel.freezeTime();
         MemoryShare lane = memory.laneFor(MEGABYTE);
@@ -162,6 +165,7 @@ class FrameReaderTest {
     }
 
     @Test
+    @SuppressWarnings("cast") // The cast chooses the overload.
     void aPausedReaderEndsItsFrameAndBeginsNoOther() {
         channel.writeInbound(frame(10, 5));
         reader.pause();

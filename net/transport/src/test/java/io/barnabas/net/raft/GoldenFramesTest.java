@@ -199,7 +199,7 @@ class GoldenFramesTest {
     void aHelloWithFieldsOfANewerReleaseIsUnderstood() throws Exception {
         byte[] hello = bytes(Frames.hello(HEAP, HELLO));
         byte[] longer = Arrays.copyOf(hello, hello.length + 7);
-        longer[3] += 7;
+        longer[3] = (byte) (longer[3] + 7);
         assertThat(Hello.read(new Frame(arrived(longer)))).isEqualTo(HELLO);
     }
 

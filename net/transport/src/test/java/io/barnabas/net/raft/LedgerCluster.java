@@ -204,7 +204,6 @@ final class LedgerCluster implements AutoCloseable {
                 }
             } catch (IOException e) {
                 // It is just being opened or closed, and leads nothing.
-                continue;
             }
         }
         return Optional.ofNullable(newest);

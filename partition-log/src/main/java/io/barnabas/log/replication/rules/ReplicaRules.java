@@ -552,6 +552,7 @@ public final class ReplicaRules {
 
     // Leaders and followers.
 
+    @SuppressWarnings("ReferenceEquality") // The same instance is meant.
     private void flushed(Event.Flushed flushed) {
         long start = Math.max(flushed.startOffset(), log.startOffset());
         long synced = Math.max(flushed.endOffset(), log.syncedOffset());

@@ -45,7 +45,7 @@ final class SnappyFrames {
 
     /** The memory for one block, which the library reads into a buffer that it doubles until the block fits. */
     private static long memory(ByteBuffer packed, int from, int end) throws UnreadableRecordsException {
-        long size = end - from;
+        long size = (long) end - from;
         long decompressed = decompressedSize(packed, from, end);
         if (decompressed > LARGEST_RATIO * size) {
             throw UnreadableRecordsException.broken("a snappy block is corrupt or declares a wrong size");

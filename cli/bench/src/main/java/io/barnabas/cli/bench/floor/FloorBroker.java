@@ -25,7 +25,7 @@ public final class FloorBroker implements Closeable {
         this.server = Sockets.listen(port, client -> new FloorConnection(client, created).serve());
         this.timer = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofPlatform().daemon().name("floor-timer").factory());
-        var unused = timer.scheduleWithFixedDelay(
+        var _ = timer.scheduleWithFixedDelay(
                 topics::expireFetches, EXPIRY_INTERVAL_MS, EXPIRY_INTERVAL_MS, TimeUnit.MILLISECONDS);
     }
 

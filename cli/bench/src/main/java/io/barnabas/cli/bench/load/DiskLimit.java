@@ -51,7 +51,7 @@ final class DiskLimit {
                 .mapToLong(Long::longValue)
                 .sum();
         double seconds = (System.nanoTime() - begun) / NANOS;
-        return written / REPLICAS / seconds / MEGABYTE;
+        return (double) written / REPLICAS / seconds / MEGABYTE;
     }
 
     /** Appends and syncs again and again; returns the bytes written. */

@@ -53,7 +53,7 @@ final class LoadWatch {
             return WarmUp.Outcome.UNKNOWN;
         }
         List<NodeUsage> bySecond = new ArrayList<>(List.of(nodes.usage()));
-        var unused = run(load, second -> {
+        var _ = run(load, second -> {
             bySecond.add(nodes.usage());
             return !warmUp.isOver(bySecond) && nodes.hasDiskSpace();
         });

@@ -14,7 +14,7 @@ class OffsetResetTest {
     /** Committed 50 in a partition of 10 to 100. */
     private static final Bounds COMMITTED = new Bounds(50, 10, 100, -1);
 
-    private record Case(OffsetReset reset, Bounds bounds, long expected) {}
+    record Case(OffsetReset reset, Bounds bounds, long expected) {}
 
     static List<Case> cases() {
         return List.of(

@@ -48,7 +48,7 @@ final class BufferedRegion extends AbstractReferenceCounted implements FileRegio
 
     @Override
     public long count() {
-        return records.sizeInBytes() - from;
+        return (long) records.sizeInBytes() - from;
     }
 
     @Override

@@ -28,7 +28,6 @@ import java.net.SocketAddress;
 import java.util.EnumSet;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -78,7 +77,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private final EventLog events;
     private final ResponseOrderer<Outgoing> orderer = new ResponseOrderer<>();
     /** The responses that handlers have not completed yet. */
-    private final Map<CompletableFuture<?>, DecodedRequest> waiting = new IdentityHashMap<>();
+    private final IdentityHashMap<CompletableFuture<?>, DecodedRequest> waiting = new IdentityHashMap<>();
 
     private @Nullable RevocationWatch watch;
 
@@ -186,6 +185,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         dispatch(channel, request, arrivedNs, slot);
     }
 
+    @SuppressWarnings("CollectionUndefinedEquality") // Futures are equal by identity.
     private void dispatch(
             ChannelHandlerContext channel,
             DecodedRequest request,
@@ -342,6 +342,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         return silentUntilNs != 0 && System.nanoTime() - silentUntilNs < 0;
     }
 
+    @SuppressWarnings("ReferenceEquality") // The same instance is meant.
     private void write(ChannelHandlerContext channel, Outgoing outgoing) {
         if (ended) {
             // The previous response could not be encoded.

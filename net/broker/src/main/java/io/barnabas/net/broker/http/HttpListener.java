@@ -45,9 +45,7 @@ public final class HttpListener implements AutoCloseable {
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
     /** HTTP connections are accepted when those of Kafka clients are not any more, so that one can see why. */
     private final ConnectionLimit limit = new ConnectionLimit(
-            "HTTP connections",
-            (int) Math.clamp(OpenFiles.processLimit() / 32, 10, MOST_CONNECTIONS),
-            OpenFiles.forNodes());
+            "HTTP connections", Math.clamp(OpenFiles.processLimit() / 32, 10, MOST_CONNECTIONS), OpenFiles.forNodes());
 
     private final InetSocketAddress address;
     private volatile Front front;

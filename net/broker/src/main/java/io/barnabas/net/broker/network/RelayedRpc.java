@@ -38,6 +38,7 @@ public final class RelayedRpc implements PeerRpc {
     }
 
     @Override
+    @SuppressWarnings("CollectionUndefinedEquality") // Futures are equal by identity.
     public CompletableFuture<ByteBuffer> ask(int node, String address, ByteBuffer question, Duration timeout) {
         Optional<NodeInfo> relay = network.get().routes().relayTo(node).flatMap(image.get()::node);
         if (relay.isEmpty()) {

@@ -72,7 +72,7 @@ class ResponseOrdererTest {
                     open.add(slots.size());
                     slots.add(numbers.arrived());
                 } else {
-                    int number = open.remove(random.nextInt(open.size()));
+                    int number = open.remove(/* index */ random.nextInt(open.size()));
                     left.addAll(numbers.ready(slots.get(number), number));
                 }
             }

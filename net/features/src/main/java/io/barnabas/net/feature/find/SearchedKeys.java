@@ -53,6 +53,7 @@ record SearchedKeys(SchemaRegistry registry) {
      * @throws IOException when the registry cannot be read; an unknown version would hide the newest records
      * @throws IllegalArgumentException when no schema can encode a key that needs one
      */
+    @SuppressWarnings("ByteBufferBackingArray") // The array starts where the buffer starts.
     Encodings of(FindRequest request, Access access) throws IOException {
         String key = request.key();
         if (key == null) {

@@ -141,6 +141,7 @@ final class NodeConfigReader {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // The same instance is meant.
     private void checkEach() {
         List<Setting<?>> keys = new ArrayList<>(NodeKeys.all().values());
         keys.addAll(ListenerKey.among(settings.keySet()).values());

@@ -29,5 +29,6 @@ public record NodeSetup(
     }
 
     /** @param syncs whether {@code log.flush} is {@code sync} */
+    @SuppressWarnings("InvalidParam") // The comment names a setting.
     public record Defaults(int replicationFactor, int minInsyncReplicas, boolean syncs) {}
 }

@@ -55,7 +55,7 @@ class UserTextTest {
         assertThat(properties(text.getBytes(StandardCharsets.ISO_8859_1)))
                 .containsExactly(Map.entry("place", "Zürich"));
         assertThat(properties(text.getBytes(StandardCharsets.UTF_8))).containsExactly(Map.entry("place", "Zürich"));
-        assertThat(properties(("\uFEFFplace=Zürich").getBytes(StandardCharsets.UTF_16LE)))
+        assertThat(properties("\uFEFFplace=Zürich".getBytes(StandardCharsets.UTF_16LE)))
                 .containsExactly(Map.entry("place", "Zürich"));
     }
 

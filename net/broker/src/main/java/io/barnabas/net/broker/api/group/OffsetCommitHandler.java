@@ -137,6 +137,7 @@ public final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest
                 partition.committedMetadata() == null ? "" : partition.committedMetadata());
     }
 
+    @SuppressWarnings("ReferenceEquality") // The same instance is meant.
     private static OffsetCommitResponseData answer(List<Asked> asked, Function<OffsetToCommit, Errors> outcome) {
         OffsetCommitResponseData response = new OffsetCommitResponseData();
         OffsetCommitRequestTopic last = null;

@@ -53,6 +53,7 @@ final class TransactionVerifier {
      * @param eventLoop the event loop of the producer's connection, which sends the request and handles the answer
      * @return why the transaction's batches are refused; empty when they may be appended
      */
+    @SuppressWarnings("ReferenceEquality") // The same instance is meant.
     CompletableFuture<Optional<AppendOutcome.Refused>> enter(
             String transactionalId,
             Producer producer,

@@ -68,7 +68,7 @@ public final class DescribeLogDirsHandler
             results.put(directory.path(), result);
         }
         Predicate<PartitionReplica> wanted = wanted(request);
-        Map<DescribeLogDirsResult, Map<String, DescribeLogDirsTopic>> topics = new IdentityHashMap<>();
+        IdentityHashMap<DescribeLogDirsResult, Map<String, DescribeLogDirsTopic>> topics = new IdentityHashMap<>();
         boolean isSurvey = ReplicaRemains.isAskedFor(request);
         Map<UUID, Long> incarnations = isSurvey ? broker.partitions().incarnations() : Map.of();
         List<PartitionReplica> unplaced = new ArrayList<>();

@@ -60,6 +60,7 @@ final class Decoys {
     }
 
     /** Whether the decoys were made for this very map of users. */
+    @SuppressWarnings("ReferenceEquality") // The same instance is meant.
     boolean isFor(Map<String, Map<String, String>> current) {
         return users == current;
     }

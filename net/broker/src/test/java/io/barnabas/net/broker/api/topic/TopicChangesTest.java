@@ -224,6 +224,7 @@ class TopicChangesTest {
     }
 
     @SafeVarargs
+    @SuppressWarnings("varargs") // The array is only read.
     private static CreatePartitionsTopic assigned(String name, int total, List<Integer>... replicas) {
         return new CreatePartitionsTopic()
                 .setName(name)

@@ -305,6 +305,7 @@ final class ClusterModel {
     }
 
     /** Adds a partition to the figures of its nodes, or with a sign of -1 takes it out. */
+    @SuppressWarnings("ReferenceEquality") // The same instance is meant.
     private static void count(Placed partition, int sign) {
         NodeModel leader = partition.hosts[0];
         for (Measure measure : MEASURES) {

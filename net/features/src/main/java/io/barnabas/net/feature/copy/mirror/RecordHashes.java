@@ -30,7 +30,7 @@ public final class RecordHashes {
      * @throws IllegalArgumentException when they are damaged
      */
     public void add(ByteBuffer read, Collection<AbortedTransaction> aborted) {
-        FetchedBatches batches = FetchedBatches.of(read, next, (int) Math.clamp(to - next, 1, MAX_BATCHES));
+        FetchedBatches batches = FetchedBatches.of(read, next, Math.clamp(to - next, 1, MAX_BATCHES));
         if (batches.count() == 0) {
             return;
         }

@@ -72,6 +72,7 @@ public sealed interface Note {
     record Checkpoint(String lineage) implements Note {}
 
     /** Returns the value of the note's record. */
+    @SuppressWarnings("ByteBufferBackingArray") // The array starts where the buffer starts.
     default byte[] encode() {
         return switch (this) {
             case Intent(Writer writer, long fromOffset, List<Long> ids) ->

@@ -198,6 +198,7 @@ final class WaitingRecords {
                 .array();
     }
 
+    @SuppressWarnings("ByteBufferBackingArray") // The array starts where the buffer starts.
     private static byte[] keyEntry(byte[] key, long id) {
         ByteBuffer out = Table.KEYS.begin(Fields.size(key) + Long.BYTES);
         Fields.put(out, key);

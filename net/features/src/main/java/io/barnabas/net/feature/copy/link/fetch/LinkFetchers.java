@@ -24,16 +24,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicReference;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Fetches the records of the mirror partitions that this node leads, for every link that is active in its image. One thread starts
  * and stops the fetching when the links change, when a replica becomes leader, and every second.
  */
 public final class LinkFetchers implements AutoCloseable {
-
-    private static final Logger LOG = LoggerFactory.getLogger(LinkFetchers.class);
 
     /** The part of the heap that the fetched batches of all links may take. */
     private static final int HEAP_SHARE = 10;
