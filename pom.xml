@@ -64,6 +64,8 @@
     <!-- The tests that run, as JUnit's tag expressions. These are the first tier; the profiles cluster and long are the others. -->
     <included.tests/>
     <excluded.tests>cluster | long | manual</excluded.tests>
+    <!-- Whether the tests of the later tiers (src/it) and the benchmarks (src/jmh) stay uncompiled. -->
+    <first.tier.only>true</first.tier.only>
     <!-- Whether the tests with the tag "search" run with their full bounds. -->
     <search.full>false</search.full>
     <!-- Seconds of an open search for each fuzz target; empty for a fixed number of runs, which -Dseed=N repeats. -->
@@ -779,6 +781,9 @@
           <version>${spotless-plugin.version}</version>
           <configuration>
             <java>
+              <includes>
+                <include>src/*/java/**/*.java</include>
+              </includes>
               <palantirJavaFormat>
                 <version>${palantir-java-format.version}</version>
               </palantirJavaFormat>
@@ -830,6 +835,25 @@
             <configuration>
               <version>[25,)</version>
               <comparator>env,lts,current,version,vendor</comparator>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>later-tiers</id>
+            <goals>
+              <goal>add-test-source</goal>
+            </goals>
+            <configuration>
+              <skipAddTestSource>${first.tier.only}</skipAddTestSource>
+              <sources>
+                <source>src/it/java</source>
+                <source>src/jmh/java</source>
+              </sources>
             </configuration>
           </execution>
         </executions>
@@ -914,6 +938,7 @@
         </property>
       </activation>
       <properties>
+        <first.tier.only>false</first.tier.only>
         <excluded.tests/>
       </properties>
     </profile>
@@ -925,13 +950,26 @@
         </property>
       </activation>
       <properties>
+        <first.tier.only>false</first.tier.only>
         <excluded.tests/>
+      </properties>
+    </profile>
+    <profile>
+      <id>named-benchmark</id>
+      <activation>
+        <property>
+          <name>bench</name>
+        </property>
+      </activation>
+      <properties>
+        <first.tier.only>false</first.tier.only>
       </properties>
     </profile>
     <!-- The second tier: tests that start nodes or quorums or take many seconds, and the searches with their full bounds. -->
     <profile>
       <id>cluster</id>
       <properties>
+        <first.tier.only>false</first.tier.only>
         <included.tests>cluster | search</included.tests>
         <excluded.tests>long</excluded.tests>
         <search.full>true</search.full>
@@ -945,6 +983,7 @@
     <profile>
       <id>long</id>
       <properties>
+        <first.tier.only>false</first.tier.only>
         <included.tests>long</included.tests>
         <excluded.tests/>
       </properties>
@@ -953,6 +992,7 @@
     <profile>
       <id>manual</id>
       <properties>
+        <first.tier.only>false</first.tier.only>
         <included.tests>manual</included.tests>
         <excluded.tests/>
         <!-- A test starts up to four nodes, and a JVM for each command. -->
@@ -962,6 +1002,9 @@
     <!-- Error Prone on all sources and NullAway on the main ones, where any warning is a failure: mvn -B -Plint test-compile -->
     <profile>
       <id>lint</id>
+      <properties>
+        <first.tier.only>false</first.tier.only>
+      </properties>
       <build>
         <!-- Maven would not compile classes again that another build has made, and so would check nothing. -->
         <directory>${project.basedir}/target/lint</directory>

@@ -74,24 +74,7 @@
 
   <build>
     <plugins>
-      <!-- Benchmarks are compiled with the tests, and run by the command in docs/contribute/build-and-test.md#measure-and-profile. -->
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>build-helper-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>benchmarks</id>
-            <goals>
-              <goal>add-test-source</goal>
-            </goals>
-            <configuration>
-              <sources>
-                <source>src/jmh/java</source>
-              </sources>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
+      <!-- Benchmarks are run by the command in docs/contribute/build-and-test.md#measure-and-profile. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>

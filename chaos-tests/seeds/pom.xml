@@ -13,6 +13,11 @@
   <artifactId>test-seeds</artifactId>
   <description>Seeds and other helpers for the tests of all modules</description>
 
+  <properties>
+    <!-- These tests are short, so a second JVM would cost more than it saves. -->
+    <test.forks>1</test.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.junit.platform</groupId>

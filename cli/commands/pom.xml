@@ -13,6 +13,11 @@
   <artifactId>cli-commands</artifactId>
   <description>The commands that reach a cluster only through the Kafka protocol and the HTTP API</description>
 
+  <properties>
+    <!-- These tests are short, so a second JVM would cost more than it saves. -->
+    <test.forks>1</test.forks>
+  </properties>
+
   <dependencies>
     <!-- The protocol needs these two. The scope keeps commands from importing them. -->
     <dependency>

@@ -13,6 +13,11 @@
   <artifactId>tasks</artifactId>
   <description>The runner of a node's background tasks</description>
 
+  <properties>
+    <!-- These tests are short, so a second JVM would cost more than it saves. -->
+    <test.forks>1</test.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.jspecify</groupId>

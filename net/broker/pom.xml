@@ -123,7 +123,7 @@
               <goal>copy</goal>
             </goals>
             <configuration>
-              <skip>${skipTests}</skip>
+              <skip>${first.tier.only}</skip>
               <artifactItems>
                 <artifactItem>
                   <groupId>org.gaul</groupId>

@@ -13,6 +13,11 @@
   <artifactId>net-registry</artifactId>
   <description>The formats and rules of the schema registry</description>
 
+  <properties>
+    <!-- These tests are short, so a second JVM would cost more than it saves. -->
+    <test.forks>1</test.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.jspecify</groupId>

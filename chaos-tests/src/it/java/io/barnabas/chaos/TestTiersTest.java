@@ -140,6 +140,21 @@ class TestTiersTest {
         }
     }
 
+    /** The first tier compiles only src/test. */
+    @Test
+    void exactlyTheTestsOfTheLaterTiersAreInSrcIt() {
+        for (Module module : MODULES) {
+            Path later = ROOT.resolve(module.name()).resolve("src/it/java");
+            assertThat(module.testClasses()
+                            .filter(type ->
+                                    Files.exists(later.resolve(type.getName().replace('.', '/') + ".java"))
+                                            != tags(type).anyMatch(LATER_TIERS::contains))
+                            .map(JavaClass::getName))
+                    .as("classes in src/it without the tag of a later tier, which never run, or in src/test with one")
+                    .isEmpty();
+        }
+    }
+
     @Test
     void junitFindsEveryNestedTestClass() {
         assertThat(allClasses()

@@ -1,19 +1,18 @@
 package io.barnabas.log.bench;
 
-import io.barnabas.log.rules.ProducerEntry;
-import io.barnabas.log.compact.LastOffsets;
 import io.barnabas.log.DecompressionBudget;
-import io.barnabas.log.rules.LogConfig;
 import io.barnabas.log.compact.CleanableLog;
 import io.barnabas.log.compact.IoThrottle;
+import io.barnabas.log.compact.LastOffsets;
 import io.barnabas.log.compact.LogCleaner;
 import io.barnabas.log.rules.BatchHeader;
+import io.barnabas.log.rules.LogConfig;
+import io.barnabas.log.rules.ProducerEntry;
 import io.barnabas.log.segment.SegmentLog;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.common.record.internal.SimpleRecord;

@@ -13,7 +13,8 @@ import java.util.UUID;
 /** A log with the settings and the index of a node. */
 final class OpenLog implements AutoCloseable {
 
-    static final SegmentLogConfig CONFIG = new SegmentLogConfig(1 << 30, 604_800_000L, 4096, DecompressionBudget.alone());
+    static final SegmentLogConfig CONFIG =
+            new SegmentLogConfig(1 << 30, 604_800_000L, 4096, DecompressionBudget.alone());
     private static final UUID PARTITION = new UUID(1, 2);
 
     private final Path directory;
@@ -24,8 +25,7 @@ final class OpenLog implements AutoCloseable {
     OpenLog(Path directory, SegmentLogConfig config, long recoveryOffset) throws IOException {
         this.directory = directory;
         this.index = LogIndex.open(directory.resolve("index"), resources);
-        this.log =
-                SegmentLog.open(directory.resolve("log"), config, index.partition(PARTITION), recoveryOffset);
+        this.log = SegmentLog.open(directory.resolve("log"), config, index.partition(PARTITION), recoveryOffset);
     }
 
     SegmentLog log() {

@@ -53,7 +53,8 @@ public class ReadBenchmark {
         byte[] value = new byte[batchBytes - 75];
         while (log.sizeInBytes() < logBytes) {
             // One record each, so that a time is an offset.
-            BatchSource.of(new SimpleRecord(FIRST_TIME + log.logEndOffset(), value)).appendTo(log, 1);
+            BatchSource.of(new SimpleRecord(FIRST_TIME + log.logEndOffset(), value))
+                    .appendTo(log, 1);
             if (log.logEndOffset() % BATCHES_AT_ONCE == 0) {
                 log.flush();
             }
