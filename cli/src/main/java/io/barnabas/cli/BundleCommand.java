@@ -1,6 +1,6 @@
 package io.barnabas.cli;
 
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Failures;
 import io.barnabas.net.common.text.PropertiesText;
@@ -28,11 +28,8 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.Node;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Gathers information for diagnosing a problem. */
 @Command(
@@ -45,7 +42,7 @@ import picocli.CommandLine.Spec;
         },
         mixinStandardHelpOptions = true,
         footer = {"", "Examples:", "  barnabas bundle trouble.zip", "  barnabas bundle trouble.zip --dir my-cluster"})
-final class BundleCommand implements Runnable {
+final class BundleCommand extends ClientCommand implements Runnable {
 
     private static final List<String> QUESTIONS = List.of(
             "status",
@@ -68,12 +65,6 @@ final class BundleCommand implements Runnable {
     private static final int LOG_BYTES = 10 << 20;
 
     private static final int DEPTH = 3;
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
 
     @Parameters(paramLabel = "FILE", description = "The archive to write, such as trouble.zip.")
     private Path file;

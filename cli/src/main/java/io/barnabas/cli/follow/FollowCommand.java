@@ -1,6 +1,7 @@
 package io.barnabas.cli.follow;
 
 import io.barnabas.cli.link.MirrorOwners;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Output;
@@ -18,11 +19,9 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Copies topics of another Kafka cluster while both run, until clients move over. */
 @Command(
@@ -41,13 +40,7 @@ import picocli.CommandLine.Spec;
             "  barnabas follow old-kafka:9092 --all --finish",
             "  barnabas follow old-kafka:9092 --topic orders --topic '^billing-'"
         })
-public final class FollowCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
+public final class FollowCommand extends ClientCommand implements Runnable {
 
     @Mixin
     private Output output;

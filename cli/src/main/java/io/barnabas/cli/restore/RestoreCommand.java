@@ -2,7 +2,7 @@ package io.barnabas.cli.restore;
 
 import io.barnabas.cli.config.TypedValue;
 import io.barnabas.cli.follow.Copies;
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Failures;
 import io.barnabas.cli.shared.From;
@@ -29,11 +29,9 @@ import org.apache.kafka.common.internals.Topic;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Brings topics, or a whole cluster, back from a cluster's remote storage. */
 @Command(
@@ -55,13 +53,7 @@ import picocli.CommandLine.Spec;
             "  barnabas restore file:///mnt/backup --topic orders",
             "  barnabas restore s3://bucket/prefix --topic orders --as orders-then --until 2026-12-01T08:00"
         })
-public final class RestoreCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
+public final class RestoreCommand extends ClientCommand implements Runnable {
 
     @Mixin
     private Output output;

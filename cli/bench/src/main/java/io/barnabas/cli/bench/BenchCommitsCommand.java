@@ -2,7 +2,7 @@ package io.barnabas.cli.bench;
 
 import io.barnabas.cli.bench.load.BenchTopic;
 import io.barnabas.cli.bench.load.OffsetsReader;
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Failures;
 import io.barnabas.cli.shared.Output;
@@ -35,9 +35,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Measures offset commits of many groups: their rate and latency. */
 @Command(
@@ -49,17 +47,11 @@ import picocli.CommandLine.Spec;
         },
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas bench commits --groups 256 --seconds 10"})
-final class BenchCommitsCommand implements Runnable {
+final class BenchCommitsCommand extends ClientCommand implements Runnable {
 
     private static final short FIND_VERSION = 4;
     private static final short COMMIT_VERSION = 8;
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
 
     @Mixin
     private Output output;

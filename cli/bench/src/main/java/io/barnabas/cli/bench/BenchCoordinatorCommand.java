@@ -2,7 +2,7 @@ package io.barnabas.cli.bench;
 
 import io.barnabas.cli.bench.load.BenchGroup;
 import io.barnabas.cli.bench.load.BenchTopic;
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Output;
 import java.time.Duration;
@@ -17,9 +17,7 @@ import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.common.KafkaException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Measures how long a group cannot commit after its coordinator was killed. */
 @Command(
@@ -32,15 +30,9 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas bench coordinator --kill 'kill -9 $(cat my-cluster/node-$NODE/node.pid)'"
         })
-final class BenchCoordinatorCommand implements Runnable {
+final class BenchCoordinatorCommand extends ClientCommand implements Runnable {
 
     private static final int PARTITIONS = 12;
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
 
     @Mixin
     private Output output;

@@ -1,15 +1,13 @@
 package io.barnabas.cli.bench;
 
 import io.barnabas.cli.bench.load.FailoverBench;
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.Durations;
 import java.time.Duration;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** Measures how long a partition acknowledges nothing when its leader is killed. */
 @Command(
@@ -29,13 +27,7 @@ import picocli.CommandLine.Spec;
             "  barnabas bench failover --request-timeout 500ms --kill 'kill -STOP $(cat my-cluster/node-$NODE/node.pid)' \\",
             "      --restart 'kill -CONT $(cat my-cluster/node-$NODE/node.pid)'"
         })
-final class BenchFailoverCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
+final class BenchFailoverCommand extends ClientCommand implements Runnable {
 
     @Mixin
     private BenchReport report;

@@ -1,13 +1,11 @@
 package io.barnabas.cli.bench;
 
 import io.barnabas.cli.bench.load.FindBench;
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** Measures searches by key. */
 @Command(
@@ -19,16 +17,10 @@ import picocli.CommandLine.Spec;
         },
         mixinStandardHelpOptions = true,
         footer = {"", "Examples:", "  barnabas bench find --gigabytes 10"})
-final class BenchFindCommand implements Runnable {
+final class BenchFindCommand extends ClientCommand implements Runnable {
 
     private static final int MIN_RECORD_BYTES = 16;
     private static final int MAX_RECORD_BYTES = 100_000;
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
 
     @Mixin
     private BenchReport report;

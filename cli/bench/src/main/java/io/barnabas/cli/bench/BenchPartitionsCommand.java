@@ -2,16 +2,14 @@ package io.barnabas.cli.bench;
 
 import io.barnabas.cli.bench.load.BenchNodes;
 import io.barnabas.cli.bench.load.PartitionsBench;
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.Durations;
 import java.time.Duration;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** Measures the cost of many partitions. */
 @Command(
@@ -29,13 +27,7 @@ import picocli.CommandLine.Spec;
             "  barnabas bench partitions --partitions 100000 --topics 10 --keep \\",
             "      --kill 'kill -9 $(cat my-cluster/node-$NODE/node.pid)'"
         })
-final class BenchPartitionsCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
+final class BenchPartitionsCommand extends ClientCommand implements Runnable {
 
     @Mixin
     private BenchNodes nodes;

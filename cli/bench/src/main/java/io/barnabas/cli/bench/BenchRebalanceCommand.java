@@ -2,7 +2,7 @@ package io.barnabas.cli.bench;
 
 import io.barnabas.cli.bench.load.BenchGroup;
 import io.barnabas.cli.bench.load.BenchTopic;
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.Output;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -11,9 +11,7 @@ import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Measures how long a group of stock consumers takes to rebalance, until every partition has one of them again. */
 @Command(
@@ -25,13 +23,7 @@ import picocli.CommandLine.Spec;
         },
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas bench rebalance --members 3,30,100 --protocol consumer"})
-final class BenchRebalanceCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
+final class BenchRebalanceCommand extends ClientCommand implements Runnable {
 
     @Mixin
     private Output output;

@@ -1,6 +1,6 @@
 package io.barnabas.cli.access;
 
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.Output;
 import io.barnabas.cli.shared.Program;
 import io.barnabas.cli.shared.Schedules;
@@ -27,11 +27,9 @@ import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Shows the access rule that allows or denies a user an operation, or the rule that is missing. */
 @Command(
@@ -44,13 +42,7 @@ import picocli.CommandLine.Spec;
             "  barnabas access explain orders-service write orders",
             "  barnabas access explain orders-service read group:billing-1"
         })
-final class AccessExplainCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
+final class AccessExplainCommand extends ClientCommand implements Runnable {
 
     @Mixin
     private Output output;

@@ -1,6 +1,6 @@
 package io.barnabas.cli.access;
 
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.Schedules;
 import io.barnabas.net.common.security.AclBindings;
 import java.util.List;
@@ -11,9 +11,7 @@ import org.apache.kafka.common.resource.ResourceType;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** Adds an access rule. */
 @Command(
@@ -27,13 +25,7 @@ import picocli.CommandLine.Spec;
             "  barnabas acl add Group:support read topic:orders",
             "  barnabas acl add anna write 'topic:orders-*' --from 10.0.0.0/8"
         })
-final class AclAddCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
+final class AclAddCommand extends ClientCommand implements Runnable {
 
     @Mixin
     private RuleOptions options;

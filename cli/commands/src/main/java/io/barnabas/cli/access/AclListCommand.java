@@ -1,6 +1,6 @@
 package io.barnabas.cli.access;
 
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.Output;
 import io.barnabas.cli.shared.Schedules;
 import io.barnabas.net.common.security.AclBindings;
@@ -16,9 +16,7 @@ import org.apache.kafka.common.acl.AclPermissionType;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Lists access rules. */
 @Command(
@@ -26,13 +24,7 @@ import picocli.CommandLine.Spec;
         description = "List ACLs.",
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas acl list --user anna"})
-final class AclListCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
+final class AclListCommand extends ClientCommand implements Runnable {
 
     @Mixin
     private Output output;

@@ -1,6 +1,6 @@
 package io.barnabas.cli.access;
 
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.Output;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -11,8 +11,6 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.quota.ClientQuotaFilter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** Lists quotas. */
 @Command(
@@ -20,13 +18,7 @@ import picocli.CommandLine.Spec;
         description = "List quotas.",
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas quota list"})
-final class QuotaListCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
+final class QuotaListCommand extends ClientCommand implements Runnable {
 
     @Mixin
     private Output output;

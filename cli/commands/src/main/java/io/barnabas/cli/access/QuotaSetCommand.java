@@ -1,14 +1,11 @@
 package io.barnabas.cli.access;
 
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Sets quotas. */
 @Command(
@@ -26,13 +23,7 @@ import picocli.CommandLine.Spec;
             "  barnabas quota set user:anna produce=1MB consume=5MB",
             "  barnabas quota set 'client:*' request=50"
         })
-final class QuotaSetCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
+final class QuotaSetCommand extends ClientCommand implements Runnable {
 
     @Parameters(
             index = "0",

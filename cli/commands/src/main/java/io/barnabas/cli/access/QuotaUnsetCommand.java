@@ -1,12 +1,9 @@
 package io.barnabas.cli.access;
 
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import java.util.List;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Removes quotas. */
 @Command(
@@ -14,13 +11,7 @@ import picocli.CommandLine.Spec;
         description = "Remove quotas.",
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas quota unset user:anna produce"})
-final class QuotaUnsetCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
+final class QuotaUnsetCommand extends ClientCommand implements Runnable {
 
     @Parameters(
             index = "0",

@@ -1,7 +1,7 @@
 package io.barnabas.cli.access;
 
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.ClientSettings;
-import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Failures;
 import io.barnabas.cli.shared.Program;
@@ -21,10 +21,8 @@ import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Adds a user with the access rules that an application needs. */
 @Command(
@@ -36,13 +34,7 @@ import picocli.CommandLine.Spec;
         },
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas user add orders-service --write orders --read payments --group billing-"})
-final class UserAddCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
+final class UserAddCommand extends ClientCommand implements Runnable {
 
     @Mixin
     private Passwords passwords;

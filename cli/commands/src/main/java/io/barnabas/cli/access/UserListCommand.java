@@ -1,6 +1,6 @@
 package io.barnabas.cli.access;
 
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.Output;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -15,8 +15,6 @@ import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** Lists users. */
 @Command(
@@ -24,13 +22,7 @@ import picocli.CommandLine.Spec;
         description = "List the users who have a password.",
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas user list --output json"})
-final class UserListCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
+final class UserListCommand extends ClientCommand implements Runnable {
 
     @Mixin
     private Output output;

@@ -1,12 +1,10 @@
 package io.barnabas.cli.access;
 
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import org.apache.kafka.clients.admin.Admin;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Changes a password. */
 @Command(
@@ -17,13 +15,7 @@ import picocli.CommandLine.Spec;
         },
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas user passwd orders-service"})
-final class UserPasswdCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
+final class UserPasswdCommand extends ClientCommand implements Runnable {
 
     @Mixin
     private Passwords passwords;

@@ -10,7 +10,7 @@ import io.barnabas.cli.apply.rules.Mistake;
 import io.barnabas.cli.apply.rules.Section;
 import io.barnabas.cli.registry.RegistryOptions;
 import io.barnabas.cli.registry.RegistryRefusal;
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Confirmation;
 import io.barnabas.cli.shared.Counts;
@@ -33,10 +33,8 @@ import org.apache.kafka.clients.admin.Admin;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Makes a cluster match a file. */
 @Command(
@@ -55,17 +53,11 @@ import picocli.CommandLine.Spec;
             "  barnabas apply cluster.yaml --prune",
             "  barnabas apply cluster.yaml --prune --fail-on-drift"
         })
-public final class ApplyCommand implements Callable<Integer> {
+public final class ApplyCommand extends ClientCommand implements Callable<Integer> {
 
     private static final int DRIFT_EXIT = 3;
     private static final int MAX_BYTES = 256 << 20;
     private static final long PAUSE_MS = 200;
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
 
     @Mixin
     private RegistryOptions registry;

@@ -6,7 +6,7 @@ import io.barnabas.cli.apply.rules.ConfigurationWriter;
 import io.barnabas.cli.apply.rules.Export;
 import io.barnabas.cli.apply.rules.Section;
 import io.barnabas.cli.registry.RegistryOptions;
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Counts;
 import io.barnabas.cli.shared.Failures;
@@ -23,9 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Writes the configuration of a cluster as one file. */
 @Command(
@@ -37,13 +35,7 @@ import picocli.CommandLine.Spec;
         },
         mixinStandardHelpOptions = true,
         footer = {"", "Examples:", "  barnabas export cluster.yaml", "  barnabas export --only topics,acls"})
-public final class ExportCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
+public final class ExportCommand extends ClientCommand implements Runnable {
 
     @Mixin
     private RegistryOptions registry;

@@ -1,6 +1,6 @@
 package io.barnabas.cli.aside;
 
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.Output;
 import io.barnabas.cli.shared.Sizes;
 import io.barnabas.net.admin.field.ReportJson;
@@ -11,8 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** Lists set-aside logs. */
 @Command(
@@ -23,13 +21,7 @@ import picocli.CommandLine.Spec;
         },
         mixinStandardHelpOptions = true,
         footer = {"", "Examples:", "  barnabas set-aside list", "  barnabas set-aside list orders --node 3"})
-public final class SetAsideListCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
+public final class SetAsideListCommand extends ClientCommand implements Runnable {
 
     @Mixin
     private Selection selection;

@@ -1,6 +1,6 @@
 package io.barnabas.cli.balance;
 
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Output;
 import io.barnabas.cli.shared.Progress;
@@ -21,10 +21,8 @@ import org.apache.kafka.clients.admin.Admin;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** Shows the balancer's plan, and has it carried out. */
 @Command(
@@ -37,15 +35,9 @@ import picocli.CommandLine.Spec;
         },
         mixinStandardHelpOptions = true,
         footer = {"", "Examples:", "  barnabas balance", "  barnabas balance --apply", "  barnabas balance --history"})
-public final class BalanceCommand implements Runnable {
+public final class BalanceCommand extends ClientCommand implements Runnable {
 
     private static final int MOST_SHOWN = 20;
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
 
     @Mixin
     private Output output;

@@ -1,6 +1,6 @@
 package io.barnabas.cli.config;
 
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.Output;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -13,10 +13,8 @@ import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Shows settings and where each comes from. */
 @Command(
@@ -25,13 +23,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         footer = {"", "Examples:", "  barnabas config describe topic:orders", "  barnabas config describe node:1 --all"
         })
-final class ConfigDescribeCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
+final class ConfigDescribeCommand extends ClientCommand implements Runnable {
 
     @Mixin
     private Output output;

@@ -1,7 +1,7 @@
 package io.barnabas.cli.config;
 
 import io.barnabas.cli.shared.ChangeReport;
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.Confirmation;
 import io.barnabas.net.common.text.PropertiesText;
 import java.util.List;
@@ -10,9 +10,7 @@ import java.util.Optional;
 import org.apache.kafka.clients.admin.Admin;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Changes settings while everything runs. */
 @Command(
@@ -24,13 +22,7 @@ import picocli.CommandLine.Spec;
         },
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas config set topic:orders retention.ms=7d cleanup.policy=delete"})
-final class ConfigSetCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
+final class ConfigSetCommand extends ClientCommand implements Runnable {
 
     @Mixin
     private Confirmation confirmation;

@@ -1,6 +1,6 @@
 package io.barnabas.cli.delayed;
 
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.Counts;
 import io.barnabas.cli.shared.Output;
 import io.barnabas.net.admin.message.ScheduleMessages.Entry;
@@ -16,11 +16,9 @@ import org.apache.kafka.clients.admin.Admin;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Lists the records that wait for their delivery to a topic. */
 @Command(
@@ -28,15 +26,9 @@ import picocli.CommandLine.Spec;
         description = "List the records that are waiting for delivery to a topic, earliest first.",
         mixinStandardHelpOptions = true,
         footer = {"", "Examples:", "  barnabas delayed list orders", "  barnabas delayed list orders --key remind"})
-final class DelayedListCommand implements Runnable {
+final class DelayedListCommand extends ClientCommand implements Runnable {
 
     private static final int CELL_CHARACTERS = 60;
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
 
     @Mixin
     private Output output;

@@ -3,7 +3,7 @@ package io.barnabas.cli.group;
 import io.barnabas.cli.records.Decoder;
 import io.barnabas.cli.records.Decoding;
 import io.barnabas.cli.records.RecordText;
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.Output;
 import io.barnabas.net.common.record.BytesText;
 import io.barnabas.net.common.text.Words;
@@ -17,10 +17,8 @@ import org.apache.kafka.clients.admin.Admin;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Shows the records in a share group's dead letter queue. */
 @Command(
@@ -38,15 +36,9 @@ import picocli.CommandLine.Spec;
             "  barnabas group dead-letters billing",
             "  barnabas group dead-letters billing --filter customer-17 --output json"
         })
-final class GroupDeadLettersCommand implements Runnable {
+final class GroupDeadLettersCommand extends ClientCommand implements Runnable {
 
     private static final int EXCERPT = 60;
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
 
     @Mixin
     private Decoding decoding;

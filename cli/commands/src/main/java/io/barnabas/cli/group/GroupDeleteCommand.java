@@ -1,7 +1,7 @@
 package io.barnabas.cli.group;
 
 import io.barnabas.cli.shared.ChangeReport;
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.Confirmation;
 import io.barnabas.cli.shared.Outcomes;
 import io.barnabas.cli.shared.PartitionRef;
@@ -17,10 +17,8 @@ import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Deletes groups, or their committed offsets on some topics. */
 @Command(
@@ -36,13 +34,7 @@ import picocli.CommandLine.Spec;
             "  barnabas group delete billing-test",
             "  barnabas group delete billing --topic old-orders"
         })
-final class GroupDeleteCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
+final class GroupDeleteCommand extends ClientCommand implements Runnable {
 
     @Mixin
     private Confirmation confirmation;

@@ -1,6 +1,6 @@
 package io.barnabas.cli.group;
 
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Output;
 import io.barnabas.cli.shared.UnknownNames;
@@ -28,9 +28,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Shows one group: its state, coordinator, members and their partitions. */
 @Command(
@@ -45,15 +43,9 @@ import picocli.CommandLine.Spec;
         },
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas group describe billing"})
-final class GroupDescribeCommand implements Runnable {
+final class GroupDescribeCommand extends ClientCommand implements Runnable {
 
     private static final String CONSUMER = "consumer";
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
 
     @Mixin
     private Output output;

@@ -2,7 +2,7 @@ package io.barnabas.cli.group;
 
 import io.barnabas.cli.group.GroupOffsetsClient.Position;
 import io.barnabas.cli.group.rules.LagWindow;
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Durations;
 import io.barnabas.cli.shared.Output;
@@ -27,10 +27,8 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.TopicPartition;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Shows the lag of a group, and whether it is a problem. */
 @Command(
@@ -56,15 +54,9 @@ import picocli.CommandLine.Spec;
             "  barnabas group lag billing --watch --window 30s",
             "  barnabas group lag billing --now --output json"
         })
-final class GroupLagCommand implements Runnable {
+final class GroupLagCommand extends ClientCommand implements Runnable {
 
     private static final long SAMPLE_MS = 1_000;
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
 
     @Mixin
     private Output output;

@@ -1,6 +1,6 @@
 package io.barnabas.cli.group;
 
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.Output;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -10,8 +10,6 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.GroupListing;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** Lists groups. */
 @Command(
@@ -19,13 +17,7 @@ import picocli.CommandLine.Spec;
         description = "List all groups with their type, purpose and state.",
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas group list"})
-final class GroupListCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
+final class GroupListCommand extends ClientCommand implements Runnable {
 
     @Mixin
     private Output output;

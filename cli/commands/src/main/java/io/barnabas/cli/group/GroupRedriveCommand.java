@@ -2,7 +2,7 @@ package io.barnabas.cli.group;
 
 import io.barnabas.cli.records.Decoder;
 import io.barnabas.cli.records.Decoding;
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Counts;
 import io.barnabas.cli.shared.Output;
@@ -14,10 +14,8 @@ import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.producer.Producer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Sends records in a dead letter queue back to the partitions that they come from. */
 @Command(
@@ -34,17 +32,11 @@ import picocli.CommandLine.Spec;
             "  barnabas group redrive billing --dry-run",
             "  barnabas group redrive billing --filter customer-17"
         })
-final class GroupRedriveCommand implements Runnable {
+final class GroupRedriveCommand extends ClientCommand implements Runnable {
 
     /** A record may have fit into its topic only because it was compressed. The client limits its size before that. */
     private static final Map<String, Object> PRODUCER =
             Map.of("acks", "all", "compression.type", "gzip", "max.request.size", 32 << 20);
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
 
     @Mixin
     private Decoding decoding;

@@ -1,7 +1,7 @@
 package io.barnabas.cli.group;
 
 import io.barnabas.cli.group.rules.OffsetReset;
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Confirmation;
 import io.barnabas.cli.shared.Counts;
@@ -34,10 +34,8 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Sets the committed offsets of a group without members. */
 @Command(
@@ -57,13 +55,7 @@ import picocli.CommandLine.Spec;
             "  barnabas group reset-offsets billing --by-duration 2h",
             "  barnabas group reset-offsets billing-test --to-group billing"
         })
-final class GroupResetOffsetsCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
+final class GroupResetOffsetsCommand extends ClientCommand implements Runnable {
 
     @Mixin
     private Confirmation confirmation;

@@ -1,14 +1,11 @@
 package io.barnabas.cli.link;
 
 import io.barnabas.cli.shared.AdminApiClient;
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.message.link.LinkRequest;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Dismisses the gaps that a link has recorded. */
 @Command(
@@ -22,13 +19,7 @@ import picocli.CommandLine.Spec;
         },
         mixinStandardHelpOptions = true,
         footer = {"", "Examples:", "  barnabas link clear-gaps paris"})
-final class LinkClearGapsCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
+final class LinkClearGapsCommand extends ClientCommand implements Runnable {
 
     @Parameters(paramLabel = "LINK", description = "The link's name.")
     private String name;

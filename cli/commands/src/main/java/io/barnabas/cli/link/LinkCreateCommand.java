@@ -1,7 +1,7 @@
 package io.barnabas.cli.link;
 
 import io.barnabas.cli.shared.AdminApiClient;
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.Output;
 import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.message.link.LinkChange;
@@ -10,11 +10,9 @@ import io.barnabas.net.admin.message.link.LinkSpec;
 import java.io.PrintWriter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Creates a link, after the nodes have checked its source. */
 @Command(
@@ -32,13 +30,7 @@ import picocli.CommandLine.Spec;
             "  barnabas link create paris --from paris-1:9092",
             "  barnabas link create paris --from paris-1:9092 --topic '^(?!tmp)' --source-config paris.properties"
         })
-final class LinkCreateCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
+final class LinkCreateCommand extends ClientCommand implements Runnable {
 
     @Mixin
     private Output output;

@@ -3,7 +3,7 @@ package io.barnabas.cli.link;
 import static java.util.Objects.requireNonNullElse;
 
 import io.barnabas.cli.shared.AdminApiClient;
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Confirmation;
 import io.barnabas.cli.shared.Durations;
@@ -22,11 +22,9 @@ import org.apache.kafka.clients.admin.Admin;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Ends a link, and opens its topics to clients. */
 @Command(
@@ -44,7 +42,7 @@ import picocli.CommandLine.Spec;
             "  barnabas link failover paris",
             "  barnabas link failover paris --drain --timeout 2m"
         })
-final class LinkFailoverCommand implements Runnable {
+final class LinkFailoverCommand extends ClientCommand implements Runnable {
 
     private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(5);
     private static final long DEFAULT_COMPARE_LAST = 1_000;
@@ -53,12 +51,6 @@ final class LinkFailoverCommand implements Runnable {
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(15);
 
     private static final Duration DRAIN_ANSWER_TIMEOUT = Duration.ofSeconds(5);
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
 
     @Mixin
     private Output output;

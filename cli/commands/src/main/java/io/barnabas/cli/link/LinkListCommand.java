@@ -1,7 +1,7 @@
 package io.barnabas.cli.link;
 
 import io.barnabas.cli.shared.AdminApiClient;
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.Output;
 import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.field.ReportJson;
@@ -14,8 +14,6 @@ import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** Lists the links of a cluster. */
 @Command(
@@ -23,13 +21,7 @@ import picocli.CommandLine.Spec;
         description = "List the links of this cluster, with their sources and states.",
         mixinStandardHelpOptions = true,
         footer = {"", "Examples:", "  barnabas link list"})
-final class LinkListCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
+final class LinkListCommand extends ClientCommand implements Runnable {
 
     @Mixin
     private Output output;

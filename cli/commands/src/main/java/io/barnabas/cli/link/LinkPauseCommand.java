@@ -1,14 +1,11 @@
 package io.barnabas.cli.link;
 
 import io.barnabas.cli.shared.AdminApiClient;
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.message.link.LinkRequest;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Pauses a link. */
 @Command(
@@ -20,13 +17,7 @@ import picocli.CommandLine.Spec;
         },
         mixinStandardHelpOptions = true,
         footer = {"", "Examples:", "  barnabas link pause paris"})
-final class LinkPauseCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
+final class LinkPauseCommand extends ClientCommand implements Runnable {
 
     @Parameters(paramLabel = "LINK", description = "The link's name.")
     private String name;

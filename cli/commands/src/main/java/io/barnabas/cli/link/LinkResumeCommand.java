@@ -1,14 +1,11 @@
 package io.barnabas.cli.link;
 
 import io.barnabas.cli.shared.AdminApiClient;
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.message.link.LinkRequest;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Resumes a paused link. */
 @Command(
@@ -16,13 +13,7 @@ import picocli.CommandLine.Spec;
         description = "Resume mirroring from where a paused link stopped.",
         mixinStandardHelpOptions = true,
         footer = {"", "Examples:", "  barnabas link resume paris"})
-final class LinkResumeCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
+final class LinkResumeCommand extends ClientCommand implements Runnable {
 
     @Parameters(paramLabel = "LINK", description = "The link's name.")
     private String name;

@@ -3,6 +3,7 @@ package io.barnabas.cli.link;
 import static java.util.Objects.requireNonNullElse;
 
 import io.barnabas.cli.shared.AdminApiClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Confirmation;
@@ -37,11 +38,9 @@ import org.apache.kafka.clients.admin.Admin;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Has the old cluster follow the new primary. The old cluster's nodes do the work; this command starts and watches it. */
 @Command(
@@ -63,7 +62,7 @@ import picocli.CommandLine.Spec;
             "  barnabas link reverse paris --dry-run",
             "  barnabas link reverse paris --old-config paris-admin.properties --source-config lyon.properties"
         })
-final class LinkReverseCommand implements Runnable {
+final class LinkReverseCommand extends ClientCommand implements Runnable {
 
     private static final long POLL_MS = 150;
     private static final Duration FIRST_REPORT = Duration.ofSeconds(3);
@@ -76,12 +75,6 @@ final class LinkReverseCommand implements Runnable {
      * @param topics null when they were not counted, as in a real run without a question
      */
     record Document(String result, @Nullable List<PlannedTopic> topics, List<String> notes, List<Lost> lostTopics) {}
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
 
     @Mixin
     private Output output;

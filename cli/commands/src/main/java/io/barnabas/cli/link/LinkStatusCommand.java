@@ -1,7 +1,7 @@
 package io.barnabas.cli.link;
 
 import io.barnabas.cli.shared.AdminApiClient;
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Output;
 import io.barnabas.net.admin.AdminApis;
@@ -16,10 +16,8 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Shows the nodes' status of one link, or of all. */
 @Command(
@@ -37,13 +35,7 @@ import picocli.CommandLine.Spec;
             "  barnabas link status paris --partitions",
             "  barnabas link status paris --output json"
         })
-final class LinkStatusCommand implements Callable<Integer> {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
+final class LinkStatusCommand extends ClientCommand implements Callable<Integer> {
 
     @Mixin
     private Output output;

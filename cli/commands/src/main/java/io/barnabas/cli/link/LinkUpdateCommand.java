@@ -1,7 +1,7 @@
 package io.barnabas.cli.link;
 
 import io.barnabas.cli.shared.AdminApiClient;
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.Confirmation;
 import io.barnabas.cli.shared.Output;
 import io.barnabas.net.admin.AdminApis;
@@ -14,11 +14,9 @@ import org.apache.kafka.clients.admin.Admin;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Changes the login, the addresses or the selection of a link. */
 @Command(
@@ -36,13 +34,7 @@ import picocli.CommandLine.Spec;
             "  barnabas link update paris --source-config paris.properties",
             "  barnabas link update paris --topic orders --topic '^billing-'"
         })
-final class LinkUpdateCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
+final class LinkUpdateCommand extends ClientCommand implements Runnable {
 
     @Mixin
     private Output output;

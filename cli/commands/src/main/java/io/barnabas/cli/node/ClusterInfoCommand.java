@@ -1,6 +1,6 @@
 package io.barnabas.cli.node;
 
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.Output;
 import io.barnabas.cli.shared.Profile;
 import java.io.PrintWriter;
@@ -14,8 +14,6 @@ import org.apache.kafka.clients.admin.DescribeClusterResult;
 import org.apache.kafka.common.Node;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** Shows which cluster a command line reaches. */
 @Command(
@@ -26,13 +24,7 @@ import picocli.CommandLine.Spec;
         },
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas cluster info"})
-final class ClusterInfoCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
+final class ClusterInfoCommand extends ClientCommand implements Runnable {
 
     @Mixin
     private Output output;

@@ -3,7 +3,7 @@ package io.barnabas.cli.node;
 import io.barnabas.cli.aside.LeavingNodes;
 import io.barnabas.cli.balance.BalanceText;
 import io.barnabas.cli.balance.BalancerClient;
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Confirmation;
 import io.barnabas.cli.shared.Counts;
@@ -31,10 +31,8 @@ import org.apache.kafka.common.TopicPartitionInfo;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Removes nodes from the cluster for good. */
 @Command(
@@ -46,13 +44,7 @@ import picocli.CommandLine.Spec;
         },
         mixinStandardHelpOptions = true,
         footer = {"", "Examples:", "  barnabas node decommission 3", "  barnabas node decommission 4 5 --dry-run"})
-public final class NodeDecommissionCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
+public final class NodeDecommissionCommand extends ClientCommand implements Runnable {
 
     @Mixin
     private Output output;

@@ -1,6 +1,6 @@
 package io.barnabas.cli.node;
 
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Output;
 import java.util.LinkedHashMap;
@@ -16,10 +16,8 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.config.ConfigResource;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Shows one node: endpoint, disk, settings. */
 @Command(
@@ -27,13 +25,7 @@ import picocli.CommandLine.Spec;
         description = "Show a node's endpoint, disk usage and settings.",
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas node describe 1 --all"})
-public final class NodeDescribeCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
+public final class NodeDescribeCommand extends ClientCommand implements Runnable {
 
     @Mixin
     private Output output;

@@ -1,14 +1,11 @@
 package io.barnabas.cli.node;
 
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import java.io.PrintWriter;
 import org.apache.kafka.clients.admin.Admin;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Moves leadership away from a node. */
 @Command(
@@ -20,13 +17,7 @@ import picocli.CommandLine.Spec;
         },
         mixinStandardHelpOptions = true,
         footer = {"", "Examples:", "  barnabas node drain 2", "  barnabas node drain 2 --undo"})
-public final class NodeDrainCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
+public final class NodeDrainCommand extends ClientCommand implements Runnable {
 
     @Parameters(paramLabel = "N", description = "The node's id.")
     private int node;

@@ -1,7 +1,7 @@
 package io.barnabas.cli.node;
 
 import io.barnabas.cli.balance.BalancerClient;
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.Output;
 import io.barnabas.net.admin.message.balance.BalanceReport;
 import io.barnabas.net.admin.message.balance.BalanceReport.NodeState;
@@ -18,8 +18,6 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartitionInfo;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** Lists the nodes, fenced ones too. */
 @Command(
@@ -27,15 +25,9 @@ import picocli.CommandLine.Spec;
         description = "List the nodes of the cluster, including fenced nodes, with their leader and replica counts.",
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas node list"})
-public final class NodeListCommand implements Runnable {
+public final class NodeListCommand extends ClientCommand implements Runnable {
 
     private static final Duration BALANCER_TIMEOUT = Duration.ofSeconds(2);
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
 
     @Mixin
     private Output output;

@@ -2,7 +2,7 @@ package io.barnabas.cli.node;
 
 import static java.util.Objects.requireNonNull;
 
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.Output;
 import io.barnabas.cli.shared.PartitionRef;
 import java.util.ArrayList;
@@ -20,10 +20,8 @@ import org.apache.kafka.common.Node;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Shows the log directories of nodes. */
 @Command(
@@ -35,13 +33,7 @@ import picocli.CommandLine.Spec;
         },
         mixinStandardHelpOptions = true,
         footer = {"", "Examples:", "  barnabas node log-dirs", "  barnabas node log-dirs 1 --replicas"})
-public final class NodeLogDirsCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
+public final class NodeLogDirsCommand extends ClientCommand implements Runnable {
 
     @Mixin
     private Output output;

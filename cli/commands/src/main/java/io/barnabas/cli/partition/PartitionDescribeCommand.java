@@ -1,6 +1,6 @@
 package io.barnabas.cli.partition;
 
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.Output;
 import io.barnabas.cli.shared.PartitionRef;
 import io.barnabas.cli.shared.ReplicaConditions;
@@ -30,9 +30,7 @@ import org.apache.kafka.common.message.DescribeLogDirsResponseData;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Shows partitions: leader, offsets, and size and lag of each replica. */
 @Command(
@@ -47,13 +45,7 @@ import picocli.CommandLine.Spec;
         },
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas partition describe orders:0"})
-final class PartitionDescribeCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
+final class PartitionDescribeCommand extends ClientCommand implements Runnable {
 
     @Mixin
     private Output output;

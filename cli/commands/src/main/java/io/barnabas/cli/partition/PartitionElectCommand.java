@@ -1,6 +1,6 @@
 package io.barnabas.cli.partition;
 
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Failures;
 import io.barnabas.cli.shared.Output;
@@ -18,10 +18,8 @@ import org.apache.kafka.common.errors.ElectionNotNeededException;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Transfers leadership of partitions to their preferred replicas. */
 @Command(
@@ -33,13 +31,7 @@ import picocli.CommandLine.Spec;
         },
         mixinStandardHelpOptions = true,
         footer = {"", "Examples:", "  barnabas partition elect orders:0", "  barnabas partition elect --all"})
-final class PartitionElectCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
+final class PartitionElectCommand extends ClientCommand implements Runnable {
 
     @Mixin
     private Output output;

@@ -2,7 +2,7 @@ package io.barnabas.cli.partition;
 
 import io.barnabas.cli.balance.BalancerClient;
 import io.barnabas.cli.partition.rules.MoveTargets;
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Confirmation;
 import io.barnabas.cli.shared.Counts;
@@ -32,10 +32,8 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Reassigns the replicas of a partition, or of all partitions of a topic. */
 @Command(
@@ -56,7 +54,7 @@ import picocli.CommandLine.Spec;
             "  barnabas partition move orders:0 --to 2,3,4",
             "  barnabas partition move orders --to 2,3,4 --dry-run"
         })
-final class PartitionMoveCommand implements Runnable {
+final class PartitionMoveCommand extends ClientCommand implements Runnable {
 
     private static final Duration BALANCER_TIMEOUT = Duration.ofSeconds(5);
 
@@ -65,12 +63,6 @@ final class PartitionMoveCommand implements Runnable {
 
     private static final String REPLICAS = "replicas";
     private static final String TARGET = "target";
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
 
     @Mixin
     private Output output;

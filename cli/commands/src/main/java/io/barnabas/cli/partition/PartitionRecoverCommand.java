@@ -1,6 +1,6 @@
 package io.barnabas.cli.partition;
 
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Confirmation;
 import io.barnabas.cli.shared.Counts;
@@ -34,11 +34,9 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Recovers partitions that have lost their majority, each from one replica. */
 @Command(
@@ -60,7 +58,7 @@ import picocli.CommandLine.Spec;
             "  barnabas partition recover --all",
             "  barnabas partition recover --all --lost 4,5"
         })
-final class PartitionRecoverCommand implements Runnable {
+final class PartitionRecoverCommand extends ClientCommand implements Runnable {
 
     /** Each recovery is a request of its own, which mostly waits for other nodes. */
     private static final int ELECTIONS_AT_ONCE = 8;
@@ -70,12 +68,6 @@ final class PartitionRecoverCommand implements Runnable {
     private static final String NEXT_COMMAND = "nextCommand";
 
     private static final Duration START_TIMEOUT = Duration.ofMinutes(1);
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
 
     @Mixin
     private Output output;

@@ -1,6 +1,6 @@
 package io.barnabas.cli.partition;
 
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Confirmation;
 import io.barnabas.cli.shared.Counts;
@@ -25,11 +25,9 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Replaces a replica that has failed or differs by a new copy from the partition's other replicas. */
 @Command(
@@ -54,16 +52,10 @@ import picocli.CommandLine.Spec;
             "  barnabas partition repair --all --node 2",
             "  barnabas partition repair orders:0 --source 1"
         })
-final class PartitionRepairCommand implements Runnable {
+final class PartitionRepairCommand extends ClientCommand implements Runnable {
 
     private static final String IF_REPLICAS_DIFFER =
             "If the replicas differ from each other, use --source instead of --node";
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
 
     @Mixin
     private Output output;

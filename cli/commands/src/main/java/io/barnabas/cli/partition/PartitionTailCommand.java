@@ -7,7 +7,7 @@ import io.barnabas.cli.records.RecordFilter;
 import io.barnabas.cli.records.RemoteWait;
 import io.barnabas.cli.records.Silence;
 import io.barnabas.cli.records.Tail;
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.From;
 import io.barnabas.cli.shared.PartitionRef;
 import io.barnabas.cli.shared.StandardOutput;
@@ -21,11 +21,9 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Prints records as they are written. */
 @Command(
@@ -43,13 +41,7 @@ import picocli.CommandLine.Spec;
             "  barnabas partition tail flights:2 --from 2001-01-15T00:00",
             "  barnabas partition tail ^orders --format '%t %k: %v\\n'"
         })
-public final class PartitionTailCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
+public final class PartitionTailCommand extends ClientCommand implements Runnable {
 
     @Mixin
     private Printing printing;

@@ -3,7 +3,7 @@ package io.barnabas.cli.partition;
 import static java.util.Objects.requireNonNull;
 
 import io.barnabas.cli.link.MirrorOwners;
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Confirmation;
 import io.barnabas.cli.shared.Counts;
@@ -32,10 +32,8 @@ import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.errors.TimeoutException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Deletes the oldest records of partitions. */
 @Command(
@@ -56,13 +54,7 @@ import picocli.CommandLine.Spec;
             "  barnabas partition trim orders --before 2026-11-21",
             "  barnabas partition trim orders --before end --dry-run"
         })
-final class PartitionTrimCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
+final class PartitionTrimCommand extends ClientCommand implements Runnable {
 
     @Mixin
     private Output output;

@@ -1,6 +1,6 @@
 package io.barnabas.cli.partition;
 
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Output;
 import io.barnabas.cli.shared.PartitionRef;
@@ -18,9 +18,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.TopicPartition;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Has the nodes compare the replicas of partitions, and shows the differences. */
 @Command(
@@ -38,13 +36,7 @@ import picocli.CommandLine.Spec;
             "  barnabas partition verify orders",
             "  barnabas partition verify orders:0 --output json"
         })
-final class PartitionVerifyCommand implements Runnable {
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
-
+final class PartitionVerifyCommand extends ClientCommand implements Runnable {
     @Mixin
     private Output output;
 

@@ -1,6 +1,6 @@
 package io.barnabas.cli.profile;
 
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Profile;
 import io.barnabas.cli.shared.Profiles;
@@ -12,11 +12,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Stores the connection options under a name, after they have worked once. */
 @Command(
@@ -30,13 +27,7 @@ import picocli.CommandLine.Spec;
             "  barnabas profile add local --bootstrap-server 127.0.0.1:9092",
             "  barnabas profile add prod --client-config admin.properties --use"
         })
-final class ProfileAddCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
+final class ProfileAddCommand extends ClientCommand implements Runnable {
 
     @Parameters(paramLabel = "NAME", description = "The profile's name.")
     private String name;

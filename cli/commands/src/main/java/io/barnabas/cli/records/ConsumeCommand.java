@@ -1,6 +1,6 @@
 package io.barnabas.cli.records;
 
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.From;
 import io.barnabas.cli.shared.PartitionRef;
@@ -26,11 +26,9 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Prints the records of a topic: alone, or as a member of a consumer group that commits the offsets of printed records. */
 @Command(
@@ -50,7 +48,7 @@ import picocli.CommandLine.Spec;
             "  barnabas consume orders --group billing --max 100 --output json",
             "  barnabas consume orders --group audit --protocol consumer --idle-end 5s"
         })
-public final class ConsumeCommand implements Runnable {
+public final class ConsumeCommand extends ClientCommand implements Runnable {
 
     private static final Duration POLL = Duration.ofMillis(200);
     /**
@@ -77,12 +75,6 @@ public final class ConsumeCommand implements Runnable {
             return name().toLowerCase(Locale.ROOT);
         }
     }
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
 
     @Mixin
     private Printing printing;

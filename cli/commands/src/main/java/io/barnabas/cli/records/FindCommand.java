@@ -1,6 +1,6 @@
 package io.barnabas.cli.records;
 
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.Counts;
 import io.barnabas.cli.shared.From;
 import io.barnabas.cli.shared.Sizes;
@@ -17,10 +17,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Prints the records of a topic that have a key or headers. */
 @Command(
@@ -38,13 +36,7 @@ import picocli.CommandLine.Spec;
             "  barnabas find orders --header trace-id=7f3a --since -2h",
             "  barnabas find accounts 4711 --key-format long --limit 5 --output json"
         })
-public final class FindCommand implements Callable<Integer> {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
+public final class FindCommand extends ClientCommand implements Callable<Integer> {
 
     @Mixin
     private Searching searching;

@@ -1,6 +1,6 @@
 package io.barnabas.cli.records;
 
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.net.admin.message.find.FindRequest;
 import io.barnabas.net.admin.message.find.Findings;
 import io.barnabas.net.admin.message.find.Match;
@@ -10,9 +10,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Prints the latest value of a key. */
 @Command(
@@ -32,15 +30,9 @@ import picocli.CommandLine.Spec;
             "  barnabas get accounts 4711",
             "  barnabas get accounts 4711 --key-format long --decode --output json"
         })
-public final class GetCommand implements Callable<Integer> {
+public final class GetCommand extends ClientCommand implements Callable<Integer> {
 
     private static final int NO_VALUE = 1;
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
 
     @Mixin
     private Searching searching;

@@ -1,7 +1,7 @@
 package io.barnabas.cli.records;
 
 import io.barnabas.cli.registry.RegistryClient;
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Counts;
 import io.barnabas.cli.shared.Failures;
@@ -40,11 +40,9 @@ import org.apache.kafka.common.errors.TopicExistsException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Sends lines of a file or of standard input as records. */
 @Command(
@@ -61,7 +59,7 @@ import picocli.CommandLine.Spec;
             "  barnabas produce flights flights.jsonl --key-field origin --timestamp-field date \\",
             "      --timestamp-format 'yyyy/MM/dd HH:mm' --compression zstd"
         })
-public final class ProduceCommand implements Runnable {
+public final class ProduceCommand extends ClientCommand implements Runnable {
 
     /** The default of {@code max.message.bytes}, for users who may not see the topic's settings. */
     private static final int USUAL_LARGEST_BATCH = 1_048_588;
@@ -71,12 +69,6 @@ public final class ProduceCommand implements Runnable {
 
     /** How long the command waits for answers without a word. */
     private static final Duration SILENCE = Duration.ofSeconds(5);
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
 
     @Mixin
     private LineOptions lines;

@@ -1,6 +1,6 @@
 package io.barnabas.cli.records;
 
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.OutputException;
 import io.barnabas.cli.shared.StandardOutput;
@@ -20,10 +20,8 @@ import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.errors.UnknownServerException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Prints records as a member of a share group, and acknowledges them. */
 @Command(
@@ -41,7 +39,7 @@ import picocli.CommandLine.Spec;
             "  barnabas take orders --group billing --max 10",
             "  barnabas take orders --group billing --then reject --max 1"
         })
-public final class TakeCommand implements Runnable {
+public final class TakeCommand extends ClientCommand implements Runnable {
 
     private static final Duration POLL = Duration.ofMillis(200);
     private static final long MOST = 500;
@@ -70,12 +68,6 @@ public final class TakeCommand implements Runnable {
             return name().toLowerCase(Locale.ROOT);
         }
     }
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
 
     @Mixin
     private Printing printing;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.barnabas.cli.registry.RegistryClient;
 import io.barnabas.cli.registry.RegistryOptions;
 import io.barnabas.cli.registry.VersionRef;
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.Output;
 import io.barnabas.net.common.text.Controls;
 import java.io.PrintWriter;
@@ -16,8 +16,6 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** The command that says whether a schema is compatible with a subject, and why not. */
 @Command(
@@ -32,13 +30,7 @@ import picocli.CommandLine.Spec;
             "  barnabas schema check orders-value order.avsc",
             "  barnabas schema check orders-value order.avsc --version 1"
         })
-final class SchemaCheckCommand implements Callable<Integer> {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
+final class SchemaCheckCommand extends ClientCommand implements Callable<Integer> {
 
     @Mixin
     private RegistryOptions registry;

@@ -2,7 +2,7 @@ package io.barnabas.cli.schema;
 
 import io.barnabas.cli.registry.RegistryClient;
 import io.barnabas.cli.registry.RegistryOptions;
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.Output;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -11,10 +11,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** The command that shows and sets compatibility and mode. */
 @Command(
@@ -28,14 +26,8 @@ import picocli.CommandLine.Spec;
             "  barnabas schema config orders-value --compatibility full-transitive",
             "  barnabas schema config orders-value --mode readonly"
         })
-final class SchemaConfigCommand implements Runnable {
+final class SchemaConfigCommand extends ClientCommand implements Runnable {
     private static final String DEFAULT = "DEFAULT";
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
 
     @Mixin
     private RegistryOptions registry;

@@ -5,7 +5,7 @@ import io.barnabas.cli.registry.RegistryClient;
 import io.barnabas.cli.registry.RegistryOptions;
 import io.barnabas.cli.registry.RemoteSchemas;
 import io.barnabas.cli.registry.VersionRef;
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.Output;
 import io.barnabas.net.schema.rules.Subject;
 import java.io.PrintWriter;
@@ -18,9 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** The command that shows a subject: its settings, its versions, and who may do what with it. */
 @Command(
@@ -28,13 +26,7 @@ import picocli.CommandLine.Spec;
         description = "Show a subject's compatibility, mode, versions and references, and who may read and change it.",
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas schema describe orders-value"})
-final class SchemaDescribeCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
+final class SchemaDescribeCommand extends ClientCommand implements Runnable {
 
     @Mixin
     private RegistryOptions registry;

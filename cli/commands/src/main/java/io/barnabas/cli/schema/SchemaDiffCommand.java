@@ -5,7 +5,7 @@ import io.barnabas.cli.registry.RegistryClient;
 import io.barnabas.cli.registry.RegistryOptions;
 import io.barnabas.cli.registry.RemoteSchemas;
 import io.barnabas.cli.registry.VersionRef;
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Output;
 import io.barnabas.net.schema.format.SchemaChanges;
@@ -17,9 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** The command that shows what changed between two versions of a subject. */
 @Command(
@@ -27,13 +25,7 @@ import picocli.CommandLine.Spec;
         description = "Show what changed between two versions, and whether each can read the records of the other.",
         mixinStandardHelpOptions = true,
         footer = {"", "Examples:", "  barnabas schema diff orders-value", "  barnabas schema diff orders-value 1 3"})
-final class SchemaDiffCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
+final class SchemaDiffCommand extends ClientCommand implements Runnable {
 
     @Mixin
     private RegistryOptions registry;

@@ -5,7 +5,7 @@ import io.barnabas.cli.registry.RegistryClient;
 import io.barnabas.cli.registry.RegistryOptions;
 import io.barnabas.cli.registry.RemoteSchemas;
 import io.barnabas.cli.registry.VersionRef;
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.Output;
 import io.barnabas.net.schema.format.SchemaChanges;
 import io.barnabas.net.schema.format.SchemaId;
@@ -16,11 +16,9 @@ import java.util.Optional;
 import java.util.UUID;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** The command that prints a schema. */
 @Command(
@@ -33,13 +31,7 @@ import picocli.CommandLine.Spec;
             "  barnabas schema get orders-value --version 1 --output json",
             "  barnabas schema get --id 7"
         })
-final class SchemaGetCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
+final class SchemaGetCommand extends ClientCommand implements Runnable {
 
     @Mixin
     private RegistryOptions registry;

@@ -3,8 +3,8 @@ package io.barnabas.cli.schema;
 import io.barnabas.cli.compare.ComparisonReport;
 import io.barnabas.cli.registry.RegistryClient;
 import io.barnabas.cli.registry.RegistryOptions;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.ClientFile;
-import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Counts;
 import io.barnabas.net.common.compare.rules.Comparison;
@@ -15,10 +15,8 @@ import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** The command that copies another registry into this one. */
 @Command(
@@ -36,13 +34,7 @@ import picocli.CommandLine.Spec;
             "  barnabas schema import http://old-registry:8081",
             "  barnabas schema import https://registry.example.com --source-config registry.properties"
         })
-final class SchemaImportCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
+final class SchemaImportCommand extends ClientCommand implements Runnable {
 
     @Mixin
     private RegistryOptions registry;

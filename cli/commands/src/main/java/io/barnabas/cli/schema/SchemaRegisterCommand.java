@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.barnabas.cli.registry.RegistryClient;
 import io.barnabas.cli.registry.RegistryOptions;
 import io.barnabas.cli.registry.RemoteSchemas;
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.Output;
 import java.io.PrintWriter;
 import java.util.LinkedHashMap;
@@ -13,8 +13,6 @@ import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** The command that registers a schema under a subject. */
 @Command(
@@ -30,13 +28,7 @@ import picocli.CommandLine.Spec;
             "  barnabas schema register orders-value order.avsc",
             "  barnabas schema register orders-value order.proto --reference customer.proto=customer:2"
         })
-final class SchemaRegisterCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
+final class SchemaRegisterCommand extends ClientCommand implements Runnable {
 
     @Mixin
     private RegistryOptions registry;

@@ -1,7 +1,7 @@
 package io.barnabas.cli.top;
 
 import io.barnabas.cli.shared.AdminApiClient;
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Failures;
 import io.barnabas.cli.shared.From;
@@ -23,10 +23,8 @@ import java.util.Locale;
 import org.apache.kafka.common.Node;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
 
 /** Prints the history of the cluster, as one node knows it. */
@@ -44,15 +42,9 @@ import picocli.CommandLine.TypeConversionException;
             "  barnabas events --since 7d --kind setting,access",
             "  barnabas events --since '2026-11-21 22:00' --output json"
         })
-public final class EventsCommand implements Runnable {
+public final class EventsCommand extends ClientCommand implements Runnable {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
 
     @Mixin
     private Output output;

@@ -3,6 +3,7 @@ package io.barnabas.cli.top;
 import io.barnabas.cli.balance.BalanceText;
 import io.barnabas.cli.balance.BalancerClient;
 import io.barnabas.cli.shared.AdminApiClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Counts;
@@ -31,10 +32,8 @@ import org.apache.kafka.common.Node;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** Shows the nodes' verdict on the health of the cluster, and the problems that only a client can see. */
 @Command(
@@ -53,15 +52,9 @@ import picocli.CommandLine.Spec;
             "  barnabas status --production",
             "  barnabas status --output json"
         })
-public final class StatusCommand implements Callable<Integer> {
+public final class StatusCommand extends ClientCommand implements Callable<Integer> {
 
     private static final Duration BALANCER_TIMEOUT = Duration.ofSeconds(5);
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
 
     @Mixin
     private Output output;

@@ -1,6 +1,6 @@
 package io.barnabas.cli.top;
 
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.Output;
 import io.barnabas.cli.shared.Pause;
 import io.barnabas.cli.shared.StandardOutput;
@@ -14,9 +14,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.Node;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Shows the state of a cluster, updated every two seconds. */
 @Command(
@@ -25,16 +23,10 @@ import picocli.CommandLine.Spec;
                 "Show the nodes, the busiest topics and the groups with the most lag, refreshed every two seconds.",
         mixinStandardHelpOptions = true,
         footer = {"", "Examples:", "  barnabas top", "  barnabas top --once --output json"})
-public final class TopCommand implements Runnable {
+public final class TopCommand extends ClientCommand implements Runnable {
 
     private static final long PAUSE_MS = 2_000;
     private static final int SHOWN = 10;
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
 
     @Mixin
     private Output output;

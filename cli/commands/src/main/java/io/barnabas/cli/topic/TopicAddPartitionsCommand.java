@@ -1,16 +1,13 @@
 package io.barnabas.cli.topic;
 
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.Counts;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitions;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Adds partitions to a topic. */
 @Command(
@@ -18,13 +15,7 @@ import picocli.CommandLine.Spec;
         description = "Add partitions to a topic, which may change the partition that a key maps to.",
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas topic add-partitions orders --total 12"})
-final class TopicAddPartitionsCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
+final class TopicAddPartitionsCommand extends ClientCommand implements Runnable {
 
     @Parameters(paramLabel = "NAME", description = "The topic's name.")
     private String name;

@@ -4,7 +4,7 @@ import io.barnabas.cli.config.ConfigChange;
 import io.barnabas.cli.config.ConfigTarget;
 import io.barnabas.cli.config.TypedValue;
 import io.barnabas.cli.shared.ChangeReport;
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Confirmation;
 import io.barnabas.cli.shared.Counts;
@@ -25,11 +25,9 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Changes a topic: its settings first, then the number of its partitions, then that of its replicas. */
 @Command(
@@ -48,13 +46,7 @@ import picocli.CommandLine.Spec;
             "  barnabas topic alter 'shop.*' --replication-factor 3",
             "  barnabas topic alter --all --replication-factor 3"
         })
-final class TopicAlterCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
+final class TopicAlterCommand extends ClientCommand implements Runnable {
 
     @Mixin
     private Confirmation confirmation;

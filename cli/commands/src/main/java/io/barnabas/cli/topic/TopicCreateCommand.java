@@ -1,7 +1,7 @@
 package io.barnabas.cli.topic;
 
 import io.barnabas.cli.config.TypedValue;
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Counts;
 import java.util.List;
@@ -13,11 +13,8 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Creates a topic and waits until all its partitions have a leader. */
 @Command(
@@ -30,13 +27,7 @@ import picocli.CommandLine.Spec;
             "  barnabas topic create orders --partitions 6 --replication-factor 3",
             "  barnabas topic create payments -p 3 -r 3 -c retention.ms=1d"
         })
-final class TopicCreateCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
+final class TopicCreateCommand extends ClientCommand implements Runnable {
 
     @Parameters(paramLabel = "NAME", description = "The topic's name.")
     private String name;

@@ -1,7 +1,7 @@
 package io.barnabas.cli.topic;
 
 import io.barnabas.cli.shared.ChangeReport;
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Confirmation;
 import io.barnabas.cli.shared.Counts;
@@ -26,9 +26,7 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.internals.Topic;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Deletes topics with all their records. */
 @Command(
@@ -36,13 +34,7 @@ import picocli.CommandLine.Spec;
         description = "Delete topics with all their records.",
         mixinStandardHelpOptions = true,
         footer = {"", "Examples:", "  barnabas topic delete orders --dry-run", "  barnabas topic delete orders --yes"})
-final class TopicDeleteCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
+final class TopicDeleteCommand extends ClientCommand implements Runnable {
 
     @Mixin
     private Confirmation confirmation;

@@ -1,7 +1,7 @@
 package io.barnabas.cli.topic;
 
 import io.barnabas.cli.link.MirrorTopics;
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.Output;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -17,9 +17,7 @@ import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Shows one topic: settings, partitions, leaders. */
 @Command(
@@ -27,13 +25,7 @@ import picocli.CommandLine.Spec;
         description = "Show a topic's settings, partitions and leaders.",
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas topic describe orders"})
-final class TopicDescribeCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
+final class TopicDescribeCommand extends ClientCommand implements Runnable {
 
     @Mixin
     private Output output;

@@ -1,6 +1,6 @@
 package io.barnabas.cli.topic;
 
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.Output;
 import io.barnabas.cli.shared.Verdicts;
 import io.barnabas.net.admin.health.rules.Finding;
@@ -18,9 +18,7 @@ import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.TopicPartitionInfo;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Lists all topics. */
 @Command(
@@ -28,13 +26,7 @@ import picocli.CommandLine.Spec;
         description = "List all topics.",
         mixinStandardHelpOptions = true,
         footer = {"", "Examples:", "  barnabas topic list --output json", "  barnabas topic list --under-replicated"})
-final class TopicListCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
+final class TopicListCommand extends ClientCommand implements Runnable {
 
     @Mixin
     private Output output;

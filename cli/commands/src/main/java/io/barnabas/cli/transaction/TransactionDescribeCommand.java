@@ -1,6 +1,6 @@
 package io.barnabas.cli.transaction;
 
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.Output;
 import io.barnabas.cli.shared.PartitionRef;
 import java.time.Duration;
@@ -13,9 +13,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.TransactionDescription;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Shows one transactional id. */
 @Command(
@@ -24,13 +22,7 @@ import picocli.CommandLine.Spec;
                 + " transaction.",
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas transaction describe orders-writer"})
-final class TransactionDescribeCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
+final class TransactionDescribeCommand extends ClientCommand implements Runnable {
 
     @Mixin
     private Output output;

@@ -1,6 +1,6 @@
 package io.barnabas.cli.transaction;
 
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.Output;
 import io.barnabas.cli.shared.PartitionRef;
 import java.time.Duration;
@@ -13,8 +13,6 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.TransactionDescription;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** Shows the open transactions that hold back consumers of committed records. */
 @Command(
@@ -26,16 +24,10 @@ import picocli.CommandLine.Spec;
         },
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas transaction hanging"})
-final class TransactionHangingCommand implements Runnable {
+final class TransactionHangingCommand extends ClientCommand implements Runnable {
 
     /** As Kafka has it, for users who may not see the nodes' settings. */
     private static final Duration USUAL_LONGEST = Duration.ofMinutes(15);
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
 
     @Mixin
     private Output output;

@@ -1,6 +1,6 @@
 package io.barnabas.cli.transaction;
 
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.Durations;
 import io.barnabas.cli.shared.Output;
 import java.time.Duration;
@@ -16,9 +16,7 @@ import org.apache.kafka.clients.admin.TransactionState;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Lists transactional ids. */
 @Command(
@@ -26,13 +24,7 @@ import picocli.CommandLine.Spec;
         description = "List transactional ids with their producer and state.",
         mixinStandardHelpOptions = true,
         footer = {"", "Examples:", "  barnabas transaction list", "  barnabas transaction list --open-for 1m"})
-final class TransactionListCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
+final class TransactionListCommand extends ClientCommand implements Runnable {
 
     @Mixin
     private Output output;

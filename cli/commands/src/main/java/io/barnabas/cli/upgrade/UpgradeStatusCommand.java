@@ -1,6 +1,6 @@
 package io.barnabas.cli.upgrade;
 
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.Output;
 import io.barnabas.net.admin.report.NodeRelease;
 import java.util.ArrayList;
@@ -11,8 +11,6 @@ import java.util.Optional;
 import org.apache.kafka.clients.admin.Admin;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** Shows the progress of an upgrade. */
 @Command(
@@ -23,13 +21,7 @@ import picocli.CommandLine.Spec;
         },
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas upgrade status"})
-final class UpgradeStatusCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
+final class UpgradeStatusCommand extends ClientCommand implements Runnable {
 
     @Mixin
     private Output output;

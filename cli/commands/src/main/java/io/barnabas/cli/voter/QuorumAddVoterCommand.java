@@ -1,14 +1,11 @@
 package io.barnabas.cli.voter;
 
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.Uuid;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Adds a node to the voters of the metadata quorum. */
 @Command(
@@ -20,13 +17,7 @@ import picocli.CommandLine.Spec;
         },
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas quorum add-voter 4"})
-public final class QuorumAddVoterCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
+public final class QuorumAddVoterCommand extends ClientCommand implements Runnable {
 
     @Parameters(paramLabel = "ID", description = "The node's id.")
     private int node;

@@ -1,6 +1,6 @@
 package io.barnabas.cli.voter;
 
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Confirmation;
 import io.barnabas.cli.shared.Output;
@@ -15,9 +15,7 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.Uuid;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Removes a node from the voters of the metadata quorum. */
 @Command(
@@ -30,13 +28,7 @@ import picocli.CommandLine.Spec;
         },
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas quorum remove-voter 3"})
-public final class QuorumRemoveVoterCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
+public final class QuorumRemoveVoterCommand extends ClientCommand implements Runnable {
 
     @Mixin
     private Output output;

@@ -1,6 +1,6 @@
 package io.barnabas.cli.voter;
 
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.Output;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -10,8 +10,6 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.QuorumInfo;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** Shows the metadata quorum. */
 @Command(
@@ -20,13 +18,7 @@ import picocli.CommandLine.Spec;
                 + " each member.",
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas quorum status"})
-public final class QuorumStatusCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
+public final class QuorumStatusCommand extends ClientCommand implements Runnable {
 
     @Mixin
     private Output output;

@@ -1,6 +1,6 @@
 package io.barnabas.cli.voter;
 
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.net.common.kafkaclient.KafkaConnection;
 import java.io.IOException;
@@ -15,10 +15,7 @@ import org.apache.kafka.common.message.EndQuorumEpochResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Transfers leadership of the metadata quorum to a voter. */
 @Command(
@@ -26,16 +23,10 @@ import picocli.CommandLine.Spec;
         description = "Transfer leadership of the metadata quorum to another voter, for example before maintenance.",
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas quorum transfer 2"})
-public final class QuorumTransferCommand implements Runnable {
+public final class QuorumTransferCommand extends ClientCommand implements Runnable {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final short VERSION = 1;
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
 
     @Parameters(paramLabel = "ID", description = "The id of the voter that becomes the leader.")
     private int node;

@@ -5,7 +5,7 @@ import io.barnabas.cli.aside.SetAsideClient;
 import io.barnabas.cli.compare.ComparisonReport;
 import io.barnabas.cli.restore.TopicRestore;
 import io.barnabas.cli.restore.aside.rules.RestorableLog;
-import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Counts;
 import io.barnabas.cli.shared.Output;
@@ -34,10 +34,8 @@ import org.apache.kafka.common.config.TopicConfig;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** Copies the records of set-aside logs into a new topic. */
 @Command(
@@ -56,16 +54,10 @@ import picocli.CommandLine.Spec;
             "  barnabas set-aside restore orders --as orders-restored",
             "  barnabas set-aside restore orders:0 orders:4 --node 3 --as orders-node3"
         })
-public final class SetAsideRestoreCommand implements Runnable {
+public final class SetAsideRestoreCommand extends ClientCommand implements Runnable {
 
     private static final String REGISTRY = "_schemas";
     private static final int USUAL_MAX_BATCH_BYTES = (1 << 20) + 12;
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterClient cluster;
 
     @Mixin
     private Selection selection;
