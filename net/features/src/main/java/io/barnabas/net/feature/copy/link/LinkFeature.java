@@ -131,7 +131,7 @@ public final class LinkFeature implements Feature {
         admin.serve(
                 AdminApis.NODE_LINK_REPORT,
                 (_, id) -> CompletableFuture.completedFuture(NodeLinkReports.of(broker, reporters, id)));
-        SourceAnswers answers = new SourceAnswers(broker, quorum.groupRecords(), new MetadataBarrier(quorum));
+        SourceAnswers answers = new SourceAnswers(broker, quorum, new MetadataBarrier(quorum));
         admin.serve(AdminApis.INTACT_TOPICS, (_, topics) -> answers.intact(topics));
         admin.serve(AdminApis.SOURCE_STATE, (context, question) -> answers.state(context.access(), question));
         admin.serve(

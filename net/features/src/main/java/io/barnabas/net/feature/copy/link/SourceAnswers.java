@@ -1,6 +1,6 @@
 package io.barnabas.net.feature.copy.link;
 
-import io.barnabas.metadata.GroupRecords;
+import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.GivenUpOffsets;
@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The answers of this cluster to the links of its standbys. */
-record SourceAnswers(BrokerView broker, GroupRecords groups, MetadataBarrier barrier) {
+record SourceAnswers(BrokerView broker, MetadataQuorum quorum, MetadataBarrier barrier) {
 
     /** Returns those of the topics that were never recovered, and have given up no records. */
     CompletableFuture<Set<String>> intact(List<String> topics) {
@@ -46,7 +46,7 @@ record SourceAnswers(BrokerView broker, GroupRecords groups, MetadataBarrier bar
                         .collect(Collectors.toMap(TopicInfo::name, GivenUpOffsets::of)),
                 Stream.ofNullable(question.queue())
                         .filter(group -> access.allowsGroup(Operation.DESCRIBE, group))
-                        .flatMap(group -> groups.progress(group).stream())
+                        .flatMap(group -> quorum.groupRecords().progress(group).stream())
                         .filter(progress -> access.allowsTopic(Operation.DESCRIBE, progress.topic()))
                         .toList(),
                 LetterHold.all(image).stream()
