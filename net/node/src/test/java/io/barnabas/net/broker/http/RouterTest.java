@@ -86,12 +86,14 @@ class RouterTest {
 
     private final HttpClient user = HttpClient.newHttpClient();
     private FakeBroker broker;
+    private NodeServices features;
     private ServedBroker served;
 
     @BeforeEach
     void serve() throws Exception {
         broker = new FakeBroker(directory);
-        served = AllFeatures.serve(broker, ListenerSecurity.NONE);
+        features = AllFeatures.services(broker);
+        served = new ServedBroker(broker, ListenerSecurity.NONE, features::apis);
         broker.createTopic("orders", 2);
         Map<String, Object> client = Map.of("bootstrap.servers", "127.0.0.1:" + served.port(), "linger.ms", "0");
         try (KafkaProducer<String, String> producer =
@@ -467,7 +469,7 @@ class RouterTest {
                                 "auto.offset.reset", "earliest"),
                         new StringDeserializer(),
                         new StringDeserializer())) {
-            site.open(AllFeatures.services(broker).pages(Optional::empty, List.of()));
+            site.open(features.pages(Optional::empty, List.of()));
             consumer.subscribe(List.of("orders"));
             long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
             String told = "";

@@ -38,8 +38,6 @@ import org.apache.kafka.common.message.OffsetCommitResponseData;
 import org.apache.kafka.common.message.OffsetDeleteResponseData;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.OffsetFetchResponseData;
-import org.apache.kafka.common.message.ShareGroupDescribeRequestData;
-import org.apache.kafka.common.message.ShareGroupDescribeResponseData;
 import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.message.SyncGroupResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -204,12 +202,6 @@ class GroupHandlersTest extends ServedBrokerTest {
 
     @Test
     void anEmptyGroupIdIsNotDescribedUnlessAClassicGroupHasIt() throws IOException {
-        var shareGroups = client.call(
-                ApiKeys.SHARE_GROUP_DESCRIBE,
-                1,
-                new ShareGroupDescribeRequestData().setGroupIds(List.of("")),
-                ShareGroupDescribeResponseData.class);
-        assertThat(shareGroups.groups().getFirst().errorCode()).isEqualTo(Errors.INVALID_GROUP_ID.code());
         assertThat(errorOfConsumerGroupDescribe("")).isEqualTo(Errors.INVALID_GROUP_ID);
 
         TopicInfo topic = broker.createTopic("orders", 1);

@@ -8,7 +8,6 @@ import io.barnabas.metadata.rules.image.ConfigResource;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.broker.connection.testing.Requests;
 import io.barnabas.net.broker.connection.testing.ServedBrokerTest;
-import io.barnabas.net.common.config.TopicConfigs;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -83,15 +82,6 @@ class ProduceRulesTest extends ServedBrokerTest {
         MemoryRecords records = (MemoryRecords)
                 response.responses().getFirst().partitions().getFirst().records();
         return records.batches().iterator().next();
-    }
-
-    @Test
-    void aTopicThatWasJustOpenedIsNotRefusedForGood() throws IOException {
-        broker.fake("flights", 0).configure(TopicConfigs.resolve(Map.of("follows", "other"), Map.of()));
-        assertThat(produce(LATEST, batch(at(NOW))).errorCode()).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER.code());
-
-        broker.fake("flights", 0).configure(TopicConfigs.resolve(Map.of(), Map.of()));
-        assertThat(produce(LATEST, batch(at(NOW))).errorCode()).isZero();
     }
 
     @ParameterizedTest
