@@ -121,6 +121,7 @@ class TestTiersTest {
     /** Of the libraries only JUnit's annotations are needed; reading the others would take most of the time. */
     private static JavaClasses read(Path directory) {
         return ArchConfiguration.withThreadLocalScope(configuration -> {
+            configuration.setResolveMissingDependenciesFromClassPath(true);
             configuration.setClassResolver(SelectedClassResolverFromClasspath.class);
             configuration.setClassResolverArguments("org.junit");
             return new ClassFileImporter().importPath(directory);

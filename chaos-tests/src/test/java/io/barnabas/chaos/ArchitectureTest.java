@@ -19,17 +19,22 @@ import io.barnabas.net.broker.extension.Feature;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /** Checks the dependencies between modules and packages. */
 @AnalyzeClasses(
         packages = "io.barnabas",
-        importOptions = {ImportOption.DoNotIncludeTests.class, ArchitectureTest.NoTestJars.class})
+        importOptions = {ImportOption.DoNotIncludeTests.class, ArchitectureTest.OwnSources.class})
 class ArchitectureTest {
 
-    static final class NoTestJars implements ImportOption {
+    /** Leaves out the test helpers of other modules, and generated code. */
+    static final class OwnSources implements ImportOption {
         @Override
         public boolean includes(Location location) {
-            return !location.contains("-tests.jar");
+            return !location.contains("-tests.jar") && !location.contains("/proto/");
         }
     }
 
@@ -73,7 +78,7 @@ class ArchitectureTest {
                       | broker.offsets        |
                       | broker.network        |
                       | broker.clock          |
-                      | proto                 |
+            wire      | proto                 |
             security  | broker.security.access | broker.security.login
                       | broker.security.login |
                       | broker.security.quota |
@@ -140,11 +145,9 @@ class ArchitectureTest {
             .and()
             .haveNameNotMatching(".*\\.(" + MAY_ERASE + ")(\\$.*)?")
             .should()
-            .accessTargetWhere(DescribedPredicate.describe(
+            .accessTargetWhere(accessTo(
                     "a file is deleted or truncated",
-                    access -> access.getTarget()
-                            .getFullName()
-                            .matches(".*\\.(Files|Utils|FileChannel|SegmentFiles?)\\.(delete|truncate).*")))
+                    ".*\\.(Files|Utils|FileChannel|SegmentFiles?)\\.(delete|truncate).*"))
             .because("records are erased only for a checked reason; see docs/contribute/decisions/erasing-records.md");
 
     /** Classes that load batches or decode records without {@code RecordReader}. Remove entries; add none. */
@@ -190,9 +193,7 @@ class ArchitectureTest {
                 .and()
                 .haveNameNotMatching(".*\\.(" + exceptions + ")(\\$.*)?")
                 .should()
-                .accessTargetWhere(DescribedPredicate.describe(
-                        "the target is " + methods,
-                        access -> access.getTarget().getFullName().matches("[^(]*" + methods + "\\(.*")));
+                .accessTargetWhere(accessTo("the target is " + methods, "[^(]*" + methods + "\\(.*"));
     }
 
     /** Classes that may read the system clock. Add none that deletes or expires data, or stamps it for another node. */
@@ -218,14 +219,10 @@ class ArchitectureTest {
             .and()
             .haveNameNotMatching(".*\\.(" + READ_SYSTEM_CLOCK + ")(\\$.*)?")
             .should()
-            .accessTargetWhere(
-                    DescribedPredicate.describe(
-                            "the system clock is read",
-                            access -> access.getTarget()
-                                    .getFullName()
-                                    .matches(
-                                            "java.lang.System.currentTimeMillis.*|java.time.\\w+.(now|system|systemUTC|systemDefaultZone)\\(.*"
-                                                    + "|java.util.Date.<init>\\(\\)|.*.checkValidity\\(\\)|.*.utils.Time.SYSTEM")))
+            .accessTargetWhere(accessTo(
+                    "the system clock is read",
+                    "java.lang.System.currentTimeMillis.*|java.time.\\w+.(now|system|systemUTC|systemDefaultZone)\\(.*"
+                            + "|java.util.Date.<init>\\(\\)|.*.checkValidity\\(\\)|.*.utils.Time.SYSTEM"))
             .because(
                     "a node's clock may be wrong; see docs/contribute/decisions/replication.md#nodes-use-the-clusters-time");
 
@@ -258,8 +255,11 @@ class ArchitectureTest {
             .because("a class takes BrokerView, PeerAccess or ReplicaAccess, and each further part by itself");
 
     private static DescribedPredicate<JavaAccess<?>> accessTo(String description, String target) {
+        Predicate<String> matches = Pattern.compile(target).asMatchPredicate();
+        // Most targets have many accesses.
+        Map<String, Boolean> known = new HashMap<>();
         return DescribedPredicate.describe(
-                description, access -> access.getTarget().getFullName().matches(target));
+                description, access -> known.computeIfAbsent(access.getTarget().getFullName(), matches::test));
     }
 
     @ArchTest
@@ -306,6 +306,7 @@ class ArchitectureTest {
         assertThat(classes.stream()
                         .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
                         .map(dependency -> dependency.getTargetClass().getPackageName())
+                        .distinct()
                         .filter(name -> name.matches(INTERNAL))
                         .map(name -> "`" + name.replaceFirst("org.apache.(kafka|ratis).", "") + "`")
                         .distinct())
