@@ -2,11 +2,7 @@ package io.barnabas.chaos.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.tngtech.archunit.ArchConfiguration;
-import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.barnabas.chaos.manual.site.Block;
-import io.barnabas.chaos.manual.site.TestsPage;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitResult;
@@ -20,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.commonmark.ext.gfm.tables.TablesExtension;
@@ -41,6 +38,7 @@ class PagesTest {
     private static final Pattern CITATION =
             Pattern.compile("(?<![\\w/-])(?:\\.\\./)*(docs/[\\w/-]+\\.md(?:#[\\w-]+)?)");
 
+    private static final Pattern TESTS_PAGE = Pattern.compile("(?m)^ *@TestsPage\\(\\{?([^})]*)}?\\)");
     /** The task pages that need more than the test machines have, each with the check that covers its subject. */
     private static final Map<String, String> CHECKED_ELSEWHERE = Map.of(
             "operate/containers.md", ".ci/containers/compose-files/check",
@@ -169,14 +167,37 @@ class PagesTest {
                 .map(page -> DOCS.relativize(page).toString());
     }
 
-    private static Stream<String> testedPages() {
-        JavaClasses tests = ArchConfiguration.withThreadLocalScope(configuration -> {
-            configuration.setResolveMissingDependenciesFromClassPath(false);
-            return new ClassFileImporter().importPackagesOf(PagesTest.class);
-        });
-        return tests.stream()
-                .flatMap(type -> type.getMethods().stream())
-                .flatMap(method -> method.tryGetAnnotationOfType(TestsPage.class).stream()
-                        .flatMap(pages -> Stream.of(pages.value())));
+    /** Reads the annotations from the sources, because this tier does not compile the tests of the pages. */
+    private static Stream<String> testedPages() throws IOException {
+        List<String> addresses = new ArrayList<>();
+        for (Path file : FILES) {
+            if (file.startsWith(ROOT.resolve("chaos-tests/src/it/java"))) {
+                String source = Files.readString(file);
+                TESTS_PAGE
+                        .matcher(source)
+                        .results()
+                        .flatMap(annotation -> Stream.of(annotation.group(1).split(",")))
+                        .forEach(address -> addresses.add(valueOf(address, source)));
+            }
+        }
+        return addresses.stream();
+    }
+
+    /** Evaluates string literals and constants of the same file, joined by plus signs. */
+    private static String valueOf(String expression, String source) {
+        StringBuilder value = new StringBuilder();
+        for (String term : expression.strip().split("\\s*\\+\\s*")) {
+            if (term.startsWith("\"")) {
+                value.append(term, 1, term.length() - 1);
+            } else {
+                Matcher constant =
+                        Pattern.compile("String " + term + " =([^;]*);").matcher(source);
+                assertThat(constant.find())
+                        .as("the constant %s is in the file that uses it", term)
+                        .isTrue();
+                value.append(valueOf(constant.group(1), source));
+            }
+        }
+        return value.toString();
     }
 }
