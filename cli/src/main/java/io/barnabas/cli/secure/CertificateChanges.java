@@ -49,12 +49,18 @@ public final class CertificateChanges {
     private static final String MANUAL = "docs/operate/certificates.md#replace-the-ca";
 
     private final Path settings;
+    private final Duration pollInterval;
     private final NodeSecurity files;
     private final Path nextKey;
     private final PrintWriter err;
 
     /** @param settings the node's {@code node.properties} */
     public CertificateChanges(Path settings, PrintWriter err) {
+        this(settings, err, POLL_INTERVAL);
+    }
+
+    CertificateChanges(Path settings, PrintWriter err, Duration pollInterval) {
+        this.pollInterval = pollInterval;
         this.settings = settings;
         this.files = new NodeSecurity(settings);
         this.nextKey = files.authority().resolveSibling("next-ca.key");
@@ -304,7 +310,7 @@ public final class CertificateChanges {
         NodeCertificates written = describe(trusted(), Files.readString(files.identity()));
         long deadlineNs = System.nanoTime() + LOAD_TIMEOUT.toNanos();
         while (true) {
-            Pause.of(POLL_INTERVAL);
+            Pause.of(pollInterval);
             Optional<NodeCertificates> loaded = askIfRunning().flatMap(all -> all.of(written.node()));
             if (loaded.isEmpty() && !hasAnswered) {
                 err.println("warning: node " + written.node()

@@ -12,6 +12,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
@@ -34,7 +35,7 @@ class CertificateChangesTest {
                 directory.resolve("node.properties"), "node.id=1\nlog.dirs=data\nquorum.voters=1@127.0.0.1:9192\n");
         files = new NodeSecurity(settings);
         files.found();
-        changes = new CertificateChanges(settings, new PrintWriter(new StringWriter()));
+        changes = new CertificateChanges(settings, new PrintWriter(new StringWriter()), Duration.ZERO);
     }
 
     @Test
