@@ -625,8 +625,6 @@
           <configuration>
             <parameters>true</parameters>
             <compilerArgs>
-              <!-- A compiler ends before it would gain from being compiled well itself. -->
-              <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>
               <!-- javac starts with a heap of 8 MB, and would need many full collections to grow it. -->
               <arg>-J-Xms1g</arg>
@@ -639,6 +637,8 @@
               <arg>-J-Xlog:pagesize=off</arg>
               <!-- What annotation processors generate has digits that a compiler reads, whatever the system's are. -->
               <arg>-J-Duser.language=en</arg>
+              <!-- Tells .mvn/javac which calls can share a compiler. -->
+              <arg>-J-Dbuild=${maven.build.timestamp}</arg>
             </compilerArgs>
           </configuration>
         </plugin>
@@ -877,34 +877,8 @@
       </activation>
       <properties>
         <maven.compiler.fork>true</maven.compiler.fork>
-        <maven.compiler.executable>${maven.multiModuleProjectDirectory}/target/javac/${maven.build.timestamp}</maven.compiler.executable>
+        <maven.compiler.executable>${maven.multiModuleProjectDirectory}/.mvn/javac</maven.compiler.executable>
       </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>compile-server</id>
-                <phase>initialize</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <skip>false</skip>
-                  <executable>${maven.multiModuleProjectDirectory}/.mvn/javac</executable>
-                  <arguments>
-                    <argument>--prepare</argument>
-                    <argument>${maven.compiler.executable}</argument>
-                  </arguments>
-                  <toolchainJavaHomeEnvName>JAVA_HOME</toolchainJavaHomeEnvName>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
     <!-- A build without tests is a build for other machines, so it makes the archive. -->
     <profile>

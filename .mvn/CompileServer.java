@@ -24,10 +24,9 @@ public final class CompileServer {
 
     private CompileServer() {}
 
-    /** Prints the port and the secret. The argument is Maven's process id. */
+    /** Prints the port and the secret. */
     public static void main(String[] arguments) throws IOException {
-        ProcessHandle maven = ProcessHandle.of(Long.parseLong(arguments[0])).orElseThrow();
-        var _ = maven.onExit().thenRun(() -> System.exit(0));
+        maven().onExit().thenRun(() -> System.exit(0));
         try (ServerSocket server = new ServerSocket(0, 0, InetAddress.ofLiteral("127.0.0.1"))) {
             System.out.println(server.getLocalPort() + " " + SECRET);
             while (true) {
@@ -35,6 +34,15 @@ public final class CompileServer {
                 Thread.ofPlatform().start(() -> serve(client));
             }
         }
+    }
+
+    /** Only shells are between Maven's JVM and this one, and they wait until the port is printed. */
+    private static ProcessHandle maven() {
+        ProcessHandle process = ProcessHandle.current();
+        do {
+            process = process.parent().orElseThrow();
+        } while (!process.info().command().orElse("").endsWith("/java"));
+        return process;
     }
 
     private static void serve(Socket client) {

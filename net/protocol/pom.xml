@@ -14,8 +14,6 @@
   <description>The admin protocol, and the settings, texts and Kafka clients that nodes share with commands</description>
 
   <properties>
-    <!-- These tests are short, so a second JVM would cost more than it saves. -->
-    <test.forks>1</test.forks>
     <!-- As nodes are started: Kafka's library writes the numbers of a SCRAM login in the digits of the locale. -->
     <test.locale>-Duser.language=en</test.locale>
   </properties>
