@@ -977,6 +977,10 @@
     <profile>
       <id>lint</id>
       <properties>
+        <!-- With a release, javac would not obey -XDignore.symbol.file. -->
+        <maven.compiler.release/>
+        <maven.compiler.source>25</maven.compiler.source>
+        <maven.compiler.target>25</maven.compiler.target>
         <first.tier.only>false</first.tier.only>
       </properties>
       <build>
