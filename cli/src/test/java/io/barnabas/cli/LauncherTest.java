@@ -164,6 +164,18 @@ class LauncherTest {
             """)
     void theHelmChartLeavesTheRuleToTheLauncher(String memory, String heap, String javaOptions, String expected)
             throws IOException {
+        assertThat(startPod(memory, heap, javaOptions).split("\\s+"))
+                .filteredOn(option -> option.matches("-Xmx.*|-XX:\\+Use.*GC"))
+                .containsExactly(expected.split(" "));
+    }
+
+    @Test
+    void theHelmChartRefusesTooLittleMemory() throws IOException {
+        assertThat(startPod("256", "", "")).contains("at least 512Mi").doesNotContain("-Xmx");
+        assertThat(startPod("3072", "100m", "")).contains("at least 128m").doesNotContain("-Xmx");
+    }
+
+    private String startPod(String memory, String heap, String javaOptions) throws IOException {
         machine(65_536, "listeners=INTERNAL://0.0.0.0:9092");
         String script = Files.readString(Path.of("../conf/helm/barnabas/scripts/start"))
                 .replace("/run/barnabas/node.properties", "'a node.properties'");
@@ -172,10 +184,8 @@ class LauncherTest {
         builder.environment().put("BARNABAS_ROOT", home.toString());
         builder.environment().putAll(Map.of("MEMORY_MB", memory, "HEAP", heap, "JAVA_OPTIONS", javaOptions));
 
-        try (InputStream output = builder.start().getInputStream()) {
-            assertThat(new String(output.readAllBytes(), StandardCharsets.UTF_8).split("\\s+"))
-                    .filteredOn(option -> option.matches("-Xmx.*|-XX:\\+Use.*GC"))
-                    .containsExactly(expected.split(" "));
+        try (InputStream output = builder.redirectErrorStream(true).start().getInputStream()) {
+            return new String(output.readAllBytes(), StandardCharsets.UTF_8);
         }
     }
 
