@@ -56,8 +56,8 @@ public final class ConsumeCommand extends ClientCommand implements Runnable {
      * with the next record. Later ones are handed over together, which is faster.
      */
     private static final long HANDED_OVER_ALONE = 1_000;
-    /** How long joining a group may take before the member counts as idle. */
-    private static final Duration JOINING = Duration.ofSeconds(15);
+    /** How long a member may wait to join its group, or for a lookup of its topic, before it counts as idle. */
+    private static final Duration BLOCKED_LIMIT = Duration.ofSeconds(60);
     /**
      * How long the records of one poll may wait for the program that reads them; after 5 minutes the group removes the
      * member.
@@ -236,17 +236,25 @@ public final class ConsumeCommand extends ClientCommand implements Runnable {
             watch.check(true);
             MemberPositions positions = new MemberPositions(consumer, partitionsAtStart);
             consumer.subscribe(List.of(topic), positions);
-            long startNanos = System.nanoTime();
+            long unblockedNanos = System.nanoTime();
+            boolean hasWarned = false;
             while (!interruption.came() && !ending.isReached(printed)) {
                 StandardOutput.requireReader(spec.commandLine().getOut());
                 ConsumerRecords<byte[], byte[]> records = consumer.poll(POLL);
-                if (!positions.accepts(records, watch)) {
-                    ending.resetIdleTime();
-                } else if (!records.isEmpty()) {
+                boolean isAccepted = positions.accepts(records, watch);
+                if (isAccepted && !records.isEmpty()) {
                     print(consumer, records, decoder, interruption);
+                }
+                if (!positions.isBlocked()) {
+                    unblockedNanos = System.nanoTime();
+                    if (!isAccepted || !records.isEmpty()) {
+                        ending.resetIdleTime();
+                    }
+                } else if (System.nanoTime() - unblockedNanos < BLOCKED_LIMIT.toNanos()) {
                     ending.resetIdleTime();
-                } else if (!positions.hasJoined() && System.nanoTime() - startNanos < JOINING.toNanos()) {
-                    ending.resetIdleTime();
+                } else if (!hasWarned) {
+                    hasWarned = true;
+                    spec.commandLine().getErr().println("warning: " + obstacle(positions, group) + "; still trying");
                 }
                 silence.check(printed);
                 remote.check(consumer);
@@ -257,7 +265,16 @@ public final class ConsumeCommand extends ClientCommand implements Runnable {
             if (isMissing && printed == 0 && !interruption.came() && partitionCount(consumer) == 0) {
                 throw new CommandFailedException("topic '" + topic + "' does not exist");
             }
+            if (positions.isBlocked() && printed < ending.max() && !interruption.came()) {
+                throw new CommandFailedException(obstacle(positions, group) + ", so there may be unread records");
+            }
         }
+    }
+
+    private String obstacle(MemberPositions positions, String group) {
+        return positions.hasJoined()
+                ? "cannot check whether topic '" + topic + "' was created again"
+                : "cannot join group " + group;
     }
 
     private int partitionCount(Consumer<byte[], byte[]> consumer) {

@@ -21,6 +21,7 @@ import org.apache.kafka.common.errors.TimeoutException;
 final class MemberPositions implements ConsumerRebalanceListener {
 
     private final Consumer<?, ?> consumer;
+    private final Set<String> unconfirmed = new HashSet<>();
     private final Map<TopicPartition, Long> revoked = new HashMap<>();
     private int partitionsAtStart;
     private boolean hasJoined;
@@ -47,17 +48,25 @@ final class MemberPositions implements ConsumerRebalanceListener {
      * recreated topic would cover records that were not printed.
      */
     boolean accepts(ConsumerRecords<?, ?> records, TopicWatch watch) {
-        if (!watch.check(!records.isEmpty() && watch.isStale()).recreated().isEmpty()) {
+        TopicWatch.Changes changes = watch.check(!records.isEmpty() && watch.isStale());
+        records.partitions().forEach(partition -> unconfirmed.add(partition.topic()));
+        unconfirmed.removeIf(watch::confirms);
+        if (!changes.recreated().isEmpty()) {
             restart();
             return false;
         }
-        if (records.partitions().stream().allMatch(partition -> watch.confirms(partition.topic()))) {
+        if (records.isEmpty() || unconfirmed.isEmpty()) {
             return true;
         }
         records.partitions()
                 .forEach(partition -> consumer.seek(
                         partition, records.records(partition).getFirst().offset()));
         return false;
+    }
+
+    /** Whether the member has not joined yet, or has refused records whose topic no lookup has found since. */
+    boolean isBlocked() {
+        return !hasJoined || !unconfirmed.isEmpty();
     }
 
     @Override

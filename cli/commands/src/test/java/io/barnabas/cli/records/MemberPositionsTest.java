@@ -46,14 +46,18 @@ class MemberPositionsTest {
         consumer.updateBeginningOffsets(Map.of(PARTITION, 0L));
         consumer.seek(PARTITION, 5);
         watch.check(true);
+        assertThat(positions.isBlocked()).as("before the member has joined").isTrue();
+        positions.onPartitionsAssigned(List.of(PARTITION));
     }
 
     @Test
     void recordsAreReadAgainUntilALookupFindsTheSameTopic() throws InterruptedException {
         assertThat(accepts(failed())).isFalse();
         assertThat(consumer.position(PARTITION)).isEqualTo(5);
+        assertThat(positions.isBlocked()).isTrue();
 
         assertThat(accepts(found(FIRST))).isTrue();
+        assertThat(positions.isBlocked()).isFalse();
         assertThat(consumer.position(PARTITION)).isEqualTo(6);
     }
 
