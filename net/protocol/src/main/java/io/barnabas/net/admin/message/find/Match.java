@@ -26,8 +26,10 @@ public record Match(
     /** A header of a record, or one that a search asks for. */
     @SuppressWarnings("ArrayRecordComponent")
     public record Header(String name, byte @Nullable [] value) {
-        public Header {
-            Objects.requireNonNull(name, "a header has no name");
+        // A compact constructor would hide the annotation from other modules.
+        public Header(String name, byte @Nullable [] value) {
+            this.name = Objects.requireNonNull(name, "a header has no name");
+            this.value = value;
         }
 
         public long size() {
