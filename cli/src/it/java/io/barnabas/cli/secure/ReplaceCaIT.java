@@ -82,8 +82,9 @@ class ReplaceCaIT {
                 "3",
                 "--dir",
                 scratch.resolve("c").toString()));
-        // With the name of the old CA, so that a client still offers the old key when the nodes ask for the new CA.
-        Authority.Issued next = Authority.create("Barnabas cluster").own();
+        // TLS ignores case in names, so a client still offers the old key when the nodes ask for the new CA.
+        // With the exact name, a repeated finish would take it for the cluster's first CA.
+        Authority.Issued next = Authority.create("Barnabas Cluster").own();
         String nextCa =
                 Files.writeString(file(2, "tls/next-ca.pem"), next.chain()).toString();
         Files.writeString(file(2, "tls/next-ca.key"), next.key());
