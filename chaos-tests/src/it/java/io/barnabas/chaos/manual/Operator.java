@@ -257,6 +257,7 @@ final class Operator {
     }
 
     /** A standard input that types the word which the command has asked for. */
+    @SuppressWarnings("InputStreamSlowMultibyteRead") // It carries a few bytes.
     private static final class Agreement extends InputStream {
 
         private final StringWriter screen;
@@ -267,7 +268,6 @@ final class Operator {
         }
 
         @Override
-        @SuppressWarnings("InputStreamSlowMultibyteRead") // It carries a few bytes.
         public int read() throws IOException {
             if (typed == null) {
                 Matcher question = QUESTION.matcher(screen.toString());
