@@ -11,9 +11,11 @@ import java.net.ServerSocket;
 import java.util.Map;
 import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.conf.RaftProperties;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Whether a node that gives no answer may still be running. */
+@Tag("cluster")
 class AbsentNodeTest {
     private final int port = OwnPorts.take(1).getFirst();
 
