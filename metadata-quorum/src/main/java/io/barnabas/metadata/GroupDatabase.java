@@ -33,7 +33,10 @@ import org.rocksdb.Snapshot;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
-/** The RocksDB database beneath a {@link GroupStore}, from its creation to its close. */
+/**
+ * The RocksDB database beneath a {@link GroupStore}, from its creation to its close. Positions may wait in {@link BufferedRows}.
+ * Every read sees them, and they are written before any later change, snapshot or checkpoint.
+ */
 final class GroupDatabase implements AutoCloseable {
 
     private static final String TABLE_SUFFIX = ".sst";
@@ -69,6 +72,8 @@ final class GroupDatabase implements AutoCloseable {
     private final WriteOptions withoutLog = new WriteOptions().setDisableWAL(true);
     private final List<ColumnFamilyHandle> families = new ArrayList<>();
     private final RocksDB db;
+    private final BufferedRows bufferedOffsets;
+    private final BufferedRows bufferedProgress;
 
     private GroupDatabase(Path directory, boolean isNew) throws RocksDBException {
         options.setCreateIfMissing(isNew);
@@ -88,6 +93,8 @@ final class GroupDatabase implements AutoCloseable {
             closeOptions();
             throw e;
         }
+        bufferedOffsets = new BufferedRows(db, withoutLog, offsets());
+        bufferedProgress = new BufferedRows(db, withoutLog, progress());
     }
 
     /** Creates a database in a directory, which is emptied first, with the content of a checkpoint if there is one. */
@@ -166,15 +173,43 @@ final class GroupDatabase implements AutoCloseable {
     }
 
     void write(WriteBatch batch) throws RocksDBException {
-        db.write(withoutLog, batch);
+        if (batch.count() > 0) {
+            flush();
+            db.write(withoutLog, batch);
+        }
+    }
+
+    /** Writes the positions of a command that changes nothing else. */
+    void buffer(List<BufferedRows.Row> offsets, List<BufferedRows.Row> progress) throws RocksDBException {
+        bufferedOffsets.putAll(offsets);
+        bufferedProgress.putAll(progress);
+    }
+
+    private void flush() throws RocksDBException {
+        bufferedOffsets.flush();
+        bufferedProgress.flush();
+    }
+
+    @SuppressWarnings("ReferenceEquality") // Each family has one handle, whose equals calls RocksDB.
+    private @Nullable BufferedRows bufferOf(ColumnFamilyHandle family) {
+        if (family == offsets()) {
+            return bufferedOffsets;
+        }
+        return family == progress() ? bufferedProgress : null;
     }
 
     byte @Nullable [] get(ColumnFamilyHandle family, byte[] key) throws RocksDBException {
-        return db.get(family, key);
+        BufferedRows buffer = bufferOf(family);
+        byte[] buffered = buffer == null ? null : buffer.get(key);
+        return buffered == null ? db.get(family, key) : buffered;
     }
 
     /** Opens a range of the entries below a key. */
-    Range range(ColumnFamilyHandle family, byte[] to) {
+    Range range(ColumnFamilyHandle family, byte[] to) throws RocksDBException {
+        BufferedRows buffer = bufferOf(family);
+        if (buffer != null) {
+            buffer.flush();
+        }
         return new Range(family, to, new ReadOptions());
     }
 
@@ -184,7 +219,8 @@ final class GroupDatabase implements AutoCloseable {
     }
 
     /** Returns the present content, which has to be {@link #release released}. */
-    Snapshot snapshot() {
+    Snapshot snapshot() throws RocksDBException {
+        flush();
         return db.getSnapshot();
     }
 
@@ -219,6 +255,7 @@ final class GroupDatabase implements AutoCloseable {
 
     /** Makes a checkpoint: RocksDB writes its memory to a table first, then links the tables and copies the small files. */
     void checkpoint(Path target) throws IOException, RocksDBException {
+        flush();
         try (Checkpoint checkpoint = Checkpoint.create(db)) {
             checkpoint.createCheckpoint(target.toString());
         }

@@ -111,10 +111,14 @@ final class GroupLogWriter {
 
     /** Adds the row of a committed offset or of a membership record to a batch. */
     void put(WriteBatch batch, byte[] key, GroupRecord record, byte[] encoded) throws RocksDBException {
+        batch.put(family(record instanceof GroupRecord.CommittedOffset), key, logged(key, record, encoded));
+    }
+
+    /** Gives a row its offset in the log if it belongs there, and returns the value that the caller has to store. */
+    byte[] logged(byte[] key, GroupRecord record, byte[] encoded) {
         boolean isOffset = record instanceof GroupRecord.CommittedOffset;
         if (!isLogged(isOffset, key)) {
-            batch.put(family(isOffset), key, encoded);
-            return;
+            return encoded;
         }
         long timeMs = switch (record) {
             case GroupRecord.CommittedOffset offset -> offset.committedMs();
@@ -123,8 +127,8 @@ final class GroupLogWriter {
         };
         int partition = OffsetsTopic.partitionOf(record.group(), ends.size());
         byte[] stored = StoredEntry.withHeader(nextOffset(partition, timeMs), timeMs, encoded);
-        batch.put(family(isOffset), key, stored);
         written.accept(StoredEntry.ofValue(partition, isOffset, key, stored));
+        return stored;
     }
 
     /** Adds the removal of a row to a batch. */

@@ -90,6 +90,10 @@ final class GroupStore implements GroupRecords, AutoCloseable {
 
     /** Writes records that the quorum has accepted. */
     void apply(Collection<ShardRecords> shards) throws IOException {
+        if (hasOnlyPositions(shards)) {
+            write((_, writer) -> buffer(shards, writer));
+            return;
+        }
         write((batch, writer) -> {
             for (ShardRecords shard : shards) {
                 for (GroupRecord record : shard.records()) {
@@ -100,6 +104,37 @@ final class GroupStore implements GroupRecords, AutoCloseable {
                 }
             }
         });
+    }
+
+    private static boolean hasOnlyPositions(Collection<ShardRecords> shards) {
+        for (ShardRecords shard : shards) {
+            for (GroupRecord record : shard.records()) {
+                if (!(record instanceof GroupRecord.CommittedOffset || record instanceof GroupRecord.ShareProgress)) {
+                    return false;
+                }
+            }
+            if (!shard.transactions().isEmpty()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private void buffer(Collection<ShardRecords> shards, GroupLogWriter writer) throws RocksDBException {
+        List<BufferedRows.Row> offsets = new ArrayList<>();
+        List<BufferedRows.Row> progress = new ArrayList<>();
+        for (ShardRecords shard : shards) {
+            for (GroupRecord record : shard.records()) {
+                byte[] key = GroupKeys.of(record);
+                switch (record) {
+                    case GroupRecord.CommittedOffset offset ->
+                        offsets.add(new BufferedRows.Row(key, writer.logged(key, offset, encoded(offset))));
+                    case GroupRecord.ShareProgress share -> progress.add(new BufferedRows.Row(key, encoded(share)));
+                    default -> throw new IllegalArgumentException("only positions can be buffered, not " + record);
+                }
+            }
+        }
+        open().buffer(offsets, progress);
     }
 
     /** Removes the offsets that open transactions would commit for a group. */
@@ -164,14 +199,17 @@ final class GroupStore implements GroupRecords, AutoCloseable {
                 writer.delete(batch, false, key);
                 batch.delete(db.progress(), GroupKeys.offset(group, topic, partition));
             }
-            case GroupRecord.ShareProgress progress ->
-                batch.put(db.progress(), key, PROGRESS.encode(ProgressValue.of(progress)));
+            case GroupRecord.ShareProgress progress -> batch.put(db.progress(), key, encoded(progress));
         }
     }
 
     /** Returns the value that is stored for an offset, committed or pending. */
     static byte[] encoded(GroupRecord.CommittedOffset offset) {
         return OFFSETS.encode(OffsetValue.of(offset));
+    }
+
+    private static byte[] encoded(GroupRecord.ShareProgress progress) {
+        return PROGRESS.encode(ProgressValue.of(progress));
     }
 
     static GroupRecord.Membership membership(byte[] stored) throws InvalidProtocolBufferException {

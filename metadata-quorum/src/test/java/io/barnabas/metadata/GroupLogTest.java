@@ -118,6 +118,18 @@ class GroupLogTest {
     }
 
     @Test
+    void aTransactionReplacesABufferedOffset() throws Exception {
+        store.number(PARTITIONS);
+        transact(new TransactionRecord.OffsetPending("id", 1, offset("a", 0, 10)));
+        apply(offset("a", 0, 5));
+
+        transact(new TransactionRecord.OffsetsDecided("id", 1, "a", true));
+
+        assertThat(store.offset("a", "t", 0)).contains(offset("a", 0, 10));
+        assertThat(entries(store)).extracting(Entry::value).containsExactly(Optional.of(offset("a", 0, 10)));
+    }
+
+    @Test
     void tombstonesExpireExceptTheLastEntryOfAPartition() throws Exception {
         store.number(PARTITIONS);
         apply(offset("a", 0, 1), offset("a", 1, 1), new GroupRecord.GroupRemoved("a"));

@@ -8,6 +8,7 @@ import io.barnabas.metadata.rules.group.GroupRecord;
 import io.barnabas.metadata.rules.group.RandomRecords;
 import io.barnabas.metadata.rules.image.GroupShards;
 import io.barnabas.seeds.Seeds;
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -139,6 +140,37 @@ class GroupStoreTest {
 
     private static List<GroupRecord.CommittedOffset> cast(Set<GroupRecord> offsets) {
         return offsets.stream().map(GroupRecord.CommittedOffset.class::cast).toList();
+    }
+
+    @Test
+    void bufferedOffsetsAreReadInOrderWithOtherChangesAndAreInACheckpoint() throws Exception {
+        try (GroupStore store = new GroupStore()) {
+            store.restore(directory.resolve("live"), Optional.empty());
+
+            write(store, offset("a", "t", 0, 1));
+            write(store, offset("a", "t", 0, 2));
+            assertThat(store.offset("a", "t", 0)).contains(offset("a", "t", 0, 2));
+
+            write(store, new GroupRecord.OffsetRemoved("a", "t", 0));
+            assertThat(store.offset("a", "t", 0)).isEmpty();
+
+            write(store, offset("a", "t", 0, 3));
+            write(store, new GroupRecord.GroupRemoved("a"));
+            assertThat(store.offsets("a")).isEmpty();
+
+            write(store, offset("b", "t", 0, 4));
+            assertThat(store.groupsWithPositions(GroupShards.of("b"))).containsExactly("b");
+
+            write(store, offset("b", "t", 0, 5));
+            store.checkpoint(directory.resolve("checkpoint"));
+            write(store, offset("b", "t", 0, 6));
+            store.restore(directory.resolve("live"), Optional.of(directory.resolve("checkpoint")));
+            assertThat(store.offset("b", "t", 0)).contains(offset("b", "t", 0, 5));
+        }
+    }
+
+    private static void write(GroupStore store, GroupRecord record) throws IOException {
+        store.apply(List.of(shard(record.group(), List.of(record))));
     }
 
     @Test
