@@ -34,6 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
@@ -50,7 +51,7 @@ import org.slf4j.LoggerFactory;
  * Runs the shards of groups and transactions that the metadata image gives to this node, all on one thread.
  *
  * <p>Records that gather while a proposal is under way go into the next proposal, so that under load more of them share
- * one entry of the Raft log. When the outcome of a proposal is unknown, or the quorum refuses it, its shards are
+ * one entry of the Raft log. Offset commits may also {@link Linger linger}. When the outcome of a proposal is unknown, or the quorum refuses it, its shards are
  * dropped from memory: they get a new epoch, so that the old proposal can no longer take effect, and are loaded again.
  */
 public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Moment {
@@ -83,6 +84,11 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
 
     /** Shards that wait for a new epoch, with their old one, which is not used any more. */
     private final Map<Integer, Long> renewing = new HashMap<>();
+
+    private final Linger linger = new Linger();
+
+    /** Ends the present linger. */
+    private @Nullable Future<?> lingerEnd;
 
     private MetadataImage appliedImage = MetadataImage.EMPTY;
     private long clockOffsetMs;
@@ -385,9 +391,14 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
         }
     }
 
-    /** Proposes the records that have gathered, unless a proposal is under way. */
+    /** Proposes the records that have gathered, unless a proposal is under way or they linger. */
     private void propose() {
         if (proposing) {
+            return;
+        }
+        long nowNs = System.nanoTime();
+        int commits = unsentCommits();
+        if (lingers(commits, nowNs)) {
             return;
         }
         Map<Shard, Integer> sent = new HashMap<>();
@@ -409,7 +420,38 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
         proposing = true;
         Callbacks.whenComplete(
                 quorum.append(new MetadataCommand.AppendGroupRecords(batch), thread),
-                (result, error) -> execute(() -> proposed(sent, result, error)));
+                (result, error) -> execute(() -> {
+                    linger.ended(commits + unsentCommits(), nowNs, System.nanoTime());
+                    proposed(sent, result, error);
+                }));
+    }
+
+    private int unsentCommits() {
+        int commits = 0;
+        for (Shard shard : shards.values()) {
+            commits += shard.unsentCommits();
+        }
+        return commits;
+    }
+
+    /** Returns whether the unsent records wait for more, and then has them proposed in time. */
+    private boolean lingers(int commits, long nowNs) {
+        long delayNs = commits == 0 ? 0 : linger.delayNs(commits, nowNs);
+        if (delayNs == 0 || shards.values().stream().anyMatch(Shard::isUrgent)) {
+            if (lingerEnd != null) {
+                lingerEnd.cancel(false);
+                lingerEnd = null;
+            }
+            return false;
+        }
+        if (lingerEnd == null) {
+            try {
+                lingerEnd = thread.schedule(guarded(this::propose), delayNs, TimeUnit.NANOSECONDS);
+            } catch (RejectedExecutionException e) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private void proposed(Map<Shard, Integer> sent, @Nullable CommandResult result, @Nullable Throwable error) {

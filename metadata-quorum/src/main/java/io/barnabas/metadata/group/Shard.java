@@ -71,6 +71,13 @@ final class Shard {
     private long tickets;
     private long written;
     private long committed;
+
+    /** The offset commits among the unsent records. */
+    private int unsentCommits;
+
+    /** Whether there are unsent records that may not {@link Linger linger}. */
+    private boolean isUrgent;
+
     private long measuredMs;
     private boolean isMeasured;
 
@@ -271,7 +278,7 @@ final class Shard {
     private void take(GroupStep step) {
         isMeasured = false;
         step.records().forEach(record -> unsent.add(new Unsent.OfGroup(record)));
-        endStep(step.records().size());
+        endStep(step.records().size(), step.records().stream().allMatch(GroupRecord.CommittedOffset.class::isInstance));
         step.answers()
                 .forEach(answer ->
                         onceCommitted(() -> answer(askedOfGroups.remove(answer.ticket()), answer.response())));
@@ -280,17 +287,19 @@ final class Shard {
     private void take(TransactionStep step, TransactionMachine transactions, Moment moment) {
         isMeasured = false;
         step.records().forEach(record -> unsent.add(new Unsent.OfTransaction(record)));
-        endStep(step.records().size());
+        endStep(step.records().size(), false);
         step.answers()
                 .forEach(answer ->
                         onceCommitted(() -> answer(askedOfTransactions.remove(answer.ticket()), answer.response())));
         step.endings().forEach(decided -> onceCommitted(() -> end(decided, transactions, moment)));
     }
 
-    private void endStep(int records) {
+    private void endStep(int records, boolean isCommit) {
         written += records;
         if (records > 0) {
             unsent.add(new Unsent.StepEnd());
+            unsentCommits += isCommit ? 1 : 0;
+            isUrgent |= !isCommit;
         }
     }
 
@@ -332,6 +341,14 @@ final class Shard {
         return !unsent.isEmpty();
     }
 
+    int unsentCommits() {
+        return unsentCommits;
+    }
+
+    boolean isUrgent() {
+        return isUrgent;
+    }
+
     /**
      * Hands over the records to be proposed next: whole steps, until the room is used. A step must be stored whole or not at all,
      * or the next coordinator could abort a transaction whose offsets are committed. Only a step that exceeds the room by more
@@ -356,6 +373,9 @@ final class Shard {
             }
             isFull |= bytes - MAX_OVERRUN_BYTES >= roomBytes && !(unsent.peek() instanceof Unsent.StepEnd);
         }
+        // What did not fit has waited already.
+        isUrgent = !unsent.isEmpty();
+        unsentCommits = 0;
         return new Sent(
                 new ShardRecords(number, epoch, ofGroups, ofTransactions),
                 ofGroups.size() + ofTransactions.size(),

@@ -135,6 +135,38 @@ class ShardTest {
     }
 
     @Test
+    void onlyOffsetCommitsMayLinger() {
+        load();
+        ask(commit(0, 1));
+        sendAndCommit();
+
+        ask(commit(0, 2));
+        ask(commit(1, 2));
+        assertThat(shard.unsentCommits()).isEqualTo(2);
+        assertThat(shard.isUrgent()).isFalse();
+
+        ask(new TransactionRequest.Begin("t", 1_000, Optional.empty()));
+        assertThat(shard.isUrgent()).isTrue();
+
+        sendAndCommit();
+        assertThat(shard.unsentCommits()).isZero();
+        assertThat(shard.isUrgent()).isFalse();
+    }
+
+    @Test
+    void aCommitThatDidNotFitIntoAProposalDoesNotLingerAgain() {
+        load();
+        ask(commit(0, 1));
+        sendAndCommit();
+        ask(commit(0, 2));
+        ask(commit(1, 2));
+
+        send(1);
+
+        assertThat(shard.isUrgent()).isTrue();
+    }
+
+    @Test
     void theEndOfATransactionIsProposedTogetherWithItsOffsets() {
         load();
         ask(new TransactionRequest.Begin("t", 1_000, Optional.empty()));

@@ -1,0 +1,33 @@
+package io.barnabas.metadata.group;
+
+/**
+ * Decides how long offset commits wait for others, so that they share a proposal. A proposal costs several times as much as
+ * a commit in it. Without a wait, busy consumers fall into two halves that take turns: one is being answered while the next
+ * proposal leaves with the other.
+ *
+ * <p>After a proposal, the next one waits until it has as many commits as were just answered or waiting, but at most twice
+ * as long as the last one took. So a single consumer never waits, nor does a commit that finds the coordinator idle. Times are
+ * in nanoseconds.
+ */
+final class Linger {
+
+    static final long MAX_NS = 5_000_000;
+
+    private int expected;
+    private long untilNs;
+
+    /**
+     * Notes the end of a proposal.
+     *
+     * @param commits the number of commits that it had, and of those that arrived meanwhile
+     */
+    void ended(int commits, long begunNs, long nowNs) {
+        expected = commits;
+        untilNs = nowNs + Math.min(2 * (nowNs - begunNs), MAX_NS);
+    }
+
+    /** Returns how much longer this many commits wait; 0 if they are proposed now. */
+    long delayNs(int commits, long nowNs) {
+        return commits >= expected ? 0 : Math.max(0, untilNs - nowNs);
+    }
+}

@@ -1,0 +1,48 @@
+package io.barnabas.metadata.group;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.seeds.Seeds;
+import org.junit.jupiter.api.Test;
+
+class LingerTest {
+
+    private final Linger linger = new Linger();
+
+    @Test
+    void commitsWaitForThoseThatWereJustAnswered() {
+        linger.ended(5, 0, 1_000);
+
+        assertThat(linger.delayNs(2, 1_000)).isEqualTo(2_000);
+        assertThat(linger.delayNs(4, 2_500)).isEqualTo(500);
+        assertThat(linger.delayNs(5, 2_500)).isZero();
+        assertThat(linger.delayNs(4, 3_000)).isZero();
+    }
+
+    @Test
+    void theFirstCommitAndThoseOfASingleConsumerNeverWait() {
+        assertThat(linger.delayNs(1, -1_000)).isZero();
+
+        linger.ended(1, 0, 1_000);
+
+        assertThat(linger.delayNs(1, 1_000)).isZero();
+    }
+
+    @Test
+    void everyWaitEndsWhenItWasAnnouncedToAndWithinTheLimit() throws Exception {
+        Seeds.run("linger", 200, random -> {
+            // System.nanoTime may have any origin.
+            long begunNs = random.nextLong();
+            long endedNs = begunNs + random.nextLong(3 * Linger.MAX_NS);
+            long nowNs = endedNs + random.nextLong(Linger.MAX_NS);
+            int commits = 1 + random.nextInt(10);
+            linger.ended(random.nextInt(20), begunNs, endedNs);
+
+            long delayNs = linger.delayNs(commits, nowNs);
+
+            assertThat(delayNs).isBetween(0L, Linger.MAX_NS - (nowNs - endedNs));
+            assertThat(linger.delayNs(commits + 1, nowNs)).isLessThanOrEqualTo(delayNs);
+            assertThat(linger.delayNs(commits, nowNs + delayNs)).isZero();
+        });
+    }
+}
