@@ -1,5 +1,8 @@
 package io.barnabas.log;
 
+import java.util.concurrent.TimeUnit;
+import java.nio.file.NoSuchFileException;
+import java.util.Set;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -13,9 +16,37 @@ final class TestFolders {
 
     private TestFolders() {}
 
+    /**
+     * Copies a folder as it was at one moment, so that the copy of a running node is what a killed process leaves. A plain copy
+     * can have a segment from before a checkpoint and a recovery point from after it.
+     */
     static void copy(Path from, Path to) throws IOException {
-        for (Path path : pathsOf(from)) {
-            Files.copy(from.resolve(path), to.resolve(path));
+        long deadlineNs = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
+        while (!copyUnchanged(from, to)) {
+            if (System.nanoTime() - deadlineNs > 0) {
+                throw new IOException(from + " is missing, or changes during every copy");
+            }
+            if (Files.exists(to)) {
+                delete(to);
+            }
+        }
+    }
+
+    /** Copies a folder, and returns whether the copy still equals it afterwards. */
+    private static boolean copyUnchanged(Path from, Path to) throws IOException {
+        try {
+            List<Path> paths = pathsOf(from);
+            for (Path path : paths) {
+                Files.copy(from.resolve(path), to.resolve(path));
+            }
+            for (Path path : paths) {
+                if (Files.isRegularFile(to.resolve(path)) && Files.mismatch(from.resolve(path), to.resolve(path)) >= 0) {
+                    return false;
+                }
+            }
+            return Set.copyOf(paths).equals(Set.copyOf(pathsOf(from)));
+        } catch (NoSuchFileException | UncheckedIOException removedMeanwhile) {
+            return false;
         }
     }
 
