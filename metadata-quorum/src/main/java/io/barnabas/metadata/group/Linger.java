@@ -6,8 +6,8 @@ package io.barnabas.metadata.group;
  * proposal leaves with the other.
  *
  * <p>After a proposal, the next one waits until it has as many commits as were just answered or waiting, but at most twice
- * as long as the last one took. So a consumer that has the coordinator to itself never waits, nor does a commit that finds
- * the coordinator idle. Times are in nanoseconds.
+ * as long as the last one took. So a consumer that has the coordinator to itself and awaits each answer never waits, nor does
+ * a commit that finds the coordinator idle. Times are in nanoseconds.
  */
 final class Linger {
 

@@ -51,8 +51,9 @@ import org.slf4j.LoggerFactory;
  * Runs the shards of groups and transactions that the metadata image gives to this node, all on one thread.
  *
  * <p>Records that gather while a proposal is under way go into the next proposal, so that under load more of them share
- * one entry of the Raft log. Offset commits may also {@link Linger linger}. When the outcome of a proposal is unknown, or the quorum refuses it, its shards are
- * dropped from memory: they get a new epoch, so that the old proposal can no longer take effect, and are loaded again.
+ * one entry of the Raft log. Offset commits may also {@link Linger linger}. When the outcome of a proposal is unknown, or
+ * the quorum refuses it, its shards are dropped from memory: they get a new epoch, so that the old proposal can no longer
+ * take effect, and are loaded again.
  */
 public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Moment {
 
