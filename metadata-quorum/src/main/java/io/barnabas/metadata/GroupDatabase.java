@@ -30,6 +30,7 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.Slice;
 import org.rocksdb.Snapshot;
+import org.rocksdb.StringAppendOperator;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
@@ -51,7 +52,9 @@ final class GroupDatabase implements AutoCloseable {
 
     private final Cache cache = new LRUCache(CACHE_BYTES);
     private final BloomFilter bloom = new BloomFilter(BLOOM_BITS);
+    private final StringAppendOperator append = new StringAppendOperator("");
     private final ColumnFamilyOptions familyOptions = new ColumnFamilyOptions()
+            .setMergeOperator(append)
             // A newer RocksDB would write a newer format, which the release before cannot read.
             .setTableFormatConfig(new BlockBasedTableConfig()
                     .setFormatVersion(7)
@@ -282,6 +285,7 @@ final class GroupDatabase implements AutoCloseable {
         withoutLog.close();
         options.close();
         familyOptions.close();
+        append.close();
         bloom.close();
         cache.close();
     }

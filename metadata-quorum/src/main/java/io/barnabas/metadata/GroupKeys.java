@@ -244,7 +244,7 @@ final class GroupKeys {
             case GroupRecord.ShareMemberRemoved r -> membership(r.group(), SHARE_MEMBER, r.memberId());
             case GroupRecord.ShareHolder r -> shareHolder(r.group(), r.topic(), r.partition());
             case GroupRecord.ShareHolderRemoved r -> shareHolder(r.group(), r.topic(), r.partition());
-            case GroupRecord.ShareProgress r -> offset(r.group(), r.topic(), r.partition());
+            case GroupRecord.ShareWrite r -> offset(r.group(), r.topic(), r.partition());
         };
     }
 }

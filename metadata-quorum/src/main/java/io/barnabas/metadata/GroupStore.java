@@ -109,7 +109,7 @@ final class GroupStore implements GroupRecords, AutoCloseable {
     private static boolean hasOnlyPositions(Collection<ShardRecords> shards) {
         for (ShardRecords shard : shards) {
             for (GroupRecord record : shard.records()) {
-                if (!(record instanceof GroupRecord.CommittedOffset || record instanceof GroupRecord.ShareProgress)) {
+                if (!record.isPosition()) {
                     return false;
                 }
             }
@@ -200,6 +200,8 @@ final class GroupStore implements GroupRecords, AutoCloseable {
                 batch.delete(db.progress(), GroupKeys.offset(group, topic, partition));
             }
             case GroupRecord.ShareProgress progress -> batch.put(db.progress(), key, encoded(progress));
+            case GroupRecord.ShareChanges changes ->
+                batch.merge(db.progress(), key, PROGRESS.encode(ProgressValue.of(changes)));
         }
     }
 

@@ -67,6 +67,8 @@ public final class RecordSizes {
             case GroupRecord.ShareMemberRemoved r -> size + r.memberId().length();
             case GroupRecord.ShareHolder r -> size + r.topic().length();
             case GroupRecord.ShareHolderRemoved r -> size + r.topic().length();
+            case GroupRecord.ShareChanges r ->
+                size + r.topic().length() + 6 * NUMBER * r.runs().size();
             case GroupRecord.ShareProgress r ->
                 size + r.topic().length() + 2 * NUMBER * r.runs().size();
         };

@@ -8,9 +8,11 @@ import io.barnabas.metadata.rules.access.ResourceKind;
 import io.barnabas.metadata.rules.access.ResourcePattern;
 import io.barnabas.metadata.rules.codec.Surrogate;
 import io.barnabas.metadata.rules.codec.Tag;
+import io.barnabas.metadata.rules.group.GroupRecord;
 import io.barnabas.metadata.rules.group.GroupRecord.CommittedOffset;
 import io.barnabas.metadata.rules.group.GroupRecord.ShareProgress;
 import io.barnabas.metadata.rules.group.GroupRecord.ShareRun;
+import io.barnabas.metadata.rules.group.ProgressChanges;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.PartitionMembers;
 import io.barnabas.metadata.rules.image.TieredLogState;
@@ -212,11 +214,17 @@ final class StoredForms {
      * The progress of a share group without its place; also the value that the group store keeps under it.
      *
      * @param deliveries negative, less one, for a run that is done
+     * @param changes later changes. The store appends a value with only these, and protobuf reads the two values as one.
      */
     record ProgressValue(
             @Tag(1) long startOffset,
             @Tag(2) List<Long> lengths,
-            @Tag(value = 3, form = Tag.Form.ZIGZAG) List<Integer> deliveries) {
+            @Tag(value = 3, form = Tag.Form.ZIGZAG) List<Integer> deliveries,
+            @Tag(4) List<GroupRecord.ChangedRun> changes) {
+
+        static ProgressValue of(GroupRecord.ShareChanges changes) {
+            return new ProgressValue(0, List.of(), List.of(), changes.runs());
+        }
 
         static ProgressValue of(ShareProgress progress) {
             return new ProgressValue(
@@ -224,7 +232,8 @@ final class StoredForms {
                     progress.runs().stream().map(ShareRun::length).toList(),
                     progress.runs().stream()
                             .map(run -> run.done() ? ~run.deliveries() : run.deliveries())
-                            .toList());
+                            .toList(),
+                    List.of());
         }
 
         ShareProgress at(String group, String topic, int partition) {
@@ -233,7 +242,7 @@ final class StoredForms {
                 int written = deliveries.get(i);
                 runs.add(new ShareRun(lengths.get(i), written < 0 ? ~written : written, written < 0));
             }
-            return new ShareProgress(group, topic, partition, startOffset, runs);
+            return ProgressChanges.apply(new ShareProgress(group, topic, partition, startOffset, runs), changes);
         }
     }
 

@@ -138,6 +138,8 @@ class GoldenMetadataTest {
             new GroupRecord.RegexRemoved("g", "or.*"),
             new GroupRecord.MembershipRemoved("g"),
             new GroupRecord.GroupRemoved("g"));
+    private static final List<GroupRecord> SHARE_CHANGES =
+            List.of(new GroupRecord.ShareChanges("g", "orders", 1, List.of(new GroupRecord.ChangedRun(7, 9, 2, true))));
     private static final TaskRole ACTIVE = new TaskRole("0", true);
     private static final Topology.InternalTopic INTERNAL = new Topology.InternalTopic(2, (short) 3, Map.of("a", "b"));
     private static final Topology.Subtopology SUBTOPOLOGY = new Topology.Subtopology(
@@ -305,6 +307,10 @@ class GoldenMetadataTest {
                 new MetadataCommand.AppendGroupRecords(
                         List.of(new MetadataCommand.ShardRecords(5, 7, STREAMS_RECORDS, List.of()))));
         commands.put(
+                "AppendGroupRecords.ShareChanges",
+                new MetadataCommand.AppendGroupRecords(
+                        List.of(new MetadataCommand.ShardRecords(5, 7, SHARE_CHANGES, List.of()))));
+        commands.put(
                 "TruncatePartitions.EndOffsets",
                 new LinkCommand.TruncatePartitions(LINK.ref(), List.of(), Map.of(ID, List.of(0L, 9L))));
         commands.put(
@@ -431,7 +437,8 @@ class GoldenMetadataTest {
     void commandsAreAsReleased() throws Exception {
         assertThat(commands().values().stream().<Class<?>>map(MetadataCommand::getClass))
                 .contains(leaves(MetadataCommand.class).toArray(Class[]::new));
-        assertThat(Stream.concat(GROUP_RECORDS.stream(), STREAMS_RECORDS.stream())
+        assertThat(Stream.of(GROUP_RECORDS, STREAMS_RECORDS, SHARE_CHANGES)
+                        .flatMap(List::stream)
                         .<Class<?>>map(GroupRecord::getClass))
                 .contains(leaves(GroupRecord.class).toArray(Class[]::new));
         assertThat(TRANSACTION_RECORDS.stream().<Class<?>>map(TransactionRecord::getClass))

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.metadata.rules.MetadataCommand.ShardRecords;
 import io.barnabas.metadata.rules.group.GroupRecord;
+import io.barnabas.metadata.rules.group.GroupRecord.ChangedRun;
+import io.barnabas.metadata.rules.group.GroupRecord.ShareProgress;
+import io.barnabas.metadata.rules.group.GroupRecord.ShareRun;
 import io.barnabas.metadata.rules.group.RandomRecords;
 import io.barnabas.metadata.rules.image.GroupShards;
 import io.barnabas.seeds.Seeds;
@@ -31,6 +34,40 @@ class GroupStoreTest {
 
     @TempDir
     Path directory;
+
+    @Test
+    void changesOfAProgressSurviveACheckpointUntilAWholeOneReplacesThem() throws Exception {
+        ShareProgress whole = new ShareProgress("a", "t", 0, 10, List.of(new ShareRun(4, 1, false)));
+        try (GroupStore store = new GroupStore()) {
+            store.restore(directory.resolve("live"), Optional.empty());
+            store.apply(List.of(shard("a", List.of(whole))));
+            change(store, new ChangedRun(10, 10, 1, true), new ChangedRun(20, 21, 1, false));
+            change(store);
+            store.checkpoint(directory.resolve("checkpoint"));
+            store.restore(directory.resolve("live"), Optional.of(directory.resolve("checkpoint")));
+            change(store, new ChangedRun(21, 21, 1, true));
+
+            ShareProgress changed = new ShareProgress(
+                    "a",
+                    "t",
+                    0,
+                    11,
+                    List.of(
+                            new ShareRun(3, 1, false),
+                            new ShareRun(6, 0, false),
+                            new ShareRun(1, 1, false),
+                            new ShareRun(1, 1, true)));
+            assertThat(store.progress("a", "t", 0)).contains(changed);
+            assertThat(store.progress("a")).containsExactly(changed);
+
+            store.apply(List.of(shard("a", List.of(whole))));
+            assertThat(store.progress("a")).containsExactly(whole);
+        }
+    }
+
+    private static void change(GroupStore store, ChangedRun... runs) throws Exception {
+        store.apply(List.of(shard("a", List.of(new GroupRecord.ShareChanges("a", "t", 0, List.of(runs))))));
+    }
 
     @Test
     void holdsTheNewestOfEveryKeyWhereverItIsRestored() throws Exception {
@@ -100,6 +137,7 @@ class GroupStoreTest {
             case GroupRecord.ShareHolderRemoved r ->
                 List.of("holder", "progress")
                         .forEach(kind -> model.remove(List.of(group, kind, r.topic(), r.partition())));
+            case GroupRecord.ShareChanges r -> throw new IllegalArgumentException("changes have a test of their own");
             case GroupRecord.ShareProgress r -> model.put(List.of(group, "progress", r.topic(), r.partition()), r);
         }
     }

@@ -32,6 +32,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -204,7 +205,17 @@ final class Shard {
             case GroupRequest.ReadShares read -> true;
             default -> false;
         };
-        if (readsOffsets) {
+        if (request instanceof GroupRequest.TakeShare take && take.leaderEpoch() != GroupRequest.NO_LEADER) {
+            // Writes of the former leader may be under way. They are confirmed to it, so the new leader has to see
+            // them.
+            onceCommitted(() -> take(
+                    groups.handle(take, ticket, moment.nowMs(), moment.image()),
+                    response -> response instanceof GroupResponse.ShareTaken taken
+                            ? new GroupResponse.ShareTaken(
+                                    taken.stateEpoch(),
+                                    groups.storedProgress(take).or(taken::progress))
+                            : response));
+        } else if (readsOffsets) {
             onceCommitted(() -> take(groups.handle(request, ticket, moment.nowMs(), moment.image())));
         } else {
             take(groups.handle(request, ticket, moment.nowMs(), moment.image()));
@@ -276,12 +287,19 @@ final class Shard {
     }
 
     private void take(GroupStep step) {
+        take(step, UnaryOperator.identity());
+    }
+
+    /** @param update brings an answer up to date once the records before it are committed */
+    private void take(GroupStep step, UnaryOperator<GroupResponse> update) {
         isMeasured = false;
         step.records().forEach(record -> unsent.add(new Unsent.OfGroup(record)));
         endStep(step.records().size(), step.records().stream().allMatch(GroupRecord.CommittedOffset.class::isInstance));
         step.answers()
-                .forEach(answer ->
-                        onceCommitted(() -> answer(askedOfGroups.remove(answer.ticket()), answer.response())));
+                .forEach(answer -> onceCommitted(() -> {
+                    GroupResponse response = update.apply(answer.response());
+                    answer(askedOfGroups.remove(answer.ticket()), response);
+                }));
     }
 
     private void take(TransactionStep step, TransactionMachine transactions, Moment moment) {

@@ -59,7 +59,7 @@ final class LateCommits {
                 groups.remove(group);
                 queues.remove(group);
             }
-            case GroupRecord.ShareProgress progress ->
+            case GroupRecord.ShareWrite progress ->
                 queues.computeIfAbsent(progress.group(), _ -> new TreeSet<>()).add(progress.topic());
             default -> {}
         }

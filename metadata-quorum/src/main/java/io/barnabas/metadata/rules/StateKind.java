@@ -126,7 +126,7 @@ public enum StateKind {
 
     POSITIONS(
             "Offsets of groups",
-            "CommittedOffset OffsetRemoved ShareProgress",
+            "CommittedOffset OffsetRemoved ShareProgress ShareChanges",
             "Groups [go back](../operate/recover/majority-lost.md#group-offsets) to offsets that are no newer than the surviving records. **If that would undo more than an"
                     + " hour of commits, the command names the groups to rewind.**",
             "Groups resume at offsets that are no newer than the copied records, and read some records again."),

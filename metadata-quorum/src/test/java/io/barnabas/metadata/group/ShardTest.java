@@ -10,6 +10,7 @@ import io.barnabas.metadata.rules.group.GroupRecord;
 import io.barnabas.metadata.rules.group.GroupRequest;
 import io.barnabas.metadata.rules.group.GroupResponse;
 import io.barnabas.metadata.rules.group.GroupSettings;
+import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.transaction.Producer;
 import io.barnabas.metadata.rules.transaction.TransactionEnding;
@@ -34,7 +35,12 @@ class ShardTest {
     private static final GroupResponse LOST =
             new GroupResponse.Failed(GroupError.NOT_COORDINATOR, "another node coordinates the group now");
 
-    static final CommittedOffsets EMPTY = new CommittedOffsets() {
+    static final CommittedOffsets EMPTY = new Store();
+
+    /** Has at most the progress of one partition. */
+    private static final class Store implements CommittedOffsets {
+        private Optional<GroupRecord.ShareProgress> progress = Optional.empty();
+
         @Override
         public List<GroupRecord.CommittedOffset> offsets(String group) {
             return List.of();
@@ -52,14 +58,18 @@ class ShardTest {
 
         @Override
         public Optional<GroupRecord.ShareProgress> progress(String group, String topic, int partition) {
-            return Optional.empty();
+            return progress;
         }
 
         @Override
         public Set<GroupResponse.TopicPartition> pending(String group) {
             return Set.of();
         }
-    };
+    }
+
+    private final Store store = new Store();
+    private MetadataImage image = MetadataImage.EMPTY;
+
     private final Shard.Moment moment = new Shard.Moment() {
         @Override
         public boolean isTimeKnown() {
@@ -73,7 +83,7 @@ class ShardTest {
 
         @Override
         public MetadataImage image() {
-            return MetadataImage.EMPTY;
+            return image;
         }
 
         @Override
@@ -115,6 +125,54 @@ class ShardTest {
         sendAndCommit();
         assertThat(second).isDone();
         assertThat(read).isDone();
+    }
+
+    @Test
+    void aNewLeaderOfAQueueSeesEveryWriteThatIsConfirmedToTheFormerOne() {
+        beginQueue();
+        ask(writeShare(1, 0));
+        int sent = send(Long.MAX_VALUE);
+        CompletableFuture<GroupResponse> taken = ask(takeShare(1));
+        CompletableFuture<GroupResponse> last = ask(writeShare(2, 0));
+
+        store.progress = Optional.of(progressAt(1));
+        shard.committed(sent);
+        store.progress = Optional.of(progressAt(2));
+        sendAndCommit();
+
+        assertThat(last).isCompletedWithValue(new GroupResponse.Done());
+        assertThat(taken).isCompletedWithValue(new GroupResponse.ShareTaken(1, Optional.of(progressAt(2))));
+    }
+
+    @Test
+    void aLeaderOfAQueueFencesItsOwnLateWritesByTakingOverAgain() {
+        beginQueue();
+        ask(takeShare(0));
+        CompletableFuture<GroupResponse> newer = ask(writeShare(2, 1));
+        CompletableFuture<GroupResponse> late = ask(writeShare(1, 0));
+        sendAndCommit();
+
+        assertThat(newer).isCompletedWithValue(new GroupResponse.Done());
+        assertThat(((GroupResponse.Failed) late.join()).error()).isEqualTo(GroupError.FENCED_STATE_EPOCH);
+    }
+
+    private void beginQueue() {
+        image = image.withFeatureLevel(FeatureLevels.NEWEST);
+        load();
+        ask(new GroupRequest.MoveShares("q", List.of(new GroupRequest.SharePosition(new UUID(7, 7), "t", 0, 0))));
+        sendAndCommit();
+    }
+
+    private static GroupRequest takeShare(int leaderEpoch) {
+        return new GroupRequest.TakeShare("q", new UUID(7, 7), "t", 0, leaderEpoch);
+    }
+
+    private static GroupRequest writeShare(long startOffset, int stateEpoch) {
+        return new GroupRequest.WriteShare(progressAt(startOffset), stateEpoch, 0);
+    }
+
+    private static GroupRecord.ShareProgress progressAt(long startOffset) {
+        return new GroupRecord.ShareProgress("q", "t", 0, startOffset, List.of());
     }
 
     @Test
@@ -258,7 +316,7 @@ class ShardTest {
 
     private void load() {
         shard.loaded(
-                new GroupMachine(() -> GroupSettings.DEFAULT, EMPTY, () -> new UUID(1, 1)),
+                new GroupMachine(() -> GroupSettings.DEFAULT, store, () -> new UUID(1, 1)),
                 new TransactionMachine(TransactionSettings.DEFAULT, () -> OptionalLong.of(5), _ -> true),
                 moment);
     }

@@ -23,6 +23,11 @@ public sealed interface GroupRecord {
     @Tag(1)
     String group();
 
+    /** Whether this is a group's whole position in a partition, which replaces the one before. */
+    default boolean isPosition() {
+        return this instanceof CommittedOffset || this instanceof ShareProgress;
+    }
+
     /** A record that is read again when a coordinator loads its shard. */
     sealed interface Membership extends GroupRecord {}
 
@@ -175,6 +180,28 @@ public sealed interface GroupRecord {
     record ShareHolderRemoved(
             String group, @Tag(1) String topic, @Tag(2) int partition) implements OfShareGroup {}
 
+    /** A record that the leader of a partition writes for a share group. */
+    sealed interface ShareWrite extends GroupRecord {
+        String topic();
+
+        int partition();
+    }
+
+    /** Changes some runs of a {@link ShareProgress}, at a cost that does not depend on the others; from feature level 10 on. */
+    @Tag(24)
+    record ShareChanges(
+            String group,
+            @Tag(1) String topic,
+            @Tag(2) int partition,
+            @Tag(3) List<ChangedRun> runs) implements ShareWrite {}
+
+    /** The new state of neighbouring records, as in a {@link ShareRun}. */
+    record ChangedRun(
+            @Tag(1) long firstOffset,
+            @Tag(2) long lastOffset,
+            @Tag(3) int deliveries,
+            @Tag(4) boolean done) {}
+
     /**
      * The progress of a share group in a partition. Never in a coordinator's memory: it is read from the store.
      *
@@ -182,7 +209,7 @@ public sealed interface GroupRecord {
      * @param runs the state of the records from there on; those after them were never delivered
      */
     record ShareProgress(String group, String topic, int partition, long startOffset, List<ShareRun> runs)
-            implements GroupRecord {
+            implements ShareWrite {
 
         /**
          * The start offset plus the number of records done behind it; subtracted from the end offset, it gives the

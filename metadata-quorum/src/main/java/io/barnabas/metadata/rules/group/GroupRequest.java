@@ -195,7 +195,7 @@ public sealed interface GroupRequest {
             implements OfShareGroup {}
 
     /** WriteShareGroupState, for one partition, by the leader that took the progress over with these epochs. */
-    record WriteShare(GroupRecord.ShareProgress progress, int stateEpoch, int leaderEpoch) implements OfShareGroup {
+    record WriteShare(GroupRecord.ShareWrite progress, int stateEpoch, int leaderEpoch) implements OfShareGroup {
         @Override
         public String group() {
             return progress.group();

@@ -3,6 +3,7 @@ package io.barnabas.metadata.rules.group;
 import io.barnabas.metadata.rules.group.GroupRecord.ShareHolder;
 import io.barnabas.metadata.rules.group.GroupRecord.ShareProgress;
 import io.barnabas.metadata.rules.group.GroupResponse.TopicPartition;
+import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import java.util.List;
@@ -63,12 +64,14 @@ final class ShareHolders {
             // The topic was deleted and created anew under its name.
             group.write(new GroupRecord.ShareHolderRemoved(group.id(), place.topic(), place.partition()), turn);
         }
+        // A new state epoch refuses the writes that this same leader has given up, and that may still arrive.
+        int step = turn.image().has(FeatureLevels.Feature.ORDERED_QUEUES) ? 1 : 0;
         ShareHolder after = new ShareHolder(
                 group.id(),
                 request.topicId(),
                 request.topic(),
                 request.partition(),
-                before.map(ShareHolder::stateEpoch).orElse(0),
+                before.map(holder -> holder.stateEpoch() + step).orElse(0),
                 request.leaderEpoch());
         if (before.isEmpty() || !before.get().equals(after)) {
             group.write(after, turn);
@@ -128,10 +131,10 @@ final class ShareHolders {
         TopicPartition place = new TopicPartition(
                 request.progress().topic(), request.progress().partition());
         ShareHolder holder = holders.get(place);
-        if (holder == null || request.stateEpoch() != holder.stateEpoch()) {
-            fenced(GroupError.FENCED_STATE_EPOCH, place, ticket, turn);
-        } else if (request.leaderEpoch() != holder.leaderEpoch()) {
+        if (holder != null && request.leaderEpoch() != holder.leaderEpoch()) {
             fenced(GroupError.FENCED_LEADER_EPOCH, place, ticket, turn);
+        } else if (holder == null || request.stateEpoch() != holder.stateEpoch()) {
+            fenced(GroupError.FENCED_STATE_EPOCH, place, ticket, turn);
         } else {
             turn.write(request.progress());
             turn.answer(ticket, new GroupResponse.Done());

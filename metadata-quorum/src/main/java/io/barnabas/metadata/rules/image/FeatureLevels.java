@@ -99,7 +99,9 @@ public final class FeatureLevels {
         /** Replicas store and compare how far compaction has removed tombstones and transaction markers. */
         REMOVED_OFFSETS(10, "removal of tombstones while a replica is away"),
         /** {@code storage.url} may have schemes that earlier releases cannot parse. */
-        AZURE_AND_GOOGLE_STORAGE(10, "remote storage in Azure Blob Storage and Google Cloud Storage");
+        AZURE_AND_GOOGLE_STORAGE(10, "remote storage in Azure Blob Storage and Google Cloud Storage"),
+        /** Leaders obey {@code share.order}, store changes of a large progress, and get a new state epoch when they read it. */
+        ORDERED_QUEUES(10, "queues that keep the order of each key");
 
         private final int level;
         private final String words;

@@ -198,15 +198,15 @@ class ShareGroupTest {
         assertThat(take(topic, 0, GroupRequest.NO_LEADER))
                 .as("who looks takes nothing over")
                 .isEqualTo(new ShareTaken(0, Optional.of(first)));
-        assertThat(take(topic, 0, 5)).isEqualTo(new ShareTaken(0, Optional.of(first)));
+        assertThat(take(topic, 0, 5)).isEqualTo(new ShareTaken(1, Optional.of(first)));
         ShareProgress late = new ShareProgress(GROUP, "t", 0, 12, List.of());
         assertThat(error(new GroupRequest.WriteShare(late, 0, 4))).isEqualTo(GroupError.FENCED_LEADER_EPOCH);
         assertThat(error(new GroupRequest.TakeShare(GROUP, topic, "t", 0, 4)))
                 .isEqualTo(GroupError.FENCED_LEADER_EPOCH);
         shard.restart();
         assertThat(error(new GroupRequest.WriteShare(late, 0, 4))).isEqualTo(GroupError.FENCED_LEADER_EPOCH);
-        assertThat(shard.call(new GroupRequest.WriteShare(late, 0, 5))).isInstanceOf(GroupResponse.Done.class);
-        assertThat(take(topic, 0, 5)).isEqualTo(new ShareTaken(0, Optional.of(late)));
+        assertThat(shard.call(new GroupRequest.WriteShare(late, 1, 5))).isInstanceOf(GroupResponse.Done.class);
+        assertThat(take(topic, 0, 5)).isEqualTo(new ShareTaken(2, Optional.of(late)));
     }
 
     @Test
@@ -224,7 +224,7 @@ class ShareGroupTest {
                 .as("a leader that read it before")
                 .isEqualTo(GroupError.FENCED_STATE_EPOCH);
         ShareProgress moved = new ShareProgress(GROUP, "t", 0, 77, List.of());
-        assertThat(take(topic, 0, 4)).isEqualTo(new ShareTaken(1, Optional.of(moved)));
+        assertThat(take(topic, 0, 4)).isEqualTo(new ShareTaken(2, Optional.of(moved)));
         assertThat(shard.call(new GroupRequest.ReadShares(GROUP)))
                 .isEqualTo(new GroupResponse.SharesRead(List.of(moved)));
 
@@ -254,7 +254,7 @@ class ShareGroupTest {
                 .containsExactly(7L, 0L);
 
         take(topic, 1, 4);
-        shard.call(new GroupRequest.WriteShare(new ShareProgress(GROUP, "t", 1, 10, List.of()), 0, 4));
+        shard.call(new GroupRequest.WriteShare(new ShareProgress(GROUP, "t", 1, 10, List.of()), 1, 4));
         notice.run();
         assertThat(shard.store().progress(GROUP))
                 .extracting(ShareProgress::startOffset)

@@ -47,6 +47,10 @@ final class StoredGroups implements CommittedOffsets {
                 group.remove(List.of("holder", removed.topic(), removed.partition()));
                 group.remove(List.of("progress", removed.topic(), removed.partition()));
             }
+            case GroupRecord.ShareChanges changes ->
+                group.compute(
+                        List.of("progress", changes.topic(), changes.partition()),
+                        (_, before) -> ProgressChanges.apply((GroupRecord.ShareProgress) before, changes.runs()));
             case GroupRecord.ShareProgress progress ->
                 group.put(List.of("progress", progress.topic(), progress.partition()), progress);
         }

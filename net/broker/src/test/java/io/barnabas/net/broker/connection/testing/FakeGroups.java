@@ -12,6 +12,7 @@ import io.barnabas.metadata.rules.group.GroupResponse.TopicPartition;
 import io.barnabas.metadata.rules.group.GroupSettings;
 import io.barnabas.metadata.rules.group.GroupStep;
 import io.barnabas.metadata.rules.group.GroupSummary;
+import io.barnabas.metadata.rules.group.ProgressChanges;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.transaction.TransactionMachine;
 import io.barnabas.metadata.rules.transaction.TransactionRecord;
@@ -138,6 +139,10 @@ public final class FakeGroups implements GroupCoordinator, CommittedOffsets {
                     offsets.keySet().removeIf(key -> key.group().equals(removed.group()));
                 case GroupRecord.ShareProgress one ->
                     progress.put(new Key(one.group(), one.topic(), one.partition()), one);
+                case GroupRecord.ShareChanges one ->
+                    progress.compute(
+                            new Key(one.group(), one.topic(), one.partition()),
+                            (_, before) -> ProgressChanges.apply(before, one.runs()));
                 case GroupRecord.ShareHolderRemoved removed ->
                     progress.remove(new Key(removed.group(), removed.topic(), removed.partition()));
                 case GroupRecord.Membership membership -> {}
