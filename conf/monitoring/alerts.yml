@@ -123,6 +123,13 @@ groups:
         annotations:
           summary: "Dead letters cannot be written"
           description: "They are retried, and their source topic grows without retention. 'barnabas status' shows the group and the reason."
+      - alert: OrderedQueueIsBlocked
+        expr: sum(barnabas_health_findings{kind="queue_blocked"}) > 0
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "An ordered queue gets no further keys"
+          description: "Too many records wait behind a stuck or hot key, or the log cannot be read. 'barnabas status' shows the group and the key."
       - alert: TransactionHangs
         expr: sum(barnabas_health_findings{kind="transaction_hanging"}) > 0
         for: 1m

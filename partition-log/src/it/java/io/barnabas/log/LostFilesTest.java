@@ -82,7 +82,12 @@ class LostFilesTest {
             hosts.start(VICTIM);
             assertThat(failure(hosts, partition).orElseThrow()).contains("were durable");
             hosts.start(WHOLE);
-            assertThat(hosts.host(WHOLE).replica(partition).orElseThrow().status().failure()).isEmpty();
+            assertThat(hosts.host(WHOLE)
+                            .replica(partition)
+                            .orElseThrow()
+                            .status()
+                            .failure())
+                    .isEmpty();
             assertThat(Batches.readAll(hosts.leader(partition))).containsExactly("0=" + large, "1=b");
             hosts.host(VICTIM).repair(partition).get(60, TimeUnit.SECONDS);
             hosts.awaitMembers(partition);

@@ -1,14 +1,14 @@
 package io.barnabas.log;
 
-import java.util.concurrent.TimeUnit;
-import java.nio.file.NoSuchFileException;
-import java.util.Set;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Copies and deletes folders, and says what is in them. */
@@ -40,7 +40,8 @@ final class TestFolders {
                 Files.copy(from.resolve(path), to.resolve(path));
             }
             for (Path path : paths) {
-                if (Files.isRegularFile(to.resolve(path)) && Files.mismatch(from.resolve(path), to.resolve(path)) >= 0) {
+                if (Files.isRegularFile(to.resolve(path))
+                        && Files.mismatch(from.resolve(path), to.resolve(path)) >= 0) {
                     return false;
                 }
             }

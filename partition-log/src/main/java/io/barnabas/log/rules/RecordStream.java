@@ -302,6 +302,13 @@ public final class RecordStream implements AutoCloseable {
         return length;
     }
 
+    /** Returns a copy of the record's key, value and headers in Kafka's encoding. The caller limits the {@link #length}. */
+    public byte[] fields() throws UnreadableRecordsException {
+        byte[] fields = new byte[(int) restLength()];
+        rest(ByteBuffer.wrap(fields)::put);
+        return fields;
+    }
+
     /** Passes on all bytes after the record's offset delta, unchecked. */
     void rest(@Nullable Pieces pieces) throws UnreadableRecordsException {
         pass(restLength(), pieces);

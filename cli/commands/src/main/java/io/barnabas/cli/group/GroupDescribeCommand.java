@@ -4,6 +4,7 @@ import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Output;
 import io.barnabas.cli.shared.UnknownNames;
+import io.barnabas.net.common.config.GroupConfigs;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -118,6 +119,15 @@ final class GroupDescribeCommand extends ClientCommand implements Runnable {
         ShareProgress progress = new ShareProgress(cluster, admin, description);
         tables.put("partitions", progress.partitions());
         tables.put("underWay", progress.underWay());
+        if (cluster.groupSetting(admin, group, GroupConfigs.ORDER.name()).equals(Optional.of("key"))) {
+            fields.put("order", "key");
+        }
+        if (!progress.waitingKeys().isEmpty()) {
+            tables.put("waitingKeys", progress.waitingKeys());
+        }
+        if (!progress.blocked().isEmpty()) {
+            tables.put("blocked", progress.blocked());
+        }
         show(fields, tables);
     }
 

@@ -5,7 +5,9 @@ import static java.util.Objects.requireNonNull;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.PartitionRef;
+import io.barnabas.net.admin.field.Tags;
 import io.barnabas.net.admin.message.share.UnfinishedRecords;
+import io.barnabas.net.admin.report.KeyOrderCondition;
 import io.barnabas.net.admin.report.ShareStates;
 import io.barnabas.net.common.kafkaclient.KafkaConnection;
 import java.io.IOException;
@@ -28,8 +30,10 @@ import org.apache.kafka.clients.admin.SharePartitionOffsetInfo;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.message.ReadShareGroupStateRequestData;
 import org.apache.kafka.common.message.ReadShareGroupStateResponseData;
+import org.apache.kafka.common.message.ReadShareGroupStateResponseData.PartitionResult;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /** Reads the progress of a share group in each partition, and which members have acquired which records. */
@@ -44,13 +48,54 @@ final class ShareProgress {
     private final ClusterClient cluster;
     private final ShareGroupDescription group;
     private final SortedMap<TopicPartition, SharePartitionOffsetInfo> offsets;
-    private final Map<TopicPartition, List<UnfinishedRecords>> underWay;
+    private final Map<TopicPartition, List<UnfinishedRecords>> underWay = new TreeMap<>(PartitionRef.ORDER);
+    private final List<KeyOrderCondition> keyOrders = new ArrayList<>();
 
     ShareProgress(ClusterClient cluster, Admin admin, ShareGroupDescription group) {
         this.cluster = cluster;
         this.group = group;
         this.offsets = offsets(cluster, admin, group.groupId());
-        this.underWay = underWay(cluster, admin, group, offsets.keySet());
+        states(cluster, admin, group, offsets.keySet()).forEach((partition, state) -> {
+            underWay.put(
+                    partition,
+                    state.stateBatches().stream()
+                            .filter(ShareStates::isUnderWay)
+                            .map(ShareStates::read)
+                            .toList());
+            keyOrders.addAll(KeyOrderCondition.in(Tags.WAITING_KEYS, state));
+        });
+    }
+
+    /** Returns a row for each of the keys with the most waiting records. */
+    List<Map<String, Object>> waitingKeys() {
+        List<Map<String, Object>> rows = new ArrayList<>();
+        keyOrders.forEach(order -> order.keys().forEach(key -> {
+            Map<String, Object> row = new LinkedHashMap<>();
+            row.put("topic", order.topic());
+            row.put("partition", order.partition());
+            row.put("key", key.key());
+            row.put("waiting", key.records());
+            row.put("behind", key.behindOffset());
+            row.put("seconds", key.waitMs() / 1_000);
+            rows.add(row);
+        }));
+        rows.sort(Comparator.comparingLong(row -> -(long) requireNonNull(row.get("waiting"))));
+        return rows.subList(0, Math.min(SHOWN, rows.size()));
+    }
+
+    /** Returns a row for each partition whose leader reads no further keys. */
+    List<Map<String, Object>> blocked() {
+        List<Map<String, Object>> rows = new ArrayList<>();
+        for (KeyOrderCondition order : keyOrders) {
+            if (order.obstacle() != null) {
+                Map<String, Object> row = new LinkedHashMap<>();
+                row.put("topic", order.topic());
+                row.put("partition", order.partition());
+                row.put("blocked", order.obstacle());
+                rows.add(row);
+            }
+        }
+        return rows;
     }
 
     /** Returns a row for each partition that the group has read. */
@@ -135,11 +180,14 @@ final class ShareProgress {
                                 new TopicPartition(record.topic(), record.partition()), record.timestamp()));
                 consumer.pause(oldest.keySet());
             }
+        } catch (TopicAuthorizationException e) {
+            // The rest of the description needs no permission to read.
+            return oldest;
         }
         return oldest;
     }
 
-    private static Map<TopicPartition, List<UnfinishedRecords>> underWay(
+    private static Map<TopicPartition, PartitionResult> states(
             ClusterClient cluster, Admin admin, ShareGroupDescription group, Set<TopicPartition> partitions) {
         List<String> topics =
                 partitions.stream().map(TopicPartition::topic).distinct().toList();
@@ -157,7 +205,7 @@ final class ShareProgress {
                                             .setLeaderEpoch(ONLY_LOOKING))
                                     .toList()));
         }
-        Map<TopicPartition, List<UnfinishedRecords>> underWay = new TreeMap<>(PartitionRef.ORDER);
+        Map<TopicPartition, PartitionResult> states = new TreeMap<>(PartitionRef.ORDER);
         try (KafkaConnection connection = cluster.connect(group.coordinator(), TIMEOUT)) {
             ReadShareGroupStateResponseData answer = connection.call(
                     ApiKeys.READ_SHARE_GROUP_STATE, VERSION, request, ReadShareGroupStateResponseData.class);
@@ -167,14 +215,9 @@ final class ShareProgress {
                                 requireNonNull(descriptions.get(one)).topicId().equals(topic.topicId()))
                         .findFirst();
                 name.ifPresent(known -> topic.partitions()
-                        .forEach(partition -> underWay.put(
-                                new TopicPartition(known, partition.partition()),
-                                partition.stateBatches().stream()
-                                        .filter(ShareStates::isUnderWay)
-                                        .map(ShareStates::read)
-                                        .toList())));
+                        .forEach(partition -> states.put(new TopicPartition(known, partition.partition()), partition)));
             }
-            return underWay;
+            return states;
         } catch (IOException e) {
             throw new CommandFailedException("the group's coordinator did not respond: " + e.getMessage(), e);
         }

@@ -8,13 +8,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.Config;
-import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListGroupsOptions;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.GroupType;
-import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
@@ -57,7 +54,7 @@ final class NewQueue {
             if (isMissing(admin)) {
                 return Optional.of("topic '" + topic + "' does not exist; waiting for it");
             }
-            return isNew ? start(reset(admin)) : Optional.empty();
+            return isNew ? start(cluster.groupSetting(admin, group, WHERE)) : Optional.empty();
         }
     }
 
@@ -116,14 +113,10 @@ final class NewQueue {
         }
     }
 
-    private Optional<String> reset(Admin admin) {
-        ConfigResource resource = new ConfigResource(ConfigResource.Type.GROUP, group);
-        try {
-            Config config = cluster.config(admin, resource);
-            return Optional.ofNullable(config.get(WHERE)).map(ConfigEntry::value);
-        } catch (CommandFailedException e) {
-            // A user who may take records may lack the right to see the settings.
-            return Optional.empty();
+    /** Whether the group keeps the order of each key, as far as the user may see that. */
+    boolean isOrdered() {
+        try (Admin admin = cluster.admin()) {
+            return cluster.groupSetting(admin, group, GroupConfigs.ORDER.name()).equals(Optional.of("key"));
         }
     }
 }

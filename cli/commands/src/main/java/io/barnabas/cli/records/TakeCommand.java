@@ -29,7 +29,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Read records from a topic as a queue, using a share group, and print them.",
             "Each record is delivered to one member of the share group. A new group starts at the end of"
-                    + " the topic, unless its share.auto.offset.reset setting specifies otherwise."
+                    + " the topic, unless its share.auto.offset.reset setting specifies otherwise. With share.order=key,"
+                    + " a record is delivered only after the earlier ones of its key are accepted or given up."
         },
         mixinStandardHelpOptions = true,
         footer = {
@@ -98,7 +99,10 @@ public final class TakeCommand extends ClientCommand implements Runnable {
         ending.check(spec.commandLine());
         NewQueue queue = new NewQueue(cluster, topic, group);
         queue.note().ifPresent(spec.commandLine().getErr()::println);
-        Silence silence = new Silence(spec, "waiting for records to take; press Ctrl-C to exit");
+        String order = queue.isOrdered()
+                ? " (with share.order=key, a record waits until the earlier ones of its key are finished)"
+                : "";
+        Silence silence = new Silence(spec, "waiting for records to take" + order + "; press Ctrl-C to exit");
         try (Interruption interruption = new Interruption(spec.commandLine().getErr());
                 Decoder decoder = decoding.open(cluster, spec.commandLine());
                 ShareConsumer<byte[], byte[]> consumer = cluster.shareConsumer(config())) {

@@ -505,4 +505,15 @@ public final class ClusterClient implements ClusterAccess {
         }
         return future.get(maxWaitMs, TimeUnit.MILLISECONDS);
     }
+
+    /** Returns a setting of a group; empty when the user may not see it, or the cluster has no such setting. */
+    public Optional<String> groupSetting(Admin admin, String group, String name) {
+        try {
+            return Optional.ofNullable(config(admin, new ConfigResource(ConfigResource.Type.GROUP, group))
+                            .get(name))
+                    .map(ConfigEntry::value);
+        } catch (CommandFailedException e) {
+            return Optional.empty();
+        }
+    }
 }

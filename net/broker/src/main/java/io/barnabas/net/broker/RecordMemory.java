@@ -14,6 +14,7 @@ import io.barnabas.log.MemoryShare;
  * @param fetching takes the place of {@code reading} for reads through a leader, which may be frozen
  * @param scheduled the bookkeeping of delayed deliveries; no thread waits for it
  * @param scheduleIndexes the indexes of schedule topics, which move to the disk when it is used up
+ * @param orderedQueues the keys and records that leaders have read ahead for ordered queues; no thread waits for it
  */
 public record RecordMemory(
         MemoryShare writing,
@@ -21,12 +22,14 @@ public record RecordMemory(
         MemoryShare fetching,
         DecompressionBudget decompression,
         MemoryShare scheduled,
-        MemoryShare scheduleIndexes) {
+        MemoryShare scheduleIndexes,
+        MemoryShare orderedQueues) {
 
     private static final double FOR_WRITING = 0.08;
     private static final double FOR_READING = 0.05;
     private static final double FOR_SCHEDULED = 0.03;
     private static final double FOR_SCHEDULE_INDEXES = 0.02;
+    private static final double FOR_ORDERED_QUEUES = 0.08;
 
     /** Creates the shares of a heap. */
     public static RecordMemory of(long heap, DecompressionBudget decompression) {
@@ -36,12 +39,18 @@ public record RecordMemory(
                 new MemoryShare("fetching records", (long) (heap * FOR_READING)),
                 decompression,
                 new MemoryShare("scheduled records", (long) (heap * FOR_SCHEDULED)),
-                new MemoryShare("indexes of scheduled records", (long) (heap * FOR_SCHEDULE_INDEXES)));
+                new MemoryShare("indexes of scheduled records", (long) (heap * FOR_SCHEDULE_INDEXES)),
+                new MemoryShare("ordered queues", (long) (heap * FOR_ORDERED_QUEUES)));
     }
 
     /** The bytes of all shares except {@code decompression}, which is shared with the logs. */
     public long size() {
-        return writing.size() + reading.size() + fetching.size() + scheduled.size() + scheduleIndexes.size();
+        return writing.size()
+                + reading.size()
+                + fetching.size()
+                + scheduled.size()
+                + scheduleIndexes.size()
+                + orderedQueues.size();
     }
 
     /** The decompressed size of the largest record of an ordinary topic that the node holds whole. */

@@ -80,15 +80,17 @@ public final class HealthCheck {
                 .thenApply(seen -> access.allowsCluster(Operation.DESCRIBE)
                         ? NetworkFindings.addTo(HealthRule.verdict(seen.cluster()), broker.network())
                                 .with(DeletionHoldFindings.of(broker.image()))
-                                .with(restricted(TransactionFindings.of(seen.hanging(), seen.ofFeatures()), topics))
-                                .with(restricted(seen.ofFeatures(), topics))
+                                .with(restricted(TransactionFindings.of(seen.hanging(), seen.ofFeatures()), access))
+                                .with(restricted(seen.ofFeatures(), access))
                                 .with(otherHistories())
                         : HealthRule.verdict(seen.cluster().restrictedTo(topics)));
     }
 
-    private static List<Finding> restricted(List<Finding> findings, Predicate<String> topics) {
+    private static List<Finding> restricted(List<Finding> findings, Access access) {
         return findings.stream()
-                .map(finding -> finding.restrictedTo(topics))
+                .map(finding -> finding.restrictedTo(
+                        topic -> access.allowsTopic(Operation.DESCRIBE, topic),
+                        topic -> access.allowsTopic(Operation.READ, topic)))
                 .distinct()
                 .toList();
     }

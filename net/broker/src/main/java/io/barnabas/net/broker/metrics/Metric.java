@@ -496,6 +496,21 @@ public enum Metric {
             "Bytes of the node's replicas that have no key filter yet.",
             "topic"),
 
+    QUEUE_WAITING(
+            Subject.ORDERED_QUEUES,
+            Type.GAUGE,
+            "barnabas_queue_waiting_records",
+            "Number of records that the leader has read ahead, and that wait for an earlier record of their key.",
+            "group",
+            "topic"),
+    QUEUE_LONGEST_WAIT(
+            Subject.ORDERED_QUEUES,
+            Type.GAUGE,
+            "barnabas_queue_longest_wait_seconds",
+            "Longest time for which the records of a key have been waiting behind the same record.",
+            "group",
+            "topic"),
+
     DELAYED_WAITING(
             Subject.DELAYED_DELIVERY,
             Type.GAUGE,
@@ -621,6 +636,7 @@ public enum Metric {
         BALANCING,
         LINKS,
         KEY_FILTERS,
+        ORDERED_QUEUES,
         DELAYED_DELIVERY,
         REMOTE_STORAGE
     }

@@ -50,7 +50,12 @@ public sealed interface PartitionReader extends RecordReader.Source permits Repl
 
     /** Returns a reader of a replica on this node, which waits for downloads during the given time from now on. */
     static PartitionReader awaitingDownloads(PartitionReplica replica, Duration time) {
-        return new ReplicaReader(replica, IsolationLevel.READ_COMMITTED, System.nanoTime() + time.toNanos());
+        return awaitingDownloads(replica, IsolationLevel.READ_COMMITTED, time);
+    }
+
+    /** Returns such a reader, which reads past open transactions if the isolation level does. */
+    static PartitionReader awaitingDownloads(PartitionReplica replica, IsolationLevel isolation, Duration time) {
+        return new ReplicaReader(replica, isolation, System.nanoTime() + time.toNanos());
     }
 
     /** Returns the header of the leader's batch at or after an offset, also in an open transaction; empty if none can be read. */

@@ -31,7 +31,7 @@ public final class DelayFeature implements Feature {
     @Override
     public void register(Extensions node) {
         node.admin().serve(AdminApis.WAITING_RECORDS, new WaitingRecordsHandler(broker, schedulers));
-        node.logDirs().add(this::addConditions);
+        node.logDirs().add((response, version, _) -> addConditions(response, version));
         node.addPage(DelayedPage.PATH, new DelayedPage(broker, control));
         node.addMetrics(() -> ScheduleMetrics.of(conditions));
         node.addFindings(ScheduleFindings::of);

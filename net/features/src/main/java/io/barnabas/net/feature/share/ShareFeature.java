@@ -65,8 +65,12 @@ public final class ShareFeature implements Feature {
         node.apis().addAll(apis());
         node.admin().serve(AdminApis.REDRIVE, redrives);
         node.logDirs()
-                .add((response, version) ->
+                .add((response, version, _) ->
                         DeadLetterCondition.addTo(response, sessions.unwrittenDeadLetters(), version));
+        node.logDirs()
+                .add((response, version, user) -> KeyOrderReports.addTo(response, version, user, sessions.keyOrders()));
+        node.addFindings(KeyOrderReports::findings);
+        node.addMetrics(() -> KeyOrderReports.metrics(sessions.keyOrders()));
         node.addFindings(DeadLetterFindings::of);
         node.addFindings(_ -> DeadLetterFindings.ofHolds(broker.image()));
         node.addPage(QueuePage.PATH, new QueuePage(broker));

@@ -20,7 +20,7 @@ public record TierFeature(Broker broker, ClusterStorage storage, AccessControl c
     @Override
     public void register(Extensions node) {
         StorageConditions conditions = new StorageConditions(broker.quorum(), storage, broker.partitions());
-        node.logDirs().add((response, version) -> conditions.now().ifPresent(now -> now.addTo(response, version)));
+        node.logDirs().add((response, version, _) -> conditions.now().ifPresent(now -> now.addTo(response, version)));
         node.addPage(StoragePage.PATH, new StoragePage(broker, conditions, control));
         node.addMetrics(() -> StorageMetrics.of(broker.partitions(), conditions.now(), byPartition));
         node.addFindings(_ -> OwnershipFindings.of(broker.image()));

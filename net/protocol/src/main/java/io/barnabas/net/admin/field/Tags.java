@@ -11,7 +11,9 @@ import org.apache.kafka.common.message.DescribeUserScramCredentialsResponseData;
 import org.apache.kafka.common.message.DescribeUserScramCredentialsResponseData.CredentialInfo;
 import org.apache.kafka.common.message.ElectLeadersRequestData;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
+import org.apache.kafka.common.message.ReadShareGroupStateResponseData;
 import org.apache.kafka.common.message.ReadShareGroupStateResponseData.StateBatch;
+import org.apache.kafka.common.message.WriteShareGroupStateRequestData;
 import org.apache.kafka.common.protocol.ApiMessage;
 
 /**
@@ -118,6 +120,9 @@ public final class Tags {
     /** JSON: the dead letters that cannot be written. */
     public static final Tag<DescribeLogDirsResponseData> DEAD_LETTERS = new Tag<>(10_052);
 
+    /** JSON: the partitions of ordered queues whose leader reads no further. */
+    public static final Tag<DescribeLogDirsResponseData> BLOCKED_QUEUES = new Tag<>(10_160);
+
     /** The record batches that were read from a set-aside log. */
     public static final Tag<ApiMessage> SET_ASIDE_BATCHES = new Tag<>(10_111);
 
@@ -183,6 +188,12 @@ public final class Tags {
 
     /** The member of a share group that holds the records. */
     public static final Tag<StateBatch> SHARE_MEMBER = new Tag<>(10_000);
+
+    /** JSON: the waiting keys of an ordered queue. */
+    public static final Tag<ReadShareGroupStateResponseData.PartitionResult> WAITING_KEYS = new Tag<>(10_000);
+
+    /** Present if the batches only change the stored state. */
+    public static final Tag<WriteShareGroupStateRequestData.PartitionData> SHARE_CHANGES = new Tag<>(10_000);
 
     private Tags() {}
 }

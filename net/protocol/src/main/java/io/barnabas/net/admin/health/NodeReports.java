@@ -12,6 +12,7 @@ import io.barnabas.net.admin.health.rules.IdleTransaction;
 import io.barnabas.net.admin.health.rules.NodeReport;
 import io.barnabas.net.admin.health.rules.NodeReport.Leadership;
 import io.barnabas.net.admin.report.DeadLetterCondition;
+import io.barnabas.net.admin.report.KeyOrderCondition;
 import io.barnabas.net.admin.report.RemoteCondition;
 import io.barnabas.net.admin.report.ReplicaCondition;
 import io.barnabas.net.admin.report.ScheduleCondition;
@@ -181,6 +182,7 @@ public final class NodeReports {
                 SetAsideSummary.in(response),
                 usages(response),
                 DeadLetterCondition.in(response),
+                KeyOrderCondition.in(Tags.BLOCKED_QUEUES, response),
                 idleTransactions(response));
     }
 

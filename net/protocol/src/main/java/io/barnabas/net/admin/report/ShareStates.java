@@ -44,9 +44,9 @@ public final class ShareStates {
         return batch;
     }
 
-    /** Whether the records are still to be finished. */
+    /** Whether the records are delivered, and still to be finished. */
     public static boolean isUnderWay(StateBatch batch) {
-        return batch.deliveryState() == AVAILABLE || batch.deliveryState() == ACQUIRED;
+        return (batch.deliveryState() == AVAILABLE && batch.deliveryCount() > 0) || batch.deliveryState() == ACQUIRED;
     }
 
     /** Reads the records back from a batch that {@link #of} has made. */

@@ -9,6 +9,8 @@ import static io.barnabas.net.common.config.ValueType.word;
 
 import io.barnabas.metadata.rules.group.GroupOverrides;
 import io.barnabas.metadata.rules.group.streams.StickyTaskAssignor;
+import io.barnabas.metadata.rules.image.FeatureLevels;
+import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.TopicNames;
 import io.barnabas.net.common.text.Spelling;
 import java.time.Duration;
@@ -165,6 +167,9 @@ public final class GroupConfigs {
             "latest",
             """
             Where the share group starts in a partition that it has never read.""");
+    public static final Setting<String> ORDER = GROUP.add("share.order", oneOf("none", "key"), "none", """
+            With 'key', a record is delivered only after all earlier records with the same key in its partition are
+            finished. Records with other keys, or without a key, are delivered meanwhile.""");
     public static final Setting<String> ISOLATION_LEVEL =
             GROUP.add("share.isolation.level", oneOf("read_uncommitted", "read_committed"), "read_uncommitted", """
             Whether the share group receives the records of open and aborted transactions.""");
@@ -260,6 +265,19 @@ public final class GroupConfigs {
     public static final String BY_DURATION = "by_duration:";
 
     private GroupConfigs() {}
+
+    /** Whether a group with these settings keeps the order of each key. */
+    public static boolean isOrdered(Map<String, String> own) {
+        return ORDER.in(own).equals("key");
+    }
+
+    /** Returns why a cluster cannot accept a group's valid settings yet: the leaders of an earlier release would ignore them. */
+    public static Optional<String> levelError(Map<String, String> changed, MetadataImage image) {
+        return changed.containsKey(ORDER.name()) && !image.has(FeatureLevels.Feature.ORDERED_QUEUES)
+                ? Optional.of(
+                        ORDER.name() + " can be set once all nodes run this release: run 'barnabas upgrade finish'")
+                : Optional.empty();
+    }
 
     /** Returns the settings that a group can have itself by name, in the order of the documentation. */
     public static Map<String, Setting<?>> all() {

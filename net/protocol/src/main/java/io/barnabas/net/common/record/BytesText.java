@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.barnabas.net.schema.format.value.JsonText;
 import io.barnabas.net.schema.format.value.Surrogates;
 import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -40,6 +41,16 @@ public final class BytesText {
     /** Returns a key for output that has no quotes around it. */
     public static String ofKeyInTable(byte[] key) {
         return of(key, UNCLEAR_IN_TABLE);
+    }
+
+    /** Returns the first bytes of a longer key in that form, with an ellipsis. Text stays text wherever it was cut. */
+    public static String ofKeyPrefix(byte[] prefix) {
+        ByteBuffer bytes = ByteBuffer.wrap(prefix);
+        CharBuffer text = CharBuffer.allocate(prefix.length);
+        boolean isText =
+                !StandardCharsets.UTF_8.newDecoder().decode(bytes, text, false).isError();
+        String shown = text.flip() + "...";
+        return isText && !UNCLEAR_IN_TABLE.matcher(shown).find() ? shown : base64(prefix) + "...";
     }
 
     /** Returns the value of a header. Text with lines and tabs, such as a stack trace, stays readable. */

@@ -254,7 +254,8 @@ final class ConfigChanges {
         Map<String, String> kept = new HashMap<>(present);
         alter.unset().forEach(kept::remove);
         Optional<String> validationError = GroupConfigs.validationError(
-                alter.set(), kept, broker.settings().explicit());
+                        alter.set(), kept, broker.settings().explicit())
+                .or(() -> GroupConfigs.levelError(alter.set(), broker.image()));
         if (validationError.isPresent()) {
             return done(Errors.INVALID_CONFIG, validationError.get());
         }

@@ -15,6 +15,7 @@ import io.barnabas.net.broker.api.NamedPartitions;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
 import io.barnabas.net.broker.health.IdleTransactions;
+import io.barnabas.net.broker.security.access.Access;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -46,7 +47,7 @@ public final class DescribeLogDirsHandler
     /** Adds the condition of a feature to a response that describes the replicas already. */
     @FunctionalInterface
     public interface Addition {
-        void addTo(DescribeLogDirsResponseData response, int version);
+        void addTo(DescribeLogDirsResponseData response, int version, Access user);
     }
 
     public DescribeLogDirsHandler(Broker broker, List<Addition> additions) {
@@ -107,7 +108,7 @@ public final class DescribeLogDirsHandler
         }
         DescribeLogDirsResponseData response = new DescribeLogDirsResponseData();
         response.results().addAll(results.values());
-        additions.forEach(addition -> addition.addTo(response, context.apiVersion()));
+        additions.forEach(addition -> addition.addTo(response, context.apiVersion(), context.access()));
         NodeReports.complete(response, unplaced, context.apiVersion());
 
         SetAsideSummary.of(SetAsideRequests.reported(broker)).addTo(response, context.apiVersion());

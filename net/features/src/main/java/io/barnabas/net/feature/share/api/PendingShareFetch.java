@@ -104,12 +104,15 @@ final class PendingShareFetch {
 
     private void attempt() {
         int bytes = 0;
+        int copiedBytes = 0;
         long records = 0;
         boolean failed = false;
         OptionalLong changeMs = OptionalLong.empty();
         int maxBytes = Math.min(request.maxBytes(), broker.settings().maxFetchBytes());
         for (Wanted one : wanted) {
-            if (bytes >= maxBytes || records >= request.maxRecords()) {
+            if (bytes >= maxBytes
+                    || copiedBytes >= SharedPartition.MAX_COPIED_BYTES
+                    || records >= request.maxRecords()) {
                 break;
             }
             switch (leaders.find(context, session, one)) {
@@ -123,6 +126,7 @@ final class PendingShareFetch {
                     switch (here.partition().acquire(session.member(), demand, maxBytes - bytes)) {
                         case Found.Records found -> {
                             bytes += found.records().sizeInBytes();
+                            copiedBytes += found.records() instanceof MemoryRecords copied ? copied.sizeInBytes() : 0;
                             long acquired = found.acquired().stream()
                                     .mapToLong(run -> run.lastOffset() - run.firstOffset() + 1)
                                     .sum();

@@ -1,11 +1,14 @@
 package io.barnabas.net.feature.share.api;
 
+import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.group.GroupRecord.ShareProgress;
 import io.barnabas.metadata.rules.group.GroupRecord.ShareRun;
 import io.barnabas.metadata.rules.group.GroupRequest;
 import io.barnabas.metadata.rules.group.GroupResponse.ShareTaken;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.admin.field.Tags;
+import io.barnabas.net.admin.report.KeyOrderCondition;
 import io.barnabas.net.admin.report.ShareStates;
 import io.barnabas.net.broker.KafkaErrors;
 import io.barnabas.net.broker.PeerAccess;
@@ -13,6 +16,7 @@ import io.barnabas.net.broker.api.group.Coordination;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.PeerRequests;
 import io.barnabas.net.broker.connection.RequestContext;
+import io.barnabas.net.broker.security.access.Access;
 import io.barnabas.net.common.kafkaclient.TopicIds;
 import io.barnabas.net.feature.share.partition.SharePlace;
 import io.barnabas.net.feature.share.partition.ShareSessions;
@@ -82,12 +86,14 @@ public final class ReadShareGroupStateHandler
             RequestContext context, String group, TopicInfo topic, int partition) {
         Optional<SharedPartition.View> here = sessions.view(new SharePlace(group, topic.id(), partition));
         if (here.isPresent()) {
-            return CompletableFuture.completedFuture(new PartitionResult()
+            PartitionResult result = new PartitionResult()
                     .setPartition(partition)
                     .setStateEpoch(here.get().stateEpoch())
                     .setStartOffset(here.get().startOffset())
                     .setStateBatches(
-                            here.get().underWay().stream().map(ShareStates::of).toList()));
+                            here.get().underWay().stream().map(ShareStates::of).toList());
+            return CompletableFuture.completedFuture(
+                    withKeys(result, here.get().keyOrder().stream().toList(), context));
         }
         if (PeerRequests.isFromPeer(context)) {
             return CompletableFuture.completedFuture(
@@ -95,8 +101,34 @@ public final class ReadShareGroupStateHandler
         }
         return askLeader(group, topic, partition)
                 .thenCompose(told -> told.isPresent() && told.get().errorCode() == Errors.NONE.code()
-                        ? CompletableFuture.completedFuture(told.get())
-                        : written(group, topic, partition, GroupRequest.NO_LEADER));
+                        ? CompletableFuture.completedFuture(
+                                withKeys(told.get(), KeyOrderCondition.in(Tags.WAITING_KEYS, told.get()), context))
+                        : written(group, topic, partition, GroupRequest.NO_LEADER)
+                                .thenApply(ReadShareGroupStateHandler::shortened));
+    }
+
+    /** Lists only the records under way, as a leader does, if an ordered queue has overtaken some: they can be very many. */
+    private static PartitionResult shortened(PartitionResult stored) {
+        if (stored.stateBatches().stream()
+                .anyMatch(batch -> batch.deliveryState() == ShareStates.AVAILABLE && batch.deliveryCount() == 0)) {
+            stored.stateBatches().removeIf(batch -> !ShareStates.isUnderWay(batch));
+        }
+        return stored;
+    }
+
+    private static PartitionResult withKeys(
+            PartitionResult result, List<KeyOrderCondition> keys, RequestContext context) {
+        KeyOrderCondition.put(Tags.WAITING_KEYS, result, visibleTo(context.access(), keys));
+        return result;
+    }
+
+    /** Returns the conditions of the topics that a user may describe, with the keys of those that the user may read. */
+    public static List<KeyOrderCondition> visibleTo(Access user, List<KeyOrderCondition> conditions) {
+        Access access = user.quietly();
+        return conditions.stream()
+                .filter(condition -> access.allowsTopic(Operation.DESCRIBE, condition.topic()))
+                .map(condition -> condition.restricted(access.allowsTopic(Operation.READ, condition.topic())))
+                .toList();
     }
 
     private CompletableFuture<Optional<PartitionResult>> askLeader(String group, TopicInfo topic, int partition) {

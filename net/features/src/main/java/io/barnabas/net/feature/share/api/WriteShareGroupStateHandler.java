@@ -1,10 +1,14 @@
 package io.barnabas.net.feature.share.api;
 
+import io.barnabas.metadata.rules.group.GroupRecord;
+import io.barnabas.metadata.rules.group.GroupRecord.ChangedRun;
 import io.barnabas.metadata.rules.group.GroupRecord.ShareProgress;
 import io.barnabas.metadata.rules.group.GroupRecord.ShareRun;
 import io.barnabas.metadata.rules.group.GroupRequest;
 import io.barnabas.metadata.rules.group.GroupResponse;
+import io.barnabas.metadata.rules.image.FeatureLevels.Feature;
 import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.admin.field.Tags;
 import io.barnabas.net.admin.report.ShareStates;
 import io.barnabas.net.broker.BrokerView;
 import io.barnabas.net.broker.KafkaErrors;
@@ -60,14 +64,17 @@ public final class WriteShareGroupStateHandler
     }
 
     private CompletableFuture<PartitionResult> write(String group, String topic, PartitionData partition) {
-        Optional<List<ShareRun>> runs = runs(partition);
-        if (runs.isEmpty()) {
+        Optional<GroupRecord.ShareWrite> progress = Tags.SHARE_CHANGES.isIn(partition)
+                ? changes(partition)
+                        .map(runs -> new GroupRecord.ShareChanges(group, topic, partition.partition(), runs))
+                : runs(partition)
+                        .map(runs ->
+                                new ShareProgress(group, topic, partition.partition(), partition.startOffset(), runs));
+        if (progress.isEmpty()) {
             return refused(partition, Errors.INVALID_REQUEST);
         }
-        ShareProgress progress =
-                new ShareProgress(group, topic, partition.partition(), partition.startOffset(), runs.get());
         return coordination.ask(
-                new GroupRequest.WriteShare(progress, partition.stateEpoch(), partition.leaderEpoch()),
+                new GroupRequest.WriteShare(progress.get(), partition.stateEpoch(), partition.leaderEpoch()),
                 GroupResponse.Done.class,
                 done -> new PartitionResult().setPartition(partition.partition()),
                 failed -> new PartitionResult()
@@ -79,6 +86,24 @@ public final class WriteShareGroupStateHandler
     private static CompletableFuture<PartitionResult> refused(PartitionData partition, Errors error) {
         return CompletableFuture.completedFuture(
                 new PartitionResult().setPartition(partition.partition()).setErrorCode(error.code()));
+    }
+
+    /** Returns the batches as changes; empty when one is invalid, or when some nodes may be unable to read changes. */
+    private Optional<List<ChangedRun>> changes(PartitionData partition) {
+        List<ChangedRun> runs = new ArrayList<>();
+        for (StateBatch batch : partition.stateBatches()) {
+            if (batch.firstOffset() < 0
+                    || batch.lastOffset() < batch.firstOffset()
+                    || batch.lastOffset() == Long.MAX_VALUE) {
+                return Optional.empty();
+            }
+            runs.add(new ChangedRun(
+                    batch.firstOffset(),
+                    batch.lastOffset(),
+                    batch.deliveryCount(),
+                    batch.deliveryState() != ShareStates.AVAILABLE));
+        }
+        return broker.image().has(Feature.ORDERED_QUEUES) ? Optional.of(runs) : Optional.empty();
     }
 
     /** Returns the runs of the batches; empty when the batches do not follow each other from the start offset on. */

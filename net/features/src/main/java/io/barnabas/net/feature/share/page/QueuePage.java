@@ -3,7 +3,9 @@ package io.barnabas.net.feature.share.page;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.barnabas.metadata.rules.group.GroupRequest;
 import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.admin.field.Tags;
 import io.barnabas.net.admin.message.share.UnfinishedRecords;
+import io.barnabas.net.admin.report.KeyOrderCondition;
 import io.barnabas.net.admin.report.ShareStates;
 import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.broker.http.Page;
@@ -28,10 +30,11 @@ import org.apache.kafka.common.message.DescribeShareGroupOffsetsResponseData.Des
 import org.apache.kafka.common.message.DescribeShareGroupOffsetsResponseData.DescribeShareGroupOffsetsResponseTopic;
 import org.apache.kafka.common.message.ReadShareGroupStateRequestData;
 import org.apache.kafka.common.message.ReadShareGroupStateResponseData;
+import org.apache.kafka.common.message.ReadShareGroupStateResponseData.PartitionResult;
 
 /**
  * Shows the progress of a share group: for each partition the start offset, the lag, the timestamp of the oldest record,
- * and which members have acquired which records.
+ * which members have acquired which records, and which keys wait.
  */
 public final class QueuePage implements Page {
 
@@ -54,7 +57,7 @@ public final class QueuePage implements Page {
         String group =
                 httpRequest.query("group").orElseThrow(() -> new RefusedException(400, "specify a group: ?group=NAME"));
         var topics = topics(questions, httpRequest, group);
-        var underWay = underWay(httpRequest, group, topics);
+        var states = states(httpRequest, group, topics);
         List<Map<String, Object>> partitions = new ArrayList<>();
         for (DescribeShareGroupOffsetsResponseTopic topic : topics) {
             for (DescribeShareGroupOffsetsResponsePartition partition : topic.partitions()) {
@@ -66,9 +69,20 @@ public final class QueuePage implements Page {
                 shown.put(
                         "oldestMs",
                         partition.lag() > 0 ? timestamp(topic, partition).orElse(null) : null);
+                PartitionResult state = states.getOrDefault(
+                        Map.entry(topic.topicId(), partition.partitionIndex()), new PartitionResult());
                 shown.put(
                         "underWay",
-                        underWay.getOrDefault(Map.entry(topic.topicId(), partition.partitionIndex()), List.of()));
+                        state.stateBatches().stream()
+                                .filter(ShareStates::isUnderWay)
+                                .map(ShareStates::read)
+                                .map(QueuePage::shown)
+                                .toList());
+                KeyOrderCondition.in(Tags.WAITING_KEYS, state).forEach(order -> {
+                    shown.put("waitingRecords", order.waitingRecords());
+                    shown.put("waitingKeys", order.keys());
+                    shown.put("obstacle", order.obstacle());
+                });
                 partitions.add(shown);
             }
         }
@@ -115,8 +129,8 @@ public final class QueuePage implements Page {
         }
     }
 
-    /** Returns the delivered and unfinished records by topic and partition, with one request for all. */
-    private Map<Map.Entry<Uuid, Integer>, List<Map<String, Object>>> underWay(
+    /** Returns the delivery states by topic and partition, with one request for all. */
+    private Map<Map.Entry<Uuid, Integer>, PartitionResult> states(
             PageRequest httpRequest, String group, List<DescribeShareGroupOffsetsResponseTopic> topics)
             throws RefusedException, InterruptedException {
         var request = new ReadShareGroupStateRequestData()
@@ -132,17 +146,12 @@ public final class QueuePage implements Page {
                         .toList());
         var states =
                 (ReadShareGroupStateResponseData) questions.askCoordinator(httpRequest, group, STATE_VERSION, request);
-        Map<Map.Entry<Uuid, Integer>, List<Map<String, Object>>> underWay = new HashMap<>();
+        Map<Map.Entry<Uuid, Integer>, PartitionResult> byPartition = new HashMap<>();
         states.results()
                 .forEach(topic -> topic.partitions()
-                        .forEach(partition -> underWay.put(
-                                Map.entry(topic.topicId(), partition.partition()),
-                                partition.stateBatches().stream()
-                                        .filter(ShareStates::isUnderWay)
-                                        .map(ShareStates::read)
-                                        .map(QueuePage::shown)
-                                        .toList())));
-        return underWay;
+                        .forEach(partition ->
+                                byPartition.put(Map.entry(topic.topicId(), partition.partition()), partition)));
+        return byPartition;
     }
 
     private static Map<String, Object> shown(UnfinishedRecords records) {

@@ -2,6 +2,7 @@ package io.barnabas.net.feature.share.partition;
 
 import io.barnabas.metadata.rules.image.FeatureLevels.Feature;
 import io.barnabas.metadata.rules.image.NodeInfo;
+import io.barnabas.net.admin.field.Tags;
 import io.barnabas.net.admin.report.ShareStates;
 import io.barnabas.net.broker.PeerAccess;
 import io.barnabas.net.common.kafkaclient.TopicIds;
@@ -54,6 +55,10 @@ final class ProgressClient {
 
     /** Takes a partition over: the coordinator then refuses writes by leaders of earlier epochs. Never fails. */
     CompletableFuture<Taken> take(SharePlace place, int leaderEpoch) {
+        return take(place, leaderEpoch, System.nanoTime());
+    }
+
+    private CompletableFuture<Taken> take(SharePlace place, int leaderEpoch, long sinceNs) {
         var request = new ReadShareGroupStateRequestData()
                 .setGroupId(place.group())
                 .setTopics(List.of(new ReadShareGroupStateRequestData.ReadStateData()
@@ -63,12 +68,12 @@ final class ProgressClient {
                                 .setLeaderEpoch(leaderEpoch)))));
         return ask(
                 place.group(),
-                System.nanoTime(),
+                sinceNs,
                 READ_VERSION,
                 request,
                 ProgressClient::taken,
                 Taken::error,
-                Taken::failed);
+                Taken.failed(Errors.COORDINATOR_NOT_AVAILABLE));
     }
 
     private static Taken taken(ApiMessage response) {
@@ -80,7 +85,8 @@ final class ProgressClient {
         List<ShareLedger.KnownRun> known = new ArrayList<>();
         for (var batch : result.stateBatches()) {
             known.add(new ShareLedger.KnownRun(
-                    batch.lastOffset() - batch.firstOffset() + 1,
+                    batch.firstOffset(),
+                    batch.lastOffset(),
                     ShareStates.deliveries(batch),
                     batch.deliveryState() != ShareStates.AVAILABLE,
                     batch.deliveryCount() >= ShareStates.REJECTED));
@@ -88,56 +94,69 @@ final class ProgressClient {
         return new Taken(Errors.forCode(result.errorCode()), result.stateEpoch(), result.startOffset(), known);
     }
 
+    /** The result of a write, with the state epoch for the next one. */
+    record Written(Errors error, int stateEpoch) {}
+
     /**
      * Writes the group's state in the partition to the coordinator. Never fails.
+     *
+     * <p>An unanswered attempt could still arrive after later writes, and undo them. So the next attempt has a new state epoch.
      *
      * @param sinceNs when the oldest acknowledgement that waits for this write arrived. Retries end early enough to answer it within
      *     the client's default {@code request.timeout.ms} of 30 s, after which the client would drop the connection
      */
-    CompletableFuture<Errors> write(
-            SharePlace place,
-            long sinceNs,
-            int stateEpoch,
-            int leaderEpoch,
-            long startOffset,
-            List<ShareLedger.KnownRun> known) {
-        List<WriteShareGroupStateRequestData.StateBatch> batches = new ArrayList<>();
-        long first = startOffset;
-        int complete = 0;
-        int rejected = broker.image().has(Feature.REJECTED_RECORDS) ? ShareStates.REJECTED : 0;
-        for (ShareLedger.KnownRun run : known) {
-            batches.add(new WriteShareGroupStateRequestData.StateBatch()
-                    .setFirstOffset(first)
-                    .setLastOffset(first + run.length() - 1)
-                    .setDeliveryState(run.done() ? ShareStates.ACKNOWLEDGED : ShareStates.AVAILABLE)
-                    .setDeliveryCount((short) (run.deliveries() + (run.rejected() ? rejected : 0))));
-            first += run.length();
-            complete += run.done() ? (int) run.length() : 0;
-        }
+    CompletableFuture<Written> write(
+            SharePlace place, long sinceNs, int stateEpoch, int leaderEpoch, ShareLedger.Write write) {
         var request = new WriteShareGroupStateRequestData()
                 .setGroupId(place.group())
                 .setTopics(List.of(new WriteShareGroupStateRequestData.WriteStateData()
                         .setTopicId(id(place))
-                        .setPartitions(List.of(new WriteShareGroupStateRequestData.PartitionData()
+                        .setPartitions(List.of(encoded(write)
                                 .setPartition(place.partition())
                                 .setStateEpoch(stateEpoch)
-                                .setLeaderEpoch(leaderEpoch)
-                                .setStartOffset(startOffset)
-                                .setDeliveryCompleteCount(complete)
-                                .setStateBatches(batches)))));
-        return ask(
-                place.group(),
-                sinceNs,
-                WRITE_VERSION,
-                request,
-                response -> Errors.forCode(((WriteShareGroupStateResponseData) response)
-                        .results()
-                        .getFirst()
-                        .partitions()
-                        .getFirst()
-                        .errorCode()),
-                error -> error,
-                error -> error);
+                                .setLeaderEpoch(leaderEpoch)))));
+        Errors unanswered = broker.image().has(Feature.ORDERED_QUEUES)
+                ? Errors.NETWORK_EXCEPTION
+                : Errors.COORDINATOR_NOT_AVAILABLE;
+        return ask(place.group(), sinceNs, WRITE_VERSION, request, ProgressClient::errorOf, error -> error, unanswered)
+                .thenCompose(error -> error == Errors.NETWORK_EXCEPTION && System.nanoTime() - sinceNs < RETRY_NS
+                        ? writeInNextEpoch(place, sinceNs, stateEpoch + 1, leaderEpoch, write)
+                        : CompletableFuture.completedFuture(new Written(error, stateEpoch)));
+    }
+
+    /** Any other epoch than the next one shows that the progress may have been reset, or taken over, in between. */
+    private CompletableFuture<Written> writeInNextEpoch(
+            SharePlace place, long sinceNs, int nextEpoch, int leaderEpoch, ShareLedger.Write write) {
+        return take(place, leaderEpoch, sinceNs)
+                .thenCompose(taken -> taken.error() == Errors.NONE && taken.stateEpoch() == nextEpoch
+                        ? write(place, sinceNs, nextEpoch, leaderEpoch, write)
+                        : CompletableFuture.completedFuture(new Written(Errors.FENCED_STATE_EPOCH, nextEpoch)));
+    }
+
+    private WriteShareGroupStateRequestData.PartitionData encoded(ShareLedger.Write write) {
+        var data = new WriteShareGroupStateRequestData.PartitionData().setStartOffset(write.startOffset());
+        int rejected = broker.image().has(Feature.REJECTED_RECORDS) ? ShareStates.REJECTED : 0;
+        for (ShareLedger.KnownRun run : write.runs()) {
+            data.stateBatches()
+                    .add(new WriteShareGroupStateRequestData.StateBatch()
+                            .setFirstOffset(run.firstOffset())
+                            .setLastOffset(run.lastOffset())
+                            .setDeliveryState(run.done() ? ShareStates.ACKNOWLEDGED : ShareStates.AVAILABLE)
+                            .setDeliveryCount((short) (run.deliveries() + (run.rejected() ? rejected : 0))));
+        }
+        if (!write.isWhole()) {
+            Tags.SHARE_CHANGES.put(data, "");
+        }
+        return data;
+    }
+
+    private static Errors errorOf(ApiMessage response) {
+        return Errors.forCode(((WriteShareGroupStateResponseData) response)
+                .results()
+                .getFirst()
+                .partitions()
+                .getFirst()
+                .errorCode());
     }
 
     private static Uuid id(SharePlace place) {
@@ -151,17 +170,17 @@ final class ProgressClient {
             ApiMessage request,
             Function<ApiMessage, T> reading,
             Function<T, Errors> error,
-            Function<Errors, T> failed) {
+            T unanswered) {
         long untilNs = sinceNs + RETRY_NS;
         Supplier<CompletableFuture<T>> once = () -> {
             Optional<NodeInfo> coordinator =
                     broker.image().node(broker.image().coordinator(group).nodeId());
             return coordinator.isEmpty()
-                    ? CompletableFuture.completedFuture(failed.apply(Errors.COORDINATOR_NOT_AVAILABLE))
+                    ? CompletableFuture.completedFuture(unanswered)
                     : broker.peers()
                             .ask(coordinator.get(), version, request, TIMEOUT)
                             .thenApply(reading)
-                            .exceptionally(lost -> failed.apply(Errors.COORDINATOR_NOT_AVAILABLE));
+                            .exceptionally(lost -> unanswered);
         };
         return again(once, error, untilNs);
     }

@@ -1,6 +1,7 @@
 package io.barnabas.net.feature.share.partition;
 
 import io.barnabas.net.admin.report.DeadLetterCondition;
+import io.barnabas.net.admin.report.KeyOrderCondition;
 import io.barnabas.net.broker.BrokerView;
 import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.common.config.GroupConfigs;
@@ -37,6 +38,11 @@ public final class ShareSessions {
     /** The dead letters that cannot be written, of the partitions that this node leads. */
     public Collection<DeadLetterCondition> unwrittenDeadLetters() {
         return partitions.unwrittenDeadLetters();
+    }
+
+    /** The waiting keys of the ordered queues that members read from this node. */
+    public List<KeyOrderCondition> keyOrders() {
+        return partitions.keyOrders();
     }
 
     SharedPartitions partitions() {

@@ -17,6 +17,7 @@ import org.apache.kafka.common.IsolationLevel;
  * @param deadLetters the dead letter topic for records that are given up; empty when the group has none
  * @param copies whether dead letters are copies of the records, or only name them
  * @param reset where the group begins in a partition that it has never read
+ * @param isOrdered whether the records of each key are delivered one after the other
  */
 public record ShareSettings(
         DeliveryLimits limits,
@@ -24,7 +25,8 @@ public record ShareSettings(
         boolean mayRenew,
         Optional<String> deadLetters,
         boolean copies,
-        String reset) {
+        String reset,
+        boolean isOrdered) {
 
     /** Returns the settings of a group on this node. */
     public static ShareSettings of(BrokerView broker, String group) {
@@ -43,6 +45,7 @@ public record ShareSettings(
                 GroupConfigs.RENEW_ACKNOWLEDGE_ENABLE.in(overrides, node),
                 Optional.of(GroupConfigs.DEAD_LETTER_TOPIC.in(overrides, node)).filter(topic -> !topic.isEmpty()),
                 GroupConfigs.DEAD_LETTER_COPY.in(overrides, node),
-                GroupConfigs.AUTO_OFFSET_RESET.in(overrides, node));
+                GroupConfigs.AUTO_OFFSET_RESET.in(overrides, node),
+                GroupConfigs.isOrdered(overrides));
     }
 }

@@ -1,21 +1,18 @@
 package io.barnabas.net.feature.share.partition;
 
-import io.barnabas.log.AbortedTransaction;
 import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.PartitionReplica.OffsetQuery;
 import io.barnabas.log.PartitionReplica.Registration;
-import io.barnabas.log.ReadOutcome;
-import io.barnabas.log.rules.BatchHeader;
+import io.barnabas.metadata.rules.image.FeatureLevels.Feature;
 import io.barnabas.net.admin.message.share.UnfinishedRecords;
-import io.barnabas.net.broker.BrokerView;
-import io.barnabas.net.broker.connection.SliceRecords;
+import io.barnabas.net.admin.report.KeyOrderCondition;
+import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.common.config.GroupConfigs;
 import io.barnabas.net.feature.share.rules.Acknowledgement;
 import io.barnabas.net.feature.share.rules.ShareLedger;
 import io.barnabas.net.feature.share.rules.ShareLedger.Demand;
 import io.barnabas.tasks.Callbacks;
 import io.barnabas.tasks.InternalErrors;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -29,8 +26,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.BaseRecords;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,14 +51,15 @@ public final class SharedPartition {
 
     private static final Logger LOG = LoggerFactory.getLogger(SharedPartition.class);
 
-    private static final long LEAST_READ = 64 << 10;
+    /** A fetch takes no more records once it holds this many bytes in the heap. */
+    public static final int MAX_COPIED_BYTES = 1 << 20;
 
-    private final BrokerView broker;
+    private final ReplicaAccess broker;
     private final ProgressClient progress;
     private final LetterQueue letters;
     private final SharePlace place;
     private final PartitionReplica replica;
-    private final ShareReader reader;
+    private final Supplier<OrderMemory> orderMemory;
     private final int leaderEpoch;
     /** Called when the partition is closed. */
     private final Consumer<SharedPartition> closing;
@@ -82,12 +82,8 @@ public final class SharedPartition {
     private boolean watching;
 
     private Optional<Registration> growth = Optional.empty();
-    /**
-     * The average size of the records last read. It limits the next read, since the headers of unwanted batches would be
-     * read in vain.
-     */
-    private long recordBytes = 1 << 10;
 
+    private @Nullable Delivery delivery;
     private boolean writing;
 
     /** Acknowledgements to answer when the ledger's present state is written. */
@@ -96,9 +92,10 @@ public final class SharedPartition {
     private long unwrittenSinceNs;
 
     SharedPartition(
-            BrokerView broker,
+            ReplicaAccess broker,
             ProgressClient progress,
             DeadLetterWriter deadLetters,
+            Supplier<OrderMemory> orderMemory,
             SharePlace place,
             PartitionReplica replica,
             int leaderEpoch,
@@ -108,7 +105,7 @@ public final class SharedPartition {
         this.letters = new LetterQueue(broker, deadLetters, place, replica, this::change);
         this.place = place;
         this.replica = replica;
-        this.reader = new ShareReader(replica, this::passOn);
+        this.orderMemory = orderMemory;
         this.leaderEpoch = leaderEpoch;
         this.closing = closing;
     }
@@ -146,7 +143,8 @@ public final class SharedPartition {
                         return CompletableFuture.completedFuture(null);
                     }
                     return taken.startOffset() >= 0
-                            ? CompletableFuture.runAsync(() -> opened(taken, taken.startOffset()))
+                            ? CompletableFuture.runAsync(
+                                    () -> opened(taken.stateEpoch(), taken.startOffset(), taken.known()))
                             : firstOffset().thenCompose(offset -> begin(taken, offset));
                 })
                 .exceptionally(error -> {
@@ -184,23 +182,27 @@ public final class SharedPartition {
 
     /** Writes the start offset before anything is delivered, so that no other leader begins at another offset. */
     private CompletableFuture<Void> begin(ProgressClient.Taken taken, long startOffset) {
-        return progress.write(place, System.nanoTime(), taken.stateEpoch(), leaderEpoch, startOffset, List.of())
-                .thenAccept(error -> {
-                    if (error == Errors.NONE) {
-                        opened(taken, startOffset);
+        return progress.write(
+                        place,
+                        System.nanoTime(),
+                        taken.stateEpoch(),
+                        leaderEpoch,
+                        new ShareLedger.Write(startOffset, List.of(), true))
+                .thenAccept(result -> {
+                    if (result.error() == Errors.NONE) {
+                        opened(result.stateEpoch(), startOffset, List.of());
                     } else {
-                        close(error);
+                        close(result.error());
                     }
                 });
     }
 
-    private synchronized void opened(ProgressClient.Taken taken, long startOffset) {
+    private synchronized void opened(int epoch, long startOffset, List<ShareLedger.KnownRun> known) {
         if (closed != Errors.NONE) {
             return;
         }
-        stateEpoch = taken.stateEpoch();
-        ledger = Optional.of(
-                new ShareLedger(startOffset, taken.known(), settings().limits()));
+        stateEpoch = epoch;
+        ledger = Optional.of(new ShareLedger(startOffset, known, settings().limits()));
         if (!ledger.get().givenUp().isEmpty()) {
             save(new CompletableFuture<>());
         }
@@ -216,7 +218,9 @@ public final class SharedPartition {
     /** Removes a member; the records that it holds become available to others. */
     synchronized void leave(String member) {
         members.remove(member);
-        if (ledger.isPresent() && ledger.get().release(member, settings().limits())) {
+        if (closed == Errors.NONE
+                && ledger.isPresent()
+                && ledger.get().release(member, settings().limits())) {
             save(new CompletableFuture<>());
         }
         passOn();
@@ -261,24 +265,16 @@ public final class SharedPartition {
         } else if (ledger.isEmpty()) {
             return new Found.Nothing(OptionalLong.empty());
         }
-        ShareLedger open = ledger.get();
         ShareSettings settings = settings();
-        if (open.expire(settings.limits(), nowMs())) {
+        boolean expired = ledger.get().expire(settings.limits(), nowMs());
+        Delivery current = delivery(settings);
+        current.trim();
+        Optional<Found> found = current.acquire(member, demand, maxBytes, settings);
+        if (expired) {
             save(new CompletableFuture<>());
         }
-        open.trim(replica.offsets().logStartOffset());
-        OptionalLong next = open.nextOffset(settings.limits(), nowMs());
-        while (next.isPresent()) {
-            long from = next.getAsLong();
-            Found found = read(member, demand, maxBytes, from, settings);
-            next = open.nextOffset(settings.limits(), nowMs());
-            // The batches read held nothing for members and were skipped: there may be records behind them.
-            boolean movedOn = next.isPresent() && next.getAsLong() != from;
-            if (!(found instanceof Found.Nothing) || !movedOn) {
-                return found;
-            }
-        }
-        return nothing();
+        saveSkipped();
+        return found.orElseGet(this::nothing);
     }
 
     private Found nothing() {
@@ -287,83 +283,54 @@ public final class SharedPartition {
         return new Found.Nothing(atMs.isEmpty() ? atMs : OptionalLong.of(Math.max(1, atMs.getAsLong() - nowMs)));
     }
 
-    private Found read(String member, Demand demand, int maxBytes, long from, ShareSettings settings) {
-        int enough = (int) Math.min(maxBytes, Math.max(LEAST_READ, recordBytes * demand.records()));
-        Optional<ReadOutcome> outcome = reader.read(from, enough, settings.isolation());
-        if (outcome.isEmpty()) {
-            return nothing();
+    /** Returns the delivery for the present settings of an open partition. Members keep their locks when it changes. */
+    private Delivery delivery(ShareSettings settings) {
+        if (delivery == null || !delivery.suits(settings)) {
+            closeDelivery();
+            ShareLedger open = ledger.orElseThrow();
+            delivery = settings.isOrdered()
+                    ? new OrderedDelivery(
+                            place,
+                            replica,
+                            open,
+                            settings.isolation(),
+                            broker.recordMemory(),
+                            orderMemory.get().open(),
+                            this::afterRead)
+                    : new BatchDelivery(place, replica, open, this::passOn);
         }
-        return switch (outcome.get()) {
-            case ReadOutcome.OutOfRange out -> nothing();
-            case ReadOutcome.Loading loading -> nothing();
-            case ReadOutcome.Unavailable gone -> new Found.Failed(Errors.KAFKA_STORAGE_ERROR);
-            case ReadOutcome.Records records
-            when records.records().sizeInBytes() == 0 -> {
-                records.records().release();
-                yield nothing();
-            }
-            case ReadOutcome.Records records -> {
-                boolean given = false;
-                try {
-                    List<BatchHeader> headers = records.records().headers();
-                    long count =
-                            headers.getLast().lastOffset() - headers.getFirst().baseOffset() + 1;
-                    recordBytes = records.records().sizeInBytes() / count + 1;
-                    List<ShareLedger.ReadBatch> batches = within(maxBytes, headers).stream()
-                            .map(header -> new ShareLedger.ReadBatch(
-                                    header.baseOffset(),
-                                    header.lastOffset(),
-                                    !header.isControl() && !isAborted(header, records.aborted())))
-                            .toList();
-                    List<ShareLedger.Acquired> acquired =
-                            ledger.orElseThrow().acquire(member, from, batches, demand, settings.limits(), nowMs());
-                    given = !acquired.isEmpty();
-                    yield given ? new Found.Records(part(records, headers, acquired), acquired) : nothing();
-                } catch (IOException e) {
-                    LOG.warn("{} cannot be read at offset {}", place, from, e);
-                    yield new Found.Failed(Errors.KAFKA_STORAGE_ERROR);
-                } finally {
-                    if (!given) {
-                        records.records().release();
-                    }
-                }
-            }
-        };
+        return delivery;
     }
 
-    /** Returns the first batches that fit into a number of bytes, and at least one. */
-    private static List<BatchHeader> within(int maxBytes, List<BatchHeader> headers) {
-        int count = 1;
-        for (long bytes = headers.getFirst().sizeInBytes(); count < headers.size(); count++) {
-            bytes += headers.get(count).sizeInBytes();
-            if (bytes > maxBytes) {
-                break;
-            }
+    private void closeDelivery() {
+        if (delivery != null) {
+            delivery.close();
+            delivery = null;
         }
-        return headers.subList(0, count);
     }
 
-    private static boolean isAborted(BatchHeader batch, List<AbortedTransaction> aborted) {
-        return batch.isTransactional()
-                && aborted.stream()
-                        .anyMatch(one -> one.producerId() == batch.producerId()
-                                && one.firstOffset() <= batch.baseOffset()
-                                && batch.baseOffset() <= one.lastOffset());
+    private synchronized void afterRead(Runnable step) {
+        step.run();
+        saveSkipped();
+        passOn();
     }
 
-    /** Returns the batches that hold the acquired records; the client leaves out the other records in them. */
-    private static BaseRecords part(
-            ReadOutcome.Records records, List<BatchHeader> headers, List<ShareLedger.Acquired> acquired) {
-        int skipped = 0;
-        int size = 0;
-        for (BatchHeader header : headers) {
-            if (header.lastOffset() < acquired.getFirst().firstOffset()) {
-                skipped += header.sizeInBytes();
-            } else if (header.baseOffset() <= acquired.getLast().lastOffset()) {
-                size += header.sizeInBytes();
-            }
+    /** Stores skipped offsets at once if later records wait for that. */
+    private void saveSkipped() {
+        if (delivery instanceof OrderedDelivery
+                && unwritten.isEmpty()
+                && ledger.orElseThrow().hasUnwrittenFinish()) {
+            save(new CompletableFuture<>());
         }
-        return new SliceRecords(records.records(), skipped, size);
+    }
+
+    /** Returns the waiting keys; empty unless the group is ordered and this node still leads. */
+    synchronized Optional<KeyOrderCondition> keyOrder() {
+        return delivery instanceof OrderedDelivery ordered
+                        && replica.leadership().local()
+                        && settings().isOrdered()
+                ? Optional.of(ordered.condition())
+                : Optional.empty();
     }
 
     /**
@@ -371,12 +338,13 @@ public final class SharedPartition {
      *
      * @param startOffset every record below is processed
      */
-    public record View(int stateEpoch, long startOffset, List<UnfinishedRecords> underWay) {}
+    public record View(
+            int stateEpoch, long startOffset, List<UnfinishedRecords> underWay, Optional<KeyOrderCondition> keyOrder) {}
 
     /** Returns the state, for pages and tools that show it; empty while it is not known here. */
     public synchronized Optional<View> view() {
         return closed == Errors.NONE
-                ? ledger.map(open -> new View(stateEpoch, open.startOffset(), open.underWay()))
+                ? ledger.map(open -> new View(stateEpoch, open.startOffset(), open.underWay(), keyOrder()))
                 : Optional.empty();
     }
 
@@ -391,7 +359,7 @@ public final class SharedPartition {
             return CompletableFuture.completedFuture(Errors.INVALID_RECORD_STATE);
         }
         boolean expired = ledger.get().expire(settings.limits(), nowMs());
-        ledger.get().trim(replica.offsets().logStartOffset());
+        delivery(settings).trim();
         Optional<ShareLedger.Refusal> refusal = ledger.get().acknowledge(member, said, settings.limits(), nowMs());
         if (refusal.isPresent() && !expired) {
             return CompletableFuture.completedFuture(of(refusal.get()));
@@ -433,24 +401,35 @@ public final class SharedPartition {
         writing = true;
         List<CompletableFuture<Errors>> answers = unwritten;
         unwritten = new ArrayList<>();
-        ShareLedger open = ledger.orElseThrow();
-        Callbacks.watch(
-                progress.write(place, unwrittenSinceNs, stateEpoch, leaderEpoch, open.startOffset(), open.known())
-                        .thenAccept(error -> written(error, answers)));
+        ShareLedger.Write write = ledger.orElseThrow().beginWrite(broker.image().has(Feature.ORDERED_QUEUES));
+        Callbacks.watch(progress.write(place, unwrittenSinceNs, stateEpoch, leaderEpoch, write)
+                .thenAccept(result -> written(result, answers)));
     }
 
-    private void written(Errors error, List<CompletableFuture<Errors>> answers) {
+    private void written(ProgressClient.Written result, List<CompletableFuture<Errors>> answers) {
         synchronized (this) {
             writing = false;
-            if (error != Errors.NONE) {
-                close(error);
-            } else if (!unwritten.isEmpty()) {
-                write();
+            if (result.error() == Errors.NONE) {
+                stateEpoch = result.stateEpoch();
+                stored();
             } else {
-                closeIfUnused();
+                close(result.error());
             }
         }
-        answers.forEach(answer -> answer.complete(told(error)));
+        answers.forEach(answer -> answer.complete(told(result.error())));
+    }
+
+    private void stored() {
+        List<ShareLedger.KnownRun> finished = ledger.orElseThrow().endWrite();
+        if (delivery instanceof OrderedDelivery ordered) {
+            ordered.stored(finished);
+            passOn();
+        }
+        if (unwritten.isEmpty()) {
+            closeIfUnused();
+        } else {
+            write();
+        }
     }
 
     /**
@@ -476,7 +455,7 @@ public final class SharedPartition {
             lost = unwritten;
             unwritten = new ArrayList<>();
             growth.ifPresent(Registration::close);
-            reader.close();
+            closeDelivery();
             letters.close();
             wakeAll();
         }
@@ -517,11 +496,11 @@ public final class SharedPartition {
             wakeAll();
             return;
         }
-        if (ledger.isEmpty() || reader.isWaiting()) {
+        if (ledger.isEmpty()) {
             return;
         }
         ShareSettings settings = settings();
-        OptionalLong next = ledger.get().nextOffset(settings.limits(), nowMs());
+        OptionalLong next = delivery(settings).nextOffset(settings);
         if (next.isEmpty()) {
             return;
         }

@@ -1,31 +1,43 @@
 package io.barnabas.net.feature.share.partition;
 
+import com.google.common.base.Suppliers;
 import io.barnabas.log.PartitionReplica;
 import io.barnabas.net.admin.report.DeadLetterCondition;
-import io.barnabas.net.broker.BrokerView;
+import io.barnabas.net.admin.report.KeyOrderCondition;
 import io.barnabas.net.broker.ReplicaAccess;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.Errors;
 
 /** The partitions led by this node that share groups read. */
 final class SharedPartitions {
 
-    private final BrokerView broker;
+    private final ReplicaAccess broker;
+    private final Supplier<OrderMemory> orderMemory;
     private final ProgressClient progress;
     private final DeadLetterWriter deadLetters;
     private final Map<SharePlace, SharedPartition> partitions = new ConcurrentHashMap<>();
 
     SharedPartitions(ReplicaAccess broker, LetterTopics letterTopics) {
         this.broker = broker;
+        this.orderMemory =
+                Suppliers.memoize(() -> new OrderMemory(broker.recordMemory().orderedQueues()));
         this.progress = new ProgressClient(broker);
         this.deadLetters = new DeadLetterWriter(broker, letterTopics);
     }
 
     Set<DeadLetterCondition> unwrittenDeadLetters() {
         return deadLetters.unwritten();
+    }
+
+    List<KeyOrderCondition> keyOrders() {
+        return partitions.values().stream()
+                .flatMap(partition -> partition.keyOrder().stream())
+                .toList();
     }
 
     /** Returns a share group's state in a partition that the group's members read here. */
@@ -47,6 +59,7 @@ final class SharedPartitions {
                                 broker,
                                 progress,
                                 deadLetters,
+                                orderMemory,
                                 place,
                                 replica,
                                 leaderEpoch,

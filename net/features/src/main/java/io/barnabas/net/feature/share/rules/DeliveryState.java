@@ -19,7 +19,12 @@ sealed interface DeliveryState {
     /** How often the record was delivered so far. */
     int deliveries();
 
-    /** The record is to be delivered again, from {@code fromMs} on. */
+    /** Whether the record may be delivered now. */
+    default boolean isReady(long nowMs) {
+        return this instanceof Waiting waiting && waiting.fromMs() <= nowMs;
+    }
+
+    /** The record is to be delivered, from {@code fromMs} on. */
     record Waiting(int deliveries, long fromMs) implements DeliveryState {}
 
     /** A member holds the record, and has until {@code untilMs} to finish it. */
@@ -29,5 +34,11 @@ sealed interface DeliveryState {
     record Leaving(int deliveries, GivenUp.Reason reason) implements DeliveryState {}
 
     /** The record is finished. */
-    record Done(int deliveries) implements DeliveryState {}
+    record Done() implements DeliveryState {
+        /** The count no longer matters. */
+        @Override
+        public int deliveries() {
+            return 1;
+        }
+    }
 }

@@ -140,6 +140,7 @@ function Queue({ group }) {
   const underWay = group.partitions
     .flatMap(({ topic, partition, underWay }) => underWay.map(records => ({ topic, partition, ...records })))
     .sort((a, b) => b.deliveries - a.deliveries)
+  const ordered = group.partitions.filter(one => one.waitingKeys)
   return html`<div class="card"><h2>Queue</h2><${Table} empty="No member has fetched records yet." rows=${group.partitions} id=${placeOf} columns=${[
       { name: 'Topic', show: one => topicLink(one.topic) },
       { name: 'Partition', show: one => one.partition },
@@ -148,6 +149,7 @@ function Queue({ group }) {
       { name: 'In flight', right: true, show: one => number(one.underWay.reduce((sum, records) => sum + records.last - records.first + 1, 0)) },
       { name: 'Lag', right: true, show: one => html`<span class=${one.lag > 1000 ? 'warn-text' : ''}>${number(one.lag)}</span>` }
     ]} /></div>
+    ${ordered.length > 0 && html`<${WaitingKeys} partitions=${ordered} />`}
     <div class="card"><h2>Records in flight</h2><${Table} empty="No records are in flight." rows=${underWay.slice(0, 50)} id=${one => `${placeOf(one)}-${one.first}`} columns=${[
       { name: 'Partition', show: one => `${one.topic}-${one.partition}` },
       { name: 'Offsets', show: one => one.first === one.last ? number(one.first) : `${number(one.first)} to ${number(one.last)}` },
@@ -155,6 +157,21 @@ function Queue({ group }) {
       { name: 'Acquired by', show: one => one.member ? clients.get(one.member) || one.member : html`<span class="soft">waiting for redelivery</span>` }
     ]} /></div>
     <${DeadLetters} group=${group.groupId} topics=${[...new Set(group.partitions.map(one => one.topic))]} />`
+}
+
+function WaitingKeys({ partitions }) {
+  const keys = partitions
+    .flatMap(({ topic, partition, waitingKeys }) => waitingKeys.map(key => ({ topic, partition, ...key })))
+    .sort((a, b) => b.records - a.records)
+  return html`<div class="card"><h2>Waiting keys</h2>
+    ${partitions.filter(one => one.obstacle).map(one => html`<p class="warn-text" role="status">The group gets no further keys from ${placeOf(one)}: ${one.obstacle}.</p>`)}
+    <${Table} empty="No record waits for an earlier one of its key." rows=${keys.slice(0, 50)} id=${one => `${placeOf(one)}-${one.behindOffset}`} columns=${[
+      { name: 'Partition', show: placeOf },
+      { name: 'Key', show: one => one.key === null ? html`<span class="soft">needs the permission to read</span>` : html`<span class="mono name">${one.key}</span>` },
+      { name: 'Waiting records', right: true, show: one => number(one.records) },
+      { name: 'Behind offset', right: true, show: one => number(one.behindOffset) },
+      { name: 'Waiting for', right: true, show: one => since(Date.now() - one.waitMs) }
+    ]} /></div>`
 }
 
 function DeadLetters({ group, topics }) {

@@ -1,19 +1,36 @@
 package io.barnabas.net.feature.share.partition;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.metadata.rules.MetadataCommand;
+import io.barnabas.metadata.rules.image.FeatureLevels;
+import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.net.broker.connection.testing.FakeBroker;
+import io.barnabas.net.broker.connection.testing.NoPeers;
+import io.barnabas.net.feature.share.rules.ShareLedger;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.WriteShareGroupStateRequestData;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ReadShareGroupStateResponse;
+import org.apache.kafka.common.requests.WriteShareGroupStateResponse;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The answers that share consumers get when the group's coordinator fails behind the partition's leader. */
 class CoordinatorFailuresTest {
+
+    private static final ShareLedger.Write WRITE = new ShareLedger.Write(0, List.of(), true);
 
     @Test
     void everyFailureButAMissingGroupIsOneThatConsumersRetry() {
@@ -30,8 +47,37 @@ class CoordinatorFailuresTest {
             SharePlace place = new SharePlace("workers", UUID.randomUUID(), 0);
             long arrivedNs = System.nanoTime() - Duration.ofSeconds(20).toNanos();
 
-            assertThat(new ProgressClient(withoutPeers).write(place, arrivedNs, 0, 0, 0, List.of()))
-                    .isCompletedWithValue(Errors.COORDINATOR_NOT_AVAILABLE);
+            assertThat(new ProgressClient(withoutPeers).write(place, arrivedNs, 0, 0, WRITE))
+                    .isCompletedWithValue(new ProgressClient.Written(Errors.COORDINATOR_NOT_AVAILABLE, 0));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5,NONE,'[4, 5]'", "6,FENCED_STATE_EPOCH,[4]"})
+    void anUnansweredWriteIsRepeatedOnlyInTheVeryNextStateEpoch(
+            int granted, Errors result, String attempts, @TempDir Path directory) {
+        List<Integer> epochs = new ArrayList<>();
+        try (FakeBroker broker = new FakeBroker(directory)) {
+            broker.quorum().apply(new MetadataCommand.RaiseFeatureLevel(FeatureLevels.NEWEST));
+            broker.peers(new NoPeers() {
+                @Override
+                public CompletableFuture<ApiMessage> ask(
+                        NodeInfo node, short version, ApiMessage request, Duration timeout) {
+                    if (!(request instanceof WriteShareGroupStateRequestData write)) {
+                        return completedFuture(
+                                ReadShareGroupStateResponse.toResponseData(Uuid.ONE_UUID, 0, 0, granted, List.of()));
+                    }
+                    epochs.add(write.topics().getFirst().partitions().getFirst().stateEpoch());
+                    return epochs.size() == 1
+                            ? super.ask(node, version, request, timeout)
+                            : completedFuture(WriteShareGroupStateResponse.toResponseData(Uuid.ONE_UUID, 0));
+                }
+            });
+
+            assertThat(new ProgressClient(broker)
+                            .write(new SharePlace("workers", new UUID(0, 1), 0), System.nanoTime(), 4, 0, WRITE))
+                    .isCompletedWithValue(new ProgressClient.Written(result, 5));
+            assertThat(epochs).hasToString(attempts);
         }
     }
 }

@@ -69,7 +69,8 @@ class ShareLedgerTest {
         assertThat(ledger.startOffset()).isEqualTo(100);
         assertThat(ledger.known())
                 .containsExactly(
-                        new ShareLedger.KnownRun(1, 1, false, false), new ShareLedger.KnownRun(4_899, 1, true, false));
+                        new ShareLedger.KnownRun(100, 100, 1, false, false),
+                        new ShareLedger.KnownRun(101, 4_999, 1, true, false));
     }
 
     @Test
@@ -208,7 +209,7 @@ class ShareLedgerTest {
         assertThat(ledger.nextOffset(limits, nowMs)).hasValue(100);
         assertThat(acquire("b", MANY, batch(100, 109)))
                 .containsExactly(new ShareLedger.Acquired(100, 102, 2), new ShareLedger.Acquired(106, 109, 2));
-        ledger = new ShareLedger(100, List.of(new ShareLedger.KnownRun(2, 5, false, false)), limits);
+        ledger = new ShareLedger(100, List.of(new ShareLedger.KnownRun(100, 101, 5, false, false)), limits);
         assertThat(ledger.givenUp()).hasSize(1);
         assertThat(ledger.nextOffset(limits, nowMs)).hasValue(102);
     }

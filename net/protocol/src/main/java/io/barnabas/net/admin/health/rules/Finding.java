@@ -3,6 +3,7 @@ package io.barnabas.net.admin.health.rules;
 import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * One problem, and what to do about it.
@@ -59,6 +60,8 @@ public record Finding(
         INTERNAL_ERROR,
         /** A certificate has to be renewed or cannot be loaded, or the replacement of a CA is unfinished. */
         CERTIFICATE,
+        /** The leader of an ordered queue reads no further records, so that all keys wait. */
+        QUEUE_BLOCKED,
         /** A problem of the connection from a command to the nodes, or a kind of a later release. */
         @JsonEnumDefaultValue
         OTHER
@@ -71,22 +74,27 @@ public record Finding(
 
     /**
      * Returns the finding for a user who may describe the cluster, but only some topics. That user sees the replicas of all topics, as
-     * in DescribeLogDirs, but nothing about their records, producers and consumers.
+     * in DescribeLogDirs, but nothing about their records, producers and consumers. A key needs the right to read.
      */
-    public Finding restrictedTo(Predicate<String> topics) {
+    public Finding restrictedTo(Predicate<String> mayDescribe, Predicate<String> mayRead) {
         String problem = switch (kind) {
             case DEAD_LETTERS_UNWRITTEN -> "Dead letters cannot be written";
             case DELIVERY_OVERDUE, DELIVERY_REFUSED -> "Scheduled records are not delivered";
             case TRANSACTION_HANGING -> "A transaction hangs";
+            case QUEUE_BLOCKED -> "An ordered queue is blocked";
             default -> "";
         };
-        return problem.isEmpty()
-                        || partitions.stream()
-                                .map(name -> name.split(":", 2)[0])
-                                .allMatch(topics)
-                ? this
-                : new Finding(
-                        severity, kind, problem + " in a topic that this user may not describe.", "", nodes, List.of());
+        if (!problem.isEmpty() && !topics().allMatch(mayDescribe)) {
+            return new Finding(
+                    severity, kind, problem + " in a topic that this user may not describe.", "", nodes, List.of());
+        }
+        return kind == Kind.QUEUE_BLOCKED && !topics().allMatch(mayRead)
+                ? new Finding(severity, kind, text, "A user who may read the topic sees the key", nodes, partitions)
+                : this;
+    }
+
+    private Stream<String> topics() {
+        return partitions.stream().map(name -> name.split(":", 2)[0]);
     }
 
     /** Returns the text and the advice as one line. */

@@ -2,6 +2,7 @@ package io.barnabas.net.admin.health.rules;
 
 import io.barnabas.metadata.rules.limit.StateUsage;
 import io.barnabas.net.admin.report.DeadLetterCondition;
+import io.barnabas.net.admin.report.KeyOrderCondition;
 import io.barnabas.net.admin.report.ScheduleCondition;
 import io.barnabas.net.admin.report.SetAsideSummary;
 import java.util.List;
@@ -18,12 +19,13 @@ public record NodeReport(
         SetAsideSummary setAside,
         List<StateUsage> usages,
         List<DeadLetterCondition> deadLetters,
+        List<KeyOrderCondition> blockedQueues,
         List<IdleTransaction> idleTransactions) {
 
     /** Creates the answer of a node that has set nothing aside. */
     public NodeReport(
             List<Disk> disks, Map<TopicPartition, Replica> replicas, Map<String, ScheduleCondition> schedules) {
-        this(disks, replicas, schedules, SetAsideSummary.NONE, List.of(), List.of(), List.of());
+        this(disks, replicas, schedules, SetAsideSummary.NONE, List.of(), List.of(), List.of(), List.of());
     }
 
     /** Creates the answer of a node that leads no schedule topic. */

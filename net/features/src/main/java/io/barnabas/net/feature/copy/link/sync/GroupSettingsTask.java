@@ -118,6 +118,12 @@ record GroupSettingsTask(Standby standby, Set<String> echoed, SyncRound round) {
         return settings;
     }
 
+    private Optional<String> refusal(Map<String, String> changed, Map<String, String> kept) {
+        return GroupConfigs.validationError(
+                        changed, kept, standby.broker().settings().explicit())
+                .or(() -> GroupConfigs.levelError(changed, standby.broker().image()));
+    }
+
     /** Returns a group's own settings, as far as this cluster accepts them. */
     private Map<String, String> accepted(String group, Config config) {
         Map<String, String> own = new HashMap<>();
@@ -125,8 +131,7 @@ record GroupSettingsTask(Standby standby, Set<String> echoed, SyncRound round) {
                 .filter(entry ->
                         entry.source() == ConfigEntry.ConfigSource.DYNAMIC_GROUP_CONFIG && entry.value() != null)
                 .forEach(entry -> own.put(entry.name(), entry.value()));
-        Map<String, String> node = standby.broker().settings().explicit();
-        if (GroupConfigs.validationError(own, Map.of(), node).isEmpty()) {
+        if (refusal(own, Map.of()).isEmpty()) {
             return own;
         }
         Map<String, Optional<String>> changes = new HashMap<>();
@@ -135,7 +140,7 @@ record GroupSettingsTask(Standby standby, Set<String> echoed, SyncRound round) {
         SettingChanges.applyOneByOne(changes, one -> {
                     Map<String, String> set = new HashMap<>(own);
                     set.keySet().retainAll(one.keySet());
-                    Optional<String> error = GroupConfigs.validationError(set, accepted, node);
+                    Optional<String> error = refusal(set, accepted);
                     if (error.isEmpty()) {
                         accepted.putAll(set);
                     }

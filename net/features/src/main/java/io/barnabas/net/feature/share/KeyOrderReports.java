@@ -1,0 +1,96 @@
+package io.barnabas.net.feature.share;
+
+import io.barnabas.net.admin.field.Tags;
+import io.barnabas.net.admin.health.rules.Finding;
+import io.barnabas.net.admin.health.rules.NodeReport;
+import io.barnabas.net.admin.health.rules.Severity;
+import io.barnabas.net.admin.report.KeyOrderCondition;
+import io.barnabas.net.admin.report.ReplicaCondition;
+import io.barnabas.net.broker.metrics.Family;
+import io.barnabas.net.broker.metrics.Metric;
+import io.barnabas.net.broker.security.access.Access;
+import io.barnabas.net.common.text.Controls;
+import io.barnabas.net.common.text.Words;
+import io.barnabas.net.feature.share.api.ReadShareGroupStateHandler;
+import io.prometheus.metrics.model.snapshots.MetricSnapshot;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.message.DescribeLogDirsResponseData;
+
+/** The health findings and the metrics of ordered queues. */
+final class KeyOrderReports {
+
+    private static final int MAX_REPORTED = 20;
+
+    private KeyOrderReports() {}
+
+    /** Adds the partitions of a node in which other keys are held back too, those with the most waiting records first. */
+    static void addTo(
+            DescribeLogDirsResponseData response, int version, Access user, List<KeyOrderCondition> conditions) {
+        if (version >= ReplicaCondition.FIRST_VERSION) {
+            List<KeyOrderCondition> blocked = conditions.stream()
+                    .filter(condition -> condition.obstacle() != null)
+                    .sorted(Comparator.comparingLong(KeyOrderCondition::waitingRecords)
+                            .reversed())
+                    .limit(MAX_REPORTED)
+                    .toList();
+            KeyOrderCondition.put(Tags.BLOCKED_QUEUES, response, ReadShareGroupStateHandler.visibleTo(user, blocked));
+        }
+    }
+
+    static List<Finding> findings(Map<Integer, NodeReport> reports) {
+        return new TreeMap<>(reports)
+                .entrySet().stream()
+                        .flatMap(report -> report.getValue().blockedQueues().stream()
+                                .map(queue -> finding(report.getKey(), queue)))
+                        .toList();
+    }
+
+    /** Only the advice names the key, and {@link Finding#restrictedTo} removes it for a user who may not read the topic. */
+    private static Finding finding(int node, KeyOrderCondition queue) {
+        String partition = queue.topic() + ":" + queue.partition();
+        String remedy = queue.keys().stream()
+                .findFirst()
+                .map(key -> "Key \"" + Controls.line(String.valueOf(key.key())) + "\" has "
+                        + Words.count(key.records(), "record")
+                        + " waiting behind offset " + key.behindOffset() + ", for "
+                        + Words.duration(Duration.ofMillis(key.waitMs()))
+                        + ". Let a worker accept or reject that record")
+                .orElse("Fix the cause");
+        return new Finding(
+                Severity.WARNING,
+                Finding.Kind.QUEUE_BLOCKED,
+                "Group " + Controls.line(queue.group()) + " gets no further keys from " + partition + ": "
+                        + queue.obstacle() + ".",
+                remedy + ", or give up the order with the group's share.order=none",
+                List.of(node),
+                List.of(partition));
+    }
+
+    static List<MetricSnapshot> metrics(List<KeyOrderCondition> conditions) {
+        Family waiting = new Family(Metric.QUEUE_WAITING);
+        Family longestWait = new Family(Metric.QUEUE_LONGEST_WAIT);
+        conditions.stream()
+                .collect(Collectors.groupingBy(queue -> List.of(queue.group(), queue.topic())))
+                .forEach((names, partitions) -> {
+                    String[] labels = names.toArray(String[]::new);
+                    waiting.add(
+                            partitions.stream()
+                                    .mapToLong(KeyOrderCondition::waitingRecords)
+                                    .sum(),
+                            labels);
+                    longestWait.add(
+                            partitions.stream()
+                                            .mapToLong(KeyOrderCondition::longestWaitMs)
+                                            .max()
+                                            .orElse(0)
+                                    / 1_000.0,
+                            labels);
+                });
+        return List.of(waiting.snapshot(), longestWait.snapshot());
+    }
+}

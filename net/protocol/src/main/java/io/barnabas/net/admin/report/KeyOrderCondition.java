@@ -1,0 +1,57 @@
+package io.barnabas.net.admin.report;
+
+import io.barnabas.net.admin.field.ReportJson;
+import io.barnabas.net.admin.field.Tag;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import org.apache.kafka.common.protocol.Message;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The records of one partition that wait for earlier ones of their keys, in a group with {@code share.order=key}. The leader
+ * reports them as JSON in tagged fields (KIP-482).
+ *
+ * @param longestWaitMs the longest time for which a key has waited behind one record
+ * @param obstacle why the leader reads no further, so that other keys wait too; null if nothing keeps it from that
+ * @param keys the keys with the most waiting records
+ */
+public record KeyOrderCondition(
+        String group,
+        String topic,
+        int partition,
+        long waitingRecords,
+        long longestWaitMs,
+        @Nullable String obstacle,
+        List<WaitingKey> keys) {
+
+    /**
+     * The records of a key that wait behind the record at an offset.
+     *
+     * @param key null for a user who may not read the topic
+     */
+    public record WaitingKey(@Nullable String key, long behindOffset, long records, long waitMs) {}
+
+    /** Returns the condition as a user may see it. */
+    public KeyOrderCondition restricted(boolean mayRead) {
+        List<WaitingKey> shown = keys.stream()
+                .map(one -> mayRead ? one : new WaitingKey(null, one.behindOffset(), one.records(), one.waitMs()))
+                .toList();
+        return new KeyOrderCondition(group, topic, partition, waitingRecords, longestWaitMs, obstacle, shown);
+    }
+
+    /** Sets a field of a message, unless there is nothing to report. */
+    public static <M extends Message> void put(Tag<M> field, M message, List<KeyOrderCondition> conditions) {
+        if (!conditions.isEmpty() || field.isIn(message)) {
+            field.put(message, ReportJson.write(conditions));
+        }
+    }
+
+    public static <M extends Message> List<KeyOrderCondition> in(Tag<M> field, M message) {
+        try {
+            return List.of(ReportJson.read(field.text(message).orElse("[]"), KeyOrderCondition[].class));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
