@@ -51,6 +51,17 @@ class RecordPagesIT {
     }
 
     @Test
+    @TestsPage("use/ordered-queues.md")
+    void anotherKeyOvertakesAWaitingRecord(Site site) throws IOException {
+        site.cluster("node1");
+
+        Walk page = site.open("use/ordered-queues.md");
+        page.next("share.order").on("node1");
+        page.next("produce").on("node1");
+        assertThat(page.next("take").on("node1")).containsSubsequence("alice", "bob", "paid");
+    }
+
+    @Test
     @TestsPage({"use/delayed-delivery.md", "use/find-records.md"})
     void recordsAreScheduledAndFound(Site site) throws IOException {
         site.cluster("node1");
