@@ -31,6 +31,7 @@ import io.barnabas.chaos.rules.checkpoint.Checkpoints;
 import io.barnabas.chaos.rules.checkpoint.CopiesEqual;
 import io.barnabas.chaos.rules.checkpoint.GroupsContinue;
 import io.barnabas.chaos.rules.checkpoint.IdsUnique;
+import io.barnabas.chaos.rules.checkpoint.KeysInOrder;
 import io.barnabas.chaos.rules.checkpoint.LagNotUnderstated;
 import io.barnabas.chaos.rules.checkpoint.LastCopyKept;
 import io.barnabas.chaos.rules.checkpoint.OnlyLostRecordsSaved;
@@ -82,6 +83,7 @@ public final class Promises {
                 new TakenUntilDone(),
                 new TakenByOne(),
                 new DeliveriesCounted(),
+                new KeysInOrder(),
                 new DeliveredOnce(),
                 new NeverEarly(),
                 new DeliveredPromptly(),

@@ -17,11 +17,16 @@ public record PlanTopic(String name, int partitions, int replicas, int minInsync
         RETENTION,
         TIERING,
         /** The producer starts before the topic is created. */
-        LATE
+        LATE,
+        /** Its queue has {@code share.order=key}, and two workers. Keys repeat only with {@link #COMPACTION}. */
+        ORDER
     }
 
     public PlanTopic {
         features = Set.copyOf(features);
+        if (features.contains(Feature.ORDER) && !features.contains(Feature.QUEUE)) {
+            throw new IllegalArgumentException("the feature 'order' needs the feature 'queue'");
+        }
         RandomPlan.requireWithin("partitions", partitions, 1, 1_000);
         RandomPlan.requireWithin("replicas", replicas, 1, RandomPlan.FIRST_NODES);
         RandomPlan.requireWithin("min-insync", minInsync, 1, RandomPlan.FIRST_NODES);

@@ -144,6 +144,8 @@ public final class RandomPlans {
         }
         if (upgrades) {
             addUpgrade();
+        } else {
+            topics.replaceAll(topic -> ordered(topic, seed));
         }
         addSteps();
         return new RandomPlan(
@@ -190,6 +192,7 @@ public final class RandomPlans {
     private PlanTopic topic(String name) {
         int replicas = random.nextInt(1, 4);
         Set<PlanTopic.Feature> drawn = Stream.of(PlanTopic.Feature.values())
+                .filter(feature -> feature != PlanTopic.Feature.ORDER)
                 .filter(feature -> chance(25) && !(upgrades && feature == PlanTopic.Feature.LATE))
                 .collect(Collectors.toSet());
         // The setting may exceed the number of replicas, which then caps it.
@@ -206,6 +209,16 @@ public final class RandomPlans {
         int replicas = any(List.of(2, 3, 3));
         return new PlanTopic(
                 topic.name(), topic.partitions(), replicas, Math.min(replicas - 1, topic.minInsync()), more);
+    }
+
+    /** Gives an ordered queue to each topic whose keys repeat, and orders the other queues of every second plan. */
+    private static PlanTopic ordered(PlanTopic topic, long seed) {
+        if (!topic.has(PlanTopic.Feature.COMPACTION) && !(topic.has(PlanTopic.Feature.QUEUE) && seed % 2 == 0)) {
+            return topic;
+        }
+        Set<PlanTopic.Feature> more = EnumSet.of(PlanTopic.Feature.QUEUE, PlanTopic.Feature.ORDER);
+        more.addAll(topic.features());
+        return new PlanTopic(topic.name(), topic.partitions(), topic.replicas(), topic.minInsync(), more);
     }
 
     /** Turns a topic into a tiered one, of which a clone of any node has a replica. */

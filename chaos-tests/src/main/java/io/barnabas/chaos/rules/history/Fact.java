@@ -19,6 +19,7 @@ public sealed interface Fact
                 Fact.Checkpoint,
                 Fact.Checked,
                 Fact.Received,
+                Fact.Held,
                 Fact.EndOffset,
                 Fact.Registration,
                 Fact.Lookup,
@@ -45,6 +46,16 @@ public sealed interface Fact
 
     /** The numbers of records that a member of a consumer group or a share group has received. */
     record Received(String group, List<Long> numbers) implements Fact {}
+
+    /** A worker of an ordered queue has held a record until it sent its acknowledgement, which the cluster may have confirmed. */
+    record Held(
+            TopicPartition partition,
+            String key,
+            long offset,
+            long receivedMs,
+            long acknowledgedMs,
+            boolean isConfirmed)
+            implements Fact {}
 
     /** An answer to a request for the end offset, which may come from a former leader. */
     record EndOffset(TopicPartition partition, int leaderEpoch, long offset, long askedMs) implements Fact {

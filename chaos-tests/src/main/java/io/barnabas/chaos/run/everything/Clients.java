@@ -120,7 +120,12 @@ final class Clients implements AutoCloseable {
                         Application.name(topic),
                         () -> new Application(topic, plan.aging(), primary(), ledger)));
             }
-            if (topic.has(PlanTopic.Feature.QUEUE)) {
+            if (topic.has(PlanTopic.Feature.ORDER)) {
+                for (int i = 0; i < 2; i++) {
+                    runners.add(new Runner(
+                            Role.QUEUE_WORKER, topic.queue(), () -> new OrderedWorker(topic, primary(), ledger)));
+                }
+            } else if (topic.has(PlanTopic.Feature.QUEUE)) {
 
                 runners.add(
                         new Runner(Role.QUEUE_WORKER, topic.queue(), () -> new QueueWorker(topic, primary(), ledger)));

@@ -142,6 +142,9 @@ final class Topics {
                     topic.queue(),
                     Map.of("share.auto.offset.reset", "earliest", "share.record.lock.duration.ms", "15000"));
         }
+        for (PlanTopic topic : plan.topicsWith(PlanTopic.Feature.ORDER)) {
+            set(admin, ConfigResource.Type.GROUP, topic.queue(), Map.of("share.order", "key"));
+        }
     }
 
     private Map<String, String> settings(PlanTopic topic) {

@@ -1,0 +1,76 @@
+package io.barnabas.chaos.run.everything;
+
+import io.barnabas.chaos.cluster.Endpoint;
+import io.barnabas.chaos.rules.everything.PlanTopic;
+import io.barnabas.chaos.rules.history.Fact;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.kafka.clients.consumer.AcknowledgeType;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.apache.kafka.common.serialization.StringDeserializer;
+
+/** A member of an ordered queue, which releases some records once, and notes from when to when it has held each. */
+final class OrderedWorker implements Clients.Client {
+
+    private static final Duration POLL = Duration.ofMillis(500);
+    private static final Duration WORK = Duration.ofMillis(300);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final int RELEASE_EVERY = 7;
+
+    private final KafkaShareConsumer<String, byte[]> consumer;
+    private final String group;
+    private final Ledger ledger;
+
+    OrderedWorker(PlanTopic topic, Endpoint endpoint, Ledger ledger) {
+        this.consumer = new KafkaShareConsumer<>(
+                Clients.settings(endpoint, Map.of("group.id", topic.queue(), "share.acknowledgement.mode", "explicit")),
+                new StringDeserializer(),
+                new ByteArrayDeserializer());
+        this.group = topic.queue();
+        this.ledger = ledger;
+        consumer.subscribe(List.of(topic.name()));
+    }
+
+    @Override
+    public void step() throws InterruptedException {
+        ConsumerRecords<String, byte[]> records = consumer.poll(POLL);
+        long receivedMs = ledger.nowMs();
+        ledger.received(group, records);
+        Thread.sleep(WORK);
+        long acknowledgedMs = ledger.nowMs();
+        for (ConsumerRecord<String, byte[]> record : records) {
+            boolean fails = record.offset() % RELEASE_EVERY == 0
+                    && record.deliveryCount().orElseThrow() == 1;
+            consumer.acknowledge(record, fails ? AcknowledgeType.RELEASE : AcknowledgeType.ACCEPT);
+        }
+        Set<TopicPartition> confirmed = new HashSet<>();
+        consumer.commitSync(TIMEOUT).forEach((partition, error) -> {
+            if (error.isEmpty()) {
+                confirmed.add(partition.topicPartition());
+            }
+        });
+        for (TopicPartition partition : records.partitions()) {
+            records.records(partition).stream()
+                    .filter(record -> record.key() != null)
+                    .forEach(record -> ledger.note(new Fact.Held(
+                            partition,
+                            record.key(),
+                            record.offset(),
+                            receivedMs,
+                            acknowledgedMs,
+                            confirmed.contains(partition))));
+        }
+    }
+
+    @Override
+    public void close() {
+        consumer.close(Duration.ofSeconds(2));
+    }
+}
