@@ -122,6 +122,7 @@
     <debezium.version>3.7.1.Final</debezium.version>
     <debezium.converter.version>2.10.2</debezium.converter.version>
     <debezium.guava.version>33.5.0-jre</debezium.guava.version>
+    <parallel-consumer.version>0.5.3.3</parallel-consumer.version>
     <re2j.version>1.8</re2j.version>
     <netty-tcnative.version>2.0.87.Final</netty-tcnative.version>
     <jose4j.version>0.9.7</jose4j.version>
