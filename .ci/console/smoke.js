@@ -7,7 +7,9 @@ const { eventually, inBrowser } = require('./browser')
 const { ADMIN_PASSWORD, CONSOLE, CONSOLE_SOURCES } = process.env
 
 /** The pages that the menu does not link to, each with a text that it shows when it is complete. */
-const DETAILS = { 'topics/orders': '1 shown', 'groups/billing': 'Behind by', 'schemas/orders-value': '"long"', 'nodes/1': 'Node 1', tour: 'Install' }
+const DETAILS = {
+  'topics/orders': '1 shown', 'groups/billing': 'Behind by', 'groups/packing': 'alice', 'schemas/orders-value': '"long"', 'nodes/1': 'Node 1', tour: 'Install'
+}
 
 async function show({ page, see }, at, text = /\S/) {
   console.log(`opening #/${at}`)

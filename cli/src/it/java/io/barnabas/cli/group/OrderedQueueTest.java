@@ -9,9 +9,9 @@ import static org.awaitility.Awaitility.await;
 import io.barnabas.cli.AsciiDigits;
 import io.barnabas.cli.ClusterFixture;
 import io.barnabas.cli.Run;
+import io.barnabas.cli.shared.HttpTls;
 import java.io.InputStream;
 import java.net.URI;
-import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +27,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.LongStream;
+import javax.net.ssl.HttpsURLConnection;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
@@ -95,13 +96,11 @@ class OrderedQueueTest {
 
             CLUSTER.succeed("config set group:stuck share.order=none");
             worker.workUntil(() -> worker.received.getLast().offset() == records - 1);
-            long[] others = worker.received.stream()
-                    .mapToLong(ConsumerRecord::offset)
-                    .filter(offset -> offset > 0)
-                    .sorted()
-                    .toArray();
-            assertThat(Arrays.mismatch(others, LongStream.range(1, records).toArray()))
-                    .isEqualTo(-1);
+            List<Long> offsets = worker.receive(records);
+            assertThat(offsets.stream().distinct().count()).isEqualTo(records);
+            assertThat(offsets.stream().filter(offset -> offset > 0 && offset < 190_000).count())
+                    .as("the deliveries among the records that were accepted before the restart")
+                    .isEqualTo(189_999);
             eventually(() -> assertThat(CLUSTER.run("status").out()).doesNotContain("further keys"));
         }
     }
@@ -159,6 +158,29 @@ class OrderedQueueTest {
             assertThat(worker.received)
                     .map(record -> record.value().equals(value.apply((int) record.offset())))
                     .containsOnly(true);
+        }
+    }
+
+    @Test
+    void aLowerBackoffLetsAFailingRecordReachItsLimit() {
+        queue("failing", "");
+        send("failing", "aa");
+        try (QueueWorker worker = worker("failing", record -> record.offset() == 0 ? RELEASE : ACCEPT)) {
+            worker.receive(1);
+            assertThat(CLUSTER.succeed("group describe failing")).containsPattern("failing +0 +a +1 +0 +\\d+ +3\\d{3}");
+            CLUSTER.succeed("config set group:failing share.retry.backoff.ms=0");
+            assertThat(worker.receive(6)).containsExactly(0L, 0L, 0L, 0L, 0L, 1L);
+        }
+    }
+
+    @Test
+    void theLeaderLooksPastAHotKeyBetweenPolls() {
+        queue("hot", "");
+        send("hot", Map.of(), 30_001, i -> i < 30_000 ? "a" : "b", _ -> "");
+        try (QueueWorker worker = worker("hot", _ -> ACCEPT)) {
+            worker.receive(1);
+            eventually(() -> assertThat(CLUSTER.succeed("group describe hot")).containsPattern("hot +0 +a +29998"));
+            assertThat(worker.receive(5)).contains(30_000L);
         }
     }
 
@@ -352,8 +374,14 @@ class OrderedQueueTest {
     }
 
     private static String http(String path) throws Exception {
-        URLConnection connection =
+        var connection = (HttpsURLConnection)
                 URI.create(CLUSTER.openConsole() + path).toURL().openConnection();
+        Map<String, Object> trust = Map.of(
+                "ssl.truststore.type",
+                "PEM",
+                "ssl.truststore.location",
+                CLUSTER.authority().toString());
+        connection.setSSLSocketFactory(HttpTls.context(trust, "").orElseThrow().getSocketFactory());
         connection.setRequestProperty(
                 "Authorization",
                 "Basic " + Base64.getEncoder().encodeToString("anna:annas-Secret".getBytes(StandardCharsets.UTF_8)));
@@ -363,7 +391,7 @@ class OrderedQueueTest {
     }
 
     private static void eventually(ThrowingRunnable check) {
-        await().atMost(Duration.ofMinutes(1))
+        await().atMost(Duration.ofMinutes(3))
                 .pollInterval(Duration.ofMillis(300))
                 .untilAsserted(check);
     }

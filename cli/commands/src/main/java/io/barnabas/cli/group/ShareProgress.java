@@ -75,8 +75,9 @@ final class ShareProgress {
             row.put("partition", order.partition());
             row.put("key", key.key());
             row.put("waiting", key.records());
-            row.put("behind", key.behindOffset());
-            row.put("seconds", key.waitMs() / 1_000);
+            row.put("behind offset", key.behindOffset());
+            row.put("waited s", key.waitMs() / 1_000);
+            row.put("backoff s", Math.ceilDiv(key.backoffMs(), 1_000));
             rows.add(row);
         }));
         rows.sort(Comparator.comparingLong(row -> -(long) requireNonNull(row.get("waiting"))));

@@ -25,6 +25,7 @@ import org.apache.kafka.common.message.DescribeLogDirsResponseData;
 final class KeyOrderReports {
 
     private static final int MAX_REPORTED = 20;
+    private static final long STUCK_AFTER_MS = 30_000;
 
     private KeyOrderReports() {}
 
@@ -59,7 +60,7 @@ final class KeyOrderReports {
                         + Words.count(key.records(), "record")
                         + " waiting behind offset " + key.behindOffset() + ", for "
                         + Words.duration(Duration.ofMillis(key.waitMs()))
-                        + ". Let a worker accept or reject that record")
+                        + ". " + remedy(key))
                 .orElse("Fix the cause");
         return new Finding(
                 Severity.WARNING,
@@ -69,6 +70,17 @@ final class KeyOrderReports {
                 remedy + ", or give up the order with the group's share.order=none",
                 List.of(node),
                 List.of(partition));
+    }
+
+    private static String remedy(KeyOrderCondition.WaitingKey key) {
+        if (key.backoffMs() > 0) {
+            return "That record was released, and its backoff ends in "
+                    + Words.duration(Duration.ofMillis(key.backoffMs()))
+                    + ". Lower the group's share.retry.backoff.ms to retry it sooner";
+        }
+        return key.waitMs() < STUCK_AFTER_MS
+                ? "If that offset advances, the key is hot: lower the workers' max.poll.records, use more keys"
+                : "Let a worker accept or reject that record";
     }
 
     static List<MetricSnapshot> metrics(List<KeyOrderCondition> conditions) {

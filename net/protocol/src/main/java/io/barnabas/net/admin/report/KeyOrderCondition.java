@@ -29,13 +29,16 @@ public record KeyOrderCondition(
      * The records of a key that wait behind the record at an offset.
      *
      * @param key null for a user who may not read the topic
+     * @param backoffMs the rest of the backoff of the record at that offset; 0 if it has none
      */
-    public record WaitingKey(@Nullable String key, long behindOffset, long records, long waitMs) {}
+    public record WaitingKey(@Nullable String key, long behindOffset, long records, long waitMs, long backoffMs) {}
 
     /** Returns the condition as a user may see it. */
     public KeyOrderCondition restricted(boolean mayRead) {
         List<WaitingKey> shown = keys.stream()
-                .map(one -> mayRead ? one : new WaitingKey(null, one.behindOffset(), one.records(), one.waitMs()))
+                .map(one -> mayRead
+                        ? one
+                        : new WaitingKey(null, one.behindOffset(), one.records(), one.waitMs(), one.backoffMs()))
                 .toList();
         return new KeyOrderCondition(group, topic, partition, waitingRecords, longestWaitMs, obstacle, shown);
     }

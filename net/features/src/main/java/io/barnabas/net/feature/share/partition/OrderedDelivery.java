@@ -165,6 +165,11 @@ final class OrderedDelivery implements Delivery {
         return order.scanOffset() < replica.offsets().limit(isolation);
     }
 
+    /** Continues to scan while no fetch waits, so that the pace of a hot key is not that of the search for other keys. */
+    void readAhead() {
+        read(OptionalLong.empty());
+    }
+
     /** Begins a reload from an evicted record on, or a scan, if either is due. */
     private void read(OptionalLong evicted) {
         if (isReading) {
@@ -172,7 +177,7 @@ final class OrderedDelivery implements Delivery {
         }
         boolean isScanDue = order.needsScan() && order.waiting() < KeyOrder.MAX_WAITING && hasUnscanned();
         int scannable = isScanDue ? memory.scannable(order.bytes(), order.waiting()) : 0;
-        lacksMemory = isScanDue && scannable == 0;
+        lacksMemory = isScanDue && scannable == 0 && order.waiting() > 0;
         long scanOffset = order.scanOffset();
         hasJustReloaded = evicted.isPresent() && (scannable == 0 || !hasJustReloaded);
         if (hasJustReloaded) {
@@ -255,7 +260,11 @@ final class OrderedDelivery implements Delivery {
                         Comparator.comparingInt(KeyOrder.Blocked::records).thenComparingLong(key -> -key.head())))
                 .stream()
                 .map(key -> new KeyOrderCondition.WaitingKey(
-                        shown(key.key()), key.head(), key.records(), nowMs - key.sinceMs()))
+                        shown(key.key()),
+                        key.head(),
+                        key.records(),
+                        nowMs - key.sinceMs(),
+                        order.backoffMs(key.head(), nowMs)))
                 .toList();
         long oldestMs =
                 order.blocked().mapToLong(KeyOrder.Blocked::sinceMs).min().orElse(nowMs);

@@ -9,6 +9,7 @@ import io.barnabas.net.admin.report.KeyOrderCondition;
 import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.common.config.GroupConfigs;
 import io.barnabas.net.feature.share.rules.Acknowledgement;
+import io.barnabas.net.feature.share.rules.DeliveryLimits;
 import io.barnabas.net.feature.share.rules.ShareLedger;
 import io.barnabas.net.feature.share.rules.ShareLedger.Demand;
 import io.barnabas.tasks.Callbacks;
@@ -84,6 +85,7 @@ public final class SharedPartition {
     private Optional<Registration> growth = Optional.empty();
 
     private @Nullable Delivery delivery;
+    private @Nullable DeliveryLimits lastLimits;
     private boolean writing;
 
     /** Acknowledgements to answer when the ledger's present state is written. */
@@ -283,8 +285,12 @@ public final class SharedPartition {
         return new Found.Nothing(atMs.isEmpty() ? atMs : OptionalLong.of(Math.max(1, atMs.getAsLong() - nowMs)));
     }
 
-    /** Returns the delivery for the present settings of an open partition. Members keep their locks when it changes. */
+    /** Applies the present settings to an open partition, and returns its delivery. Members keep their locks. */
     private Delivery delivery(ShareSettings settings) {
+        if (!settings.limits().equals(lastLimits)) {
+            lastLimits = settings.limits();
+            ledger.orElseThrow().limitBackoffs(settings.limits(), nowMs());
+        }
         if (delivery == null || !delivery.suits(settings)) {
             closeDelivery();
             ShareLedger open = ledger.orElseThrow();
@@ -313,6 +319,9 @@ public final class SharedPartition {
         step.run();
         saveSkipped();
         passOn();
+        if (delivery instanceof OrderedDelivery ordered && replica.leadership().local()) {
+            ordered.readAhead();
+        }
     }
 
     /** Stores skipped offsets at once if later records wait for that. */

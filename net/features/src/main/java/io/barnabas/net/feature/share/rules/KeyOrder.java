@@ -38,6 +38,7 @@ public final class KeyOrder {
     public static final int HEAD_BYTES = 400;
 
     private static final int WAITING_BYTES = 24;
+    private static final int FEW_HEADS = 8;
 
     /**
      * A record's key. Two keys with the same hash only wait for each other.
@@ -86,9 +87,9 @@ public final class KeyOrder {
         return states.nextUnfinished(scannedBelow);
     }
 
-    /** Whether every head has been delivered, so that more work can only come from further records. */
+    /** Whether little work is left among the scanned records, or records that take locks are not scanned yet. */
     public boolean needsScan() {
-        return undeliveredHeads.isEmpty();
+        return undeliveredHeads.size() < FEW_HEADS || states.nextDelivered(scannedBelow) != OffsetRanges.NONE;
     }
 
     /** Returns the first unfinished offsets from one on, in order. */
@@ -175,9 +176,8 @@ public final class KeyOrder {
     public List<Long> available(int most, DeliveryLimits limits, long nowMs) {
         long below = unknown.next(0);
         List<Long> offsets = new ArrayList<>();
-        long locks = Math.min(most, limits.maxOpen() - states.deliveredCount());
         for (long head : undeliveredHeads) {
-            if (offsets.size() >= locks) {
+            if (offsets.size() >= Math.min(most, ledger.freeLocks(head, limits))) {
                 break;
             }
             if (states.nextUndelivered(head) == head) {
@@ -252,6 +252,13 @@ public final class KeyOrder {
                         chain.offsets.getFirst(),
                         chain.offsets.size() - 1,
                         chain.blockedSinceMs));
+    }
+
+    /** Returns how much longer a record waits for its backoff; 0 if it does not. */
+    public long backoffMs(long offset, long nowMs) {
+        return states.from(offset).value() instanceof DeliveryState.Waiting released && released.fromMs() > nowMs
+                ? released.fromMs() - nowMs
+                : 0;
     }
 
     /** An estimate of the heap in use, without the ledger's. */

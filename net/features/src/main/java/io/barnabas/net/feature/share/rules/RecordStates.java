@@ -60,6 +60,10 @@ final class RecordStates {
         return Math.min(delivered.next(from), nextUndelivered(from));
     }
 
+    long nextDelivered(long from) {
+        return delivered.next(from);
+    }
+
     long nextUndelivered(long from) {
         return Math.min(overtaken.next(from), Math.max(from, endOffset));
     }

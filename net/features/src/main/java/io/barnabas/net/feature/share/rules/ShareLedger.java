@@ -94,6 +94,15 @@ public final class ShareLedger {
         return next == OffsetRanges.NONE ? OptionalLong.empty() : OptionalLong.of(next);
     }
 
+    /**
+     * Returns how many undelivered records may be delivered from an offset on. The first unfinished record always may, since
+     * those that take the locks can be waiting for it.
+     */
+    long freeLocks(long offset, DeliveryLimits limits) {
+        long free = limits.maxOpen() - states.deliveredCount();
+        return free <= 0 && offset == startOffset() ? 1 : free;
+    }
+
     /** Returns when a record next becomes available, if no member does anything. */
     public OptionalLong nextChangeMs(long nowMs) {
         long earliestMs = Long.MAX_VALUE;
@@ -183,7 +192,7 @@ public final class ShareLedger {
                 if (run.value().isReady(nowMs)) {
                     int deliveries = run.value().deliveries();
                     most = Math.min(most, limits.together(deliveries, demand.records()));
-                    long locks = deliveries == 0 ? limits.maxOpen() - states.deliveredCount() : Long.MAX_VALUE;
+                    long locks = deliveries == 0 ? freeLocks(offset, limits) : Long.MAX_VALUE;
                     long room = Math.min(locks, most - taken);
                     if (room <= 0) {
                         return false;
@@ -286,6 +295,18 @@ public final class ShareLedger {
     /** Releases records whose acquisition lock has expired. Returns whether there were any. */
     public boolean expire(DeliveryLimits limits, long nowMs) {
         return takeBack(held -> held.untilMs() <= nowMs, limits);
+    }
+
+    /** Shortens the running backoffs that are longer than the limits now allow. */
+    public void limitBackoffs(DeliveryLimits limits, long nowMs) {
+        for (Range<DeliveryState> run : List.copyOf(states.delivered())) {
+            if (run.value() instanceof Waiting(int deliveries, long fromMs)) {
+                states.restore(
+                        run.first(),
+                        run.last(),
+                        new Waiting(deliveries, Math.min(fromMs, nowMs + limits.waitMs(deliveries))));
+            }
+        }
     }
 
     private boolean takeBack(Predicate<Held> which, DeliveryLimits limits) {

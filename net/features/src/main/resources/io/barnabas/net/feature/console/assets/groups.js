@@ -170,7 +170,8 @@ function WaitingKeys({ partitions }) {
       { name: 'Key', show: one => one.key === null ? html`<span class="soft">needs the permission to read</span>` : html`<span class="mono name">${one.key}</span>` },
       { name: 'Waiting records', right: true, show: one => number(one.records) },
       { name: 'Behind offset', right: true, show: one => number(one.behindOffset) },
-      { name: 'Waiting for', right: true, show: one => since(Date.now() - one.waitMs) }
+      { name: 'Waiting for', right: true, show: one => since(Date.now() - one.waitMs) },
+      { name: 'Backoff ends in', right: true, show: one => one.backoffMs ? since(Date.now() - one.backoffMs) : '–' }
     ]} /></div>`
 }
 

@@ -44,7 +44,8 @@ final class KeyOrderSimulation {
     }
 
     void run() {
-        for (int step = 0; step < 1_500; step++) {
+        int steps = random.nextInt(1_500);
+        for (int step = 0; step < steps; step++) {
             String member = "m" + random.nextInt(4);
             int action = random.nextInt(100);
             order.trim(logStart);
@@ -60,7 +61,20 @@ final class KeyOrderSimulation {
                 disturb(member);
             }
         }
+        requireProgress();
         finish();
+    }
+
+    /** A new leader finishes the first record even if it has memory for only one scan. */
+    private void requireProgress() {
+        replaceLeader();
+        long first = ledger.startOffset();
+        stepRead();
+        stepRead();
+        ledger.givenUp().forEach(ledger::told);
+        if (first < keys.length && ledger.startOffset() == first) {
+            assertThat(order.available(1, limits, nowMs)).containsExactly(first);
+        }
     }
 
     private void disturb(String member) {

@@ -46,6 +46,25 @@ class KeyOrderTest {
     }
 
     @Test
+    void aLowerSettingShortensARunningBackoff() {
+        scan("aa");
+        take();
+        say(0, Kind.RELEASE);
+        ledger.limitBackoffs(new DeliveryLimits(1_000, 5, 100, 9_000, 9_000), nowMs);
+        assertThat(order.backoffMs(0, nowMs)).isEqualTo(5_000);
+        ledger.limitBackoffs(new DeliveryLimits(1_000, 5, 100, 0, 0), nowMs);
+        assertThat(take()).containsExactly(0L);
+    }
+
+    @Test
+    void aNewLeaderAdvancesAlthoughUnscannedRecordsTakeAllLocks() {
+        ledger.states().restore(500, 599, new DeliveryState.Waiting(1, 0));
+        scan("abcdefghijklmnop");
+        assertThat(order.needsScan()).isTrue();
+        assertThat(take()).containsExactly(0L);
+    }
+
+    @Test
     void aRejectedRecordHoldsItsKeyUntilItsDeadLetterIsWritten() {
         scan("aa");
         take();
