@@ -202,6 +202,19 @@ class PlanPromisesTest {
     }
 
     @Test
+    void anOutdatedDiskMayLackTheCommitOfAScheduledRecordThatItHas() {
+        Excuse outdated = new Excuse(Excuse.Kind.OUTDATED_DISK, Excuse.ALL_TOPICS, Long.MAX_VALUE);
+        Write.Content scheduled = new Write.Content(Write.Kind.SCHEDULED, "orders", "r1");
+        for (int transaction : List.of(0, 1)) {
+            Write write = new Write(
+                    1, scheduled, new Write.Origin("client", 1, transaction), -1, -1, Write.Outcome.COMMITTED, 0, 0);
+            assertThat(outdated.allowsLossOf(write, Set.of())).isEqualTo(transaction > 0);
+        }
+        assertThat(outdated.allowsLossOf(write(2, 5, Write.Outcome.COMMITTED), Set.of()))
+                .isFalse();
+    }
+
+    @Test
     void theRecordsOfADeletedTopicAreNotChecked() {
         records.clear();
         disks.clear();

@@ -25,7 +25,7 @@ public record Excuse(Kind kind, String topic, long untilMs, Set<String> kept) im
         ADVISED_RECOVERY,
         /** The quorum was recovered, and the command announced a loss. */
         QUORUM_RECOVERY,
-        /** A node runs on an old copy of its disk, which the cluster cannot detect. It covers only records that have lost a copy. */
+        /** A node runs on an old copy of its disk, which the cluster cannot detect. It covers records that have lost a copy or a commit. */
         OUTDATED_DISK,
         /** The standby has taken over without a drain. It may lack the records that it has announced, but the reverse must save them. */
         FAILOVER;
@@ -53,7 +53,12 @@ public record Excuse(Kind kind, String topic, long untilMs, Set<String> kept) im
         return covers(write.topic(), write.sentMs())
                 && switch (kind) {
                     case DELETED, EXPIRED, CHOSEN_RECOVERY -> true;
-                    case ADVISED_RECOVERY, OUTDATED_DISK -> reduced.contains(write.key());
+                    case ADVISED_RECOVERY -> reduced.contains(write.key());
+                    // A disk can have a scheduled record without its commit. It is then aborted, and never delivered.
+                    case OUTDATED_DISK ->
+                        reduced.contains(write.key())
+                                || (write.is(Write.Kind.SCHEDULED)
+                                        && write.origin().transaction() != 0);
                     case QUORUM_RECOVERY -> !kept.contains(write.key()) || reduced.contains(write.key());
                     case FAILOVER, OFFSETS_EXPIRED -> false;
                 };
