@@ -240,7 +240,7 @@ final class StoredForms {
             List<ShareRun> runs = new ArrayList<>(lengths.size());
             for (int i = 0; i < lengths.size(); i++) {
                 int written = deliveries.get(i);
-                runs.add(new ShareRun(lengths.get(i), written < 0 ? ~written : written, written < 0));
+                runs.add(ShareRun.of(lengths.get(i), written < 0 ? ~written : written, written < 0));
             }
             return ProgressChanges.apply(new ShareProgress(group, topic, partition, startOffset, runs), changes);
         }

@@ -206,20 +206,24 @@ final class Shard {
             default -> false;
         };
         if (request instanceof GroupRequest.TakeShare take && take.leaderEpoch() != GroupRequest.NO_LEADER) {
-            // Writes of the former leader may be under way. They are confirmed to it, so the new leader has to see
-            // them.
-            onceCommitted(() -> take(
-                    groups.handle(take, ticket, moment.nowMs(), moment.image()),
-                    response -> response instanceof GroupResponse.ShareTaken taken
-                            ? new GroupResponse.ShareTaken(
-                                    taken.stateEpoch(),
-                                    groups.storedProgress(take).or(taken::progress))
-                            : response));
+            onceCommitted(() -> takeOver(take, ticket, groups, moment));
         } else if (readsOffsets) {
             onceCommitted(() -> take(groups.handle(request, ticket, moment.nowMs(), moment.image())));
         } else {
             take(groups.handle(request, ticket, moment.nowMs(), moment.image()));
         }
+    }
+
+    /** Writes of the former leader may be under way. They are confirmed to it, so the new leader has to see them. */
+    private void takeOver(GroupRequest.TakeShare request, long ticket, GroupMachine groups, Moment moment) {
+        boolean isStoreBehind = committed < written;
+        take(
+                groups.handle(request, ticket, moment.nowMs(), moment.image()),
+                response -> isStoreBehind && response instanceof GroupResponse.ShareTaken taken
+                        ? new GroupResponse.ShareTaken(
+                                taken.stateEpoch(),
+                                groups.storedProgress(request).or(taken::progress))
+                        : response);
     }
 
     /** Drops a request whose caller no longer waits for the answer. */

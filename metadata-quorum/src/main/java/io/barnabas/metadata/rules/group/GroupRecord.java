@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.LongStream;
 
 /**
  * A record that a group coordinator writes, and a later one reads to go on. Each is the newest value of its key, or
@@ -234,7 +235,7 @@ public sealed interface GroupRecord {
             long left = offset - startOffset;
             for (ShareRun run : runs) {
                 if (left > 0) {
-                    kept.add(new ShareRun(Math.min(left, run.length()), run.deliveries(), run.done()));
+                    kept.add(ShareRun.of(Math.min(left, run.length()), run.deliveries(), run.done()));
                 }
                 left -= run.length();
             }
@@ -249,7 +250,29 @@ public sealed interface GroupRecord {
      * @param deliveries how often they were delivered
      * @param done whether they are not to be delivered again
      */
-    record ShareRun(long length, int deliveries, boolean done) {}
+    record ShareRun(long length, int deliveries, boolean done) {
+
+        /** An ordered queue can alternate between these 200,000 times. */
+        private static final List<ShareRun> UNDELIVERED = shortRuns(0, false);
+
+        private static final List<ShareRun> DONE = shortRuns(1, true);
+
+        private static List<ShareRun> shortRuns(int deliveries, boolean done) {
+            return LongStream.range(0, 256)
+                    .mapToObj(length -> new ShareRun(length, deliveries, done))
+                    .toList();
+        }
+
+        /** Returns a run, which takes no memory of its own if it is a usual one. */
+        public static ShareRun of(long length, int deliveries, boolean done) {
+            List<ShareRun> shared = done ? DONE : UNDELIVERED;
+            return length >= 0
+                            && length < shared.size()
+                            && deliveries == shared.getFirst().deliveries()
+                    ? shared.get((int) length)
+                    : new ShareRun(length, deliveries, done);
+        }
+    }
 
     /**
      * A committed offset. Never in a coordinator's memory: it is read from the store.

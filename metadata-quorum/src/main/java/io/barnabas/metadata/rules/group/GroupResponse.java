@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Supplier;
 
 /** An answer of a group's coordinator. */
 public sealed interface GroupResponse {
@@ -139,7 +140,13 @@ public sealed interface GroupResponse {
     record ShareTaken(int stateEpoch, Optional<GroupRecord.ShareProgress> progress) implements GroupResponse {}
 
     /** To {@link GroupRequest.ReadShares}. */
-    record SharesRead(List<GroupRecord.ShareProgress> progress) implements GroupResponse {}
+    record SharesRead(Supplier<List<GroupRecord.ShareProgress>> reader) implements GroupResponse {
+
+        /** Reads the store. That can take long for ordered queues, so it is left to the caller's thread. */
+        public List<GroupRecord.ShareProgress> progress() {
+            return reader.get();
+        }
+    }
 
     /** To {@link GroupRequest.ForgetShares}: the topics in which the group had progress. */
     record SharesForgotten(Set<String> topics) implements GroupResponse {}

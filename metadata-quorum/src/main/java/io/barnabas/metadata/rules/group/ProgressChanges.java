@@ -62,6 +62,6 @@ public final class ProgressChanges {
         boolean joins = !runs.isEmpty()
                 && state.equals(
                         new State(runs.getLast().deliveries(), runs.getLast().done()));
-        runs.add(new ShareRun(length + (joins ? runs.removeLast().length() : 0), state.deliveries(), state.done()));
+        runs.add(ShareRun.of(length + (joins ? runs.removeLast().length() : 0), state.deliveries(), state.done()));
     }
 }

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * The progress of a share group in its partitions. The leader of a partition tracks it and writes it here; of two nodes
@@ -150,16 +151,15 @@ final class ShareHolders {
     }
 
     void read(long ticket, Turn turn) {
+        Set<TopicPartition> living = holders.values().stream()
+                .filter(holder -> turn.image().topic(holder.topicId()).isPresent())
+                .map(holder -> new TopicPartition(holder.topic(), holder.partition()))
+                .collect(Collectors.toSet());
         turn.answer(
                 ticket,
-                new GroupResponse.SharesRead(groups.offsets().progress(group.id()).stream()
-                        .filter(progress -> isOfLivingTopic(progress, turn))
+                new GroupResponse.SharesRead(() -> groups.offsets().progress(group.id()).stream()
+                        .filter(progress -> living.contains(new TopicPartition(progress.topic(), progress.partition())))
                         .toList()));
-    }
-
-    private boolean isOfLivingTopic(ShareProgress progress, Turn turn) {
-        ShareHolder holder = holders.get(new TopicPartition(progress.topic(), progress.partition()));
-        return holder != null && turn.image().topic(holder.topicId()).isPresent();
     }
 
     void move(GroupRequest.MoveShares request, long ticket, Turn turn) {

@@ -225,8 +225,8 @@ class ShareGroupTest {
                 .isEqualTo(GroupError.FENCED_STATE_EPOCH);
         ShareProgress moved = new ShareProgress(GROUP, "t", 0, 77, List.of());
         assertThat(take(topic, 0, 4)).isEqualTo(new ShareTaken(2, Optional.of(moved)));
-        assertThat(shard.call(new GroupRequest.ReadShares(GROUP)))
-                .isEqualTo(new GroupResponse.SharesRead(List.of(moved)));
+        assertThat(((GroupResponse.SharesRead) shard.call(new GroupRequest.ReadShares(GROUP))).progress())
+                .containsExactly(moved);
 
         assertThat(shard.call(new GroupRequest.ForgetShares(GROUP, Set.of("t", "u"))))
                 .isEqualTo(new GroupResponse.SharesForgotten(Set.of("t")));

@@ -80,13 +80,15 @@ public final class DescribeShareGroupOffsetsHandler
         }
         return coordination
                 .ask(new GroupRequest.ReadShares(group.groupId()), response -> response)
-                .thenCompose(response -> switch (response) {
-                    case GroupResponse.SharesRead read -> describe(access, group, read.progress());
-                    case GroupResponse.Failed failed ->
-                        CompletableFuture.completedFuture(
-                                refused(group, KafkaErrors.of(failed.error()), failed.message()));
-                    default -> throw new IllegalStateException("a group's progress is not " + response);
-                });
+                .thenComposeAsync(
+                        response -> switch (response) {
+                            case GroupResponse.SharesRead read -> describe(access, group, read.progress());
+                            case GroupResponse.Failed failed ->
+                                CompletableFuture.completedFuture(
+                                        refused(group, KafkaErrors.of(failed.error()), failed.message()));
+                            default -> throw new IllegalStateException("a group's progress is not " + response);
+                        },
+                        Thread::startVirtualThread);
     }
 
     private CompletableFuture<DescribeShareGroupOffsetsResponseGroup> describe(

@@ -114,7 +114,7 @@ public final class WriteShareGroupStateHandler
             if (batch.firstOffset() != next || batch.lastOffset() < next) {
                 return Optional.empty();
             }
-            runs.add(new ShareRun(
+            runs.add(ShareRun.of(
                     batch.lastOffset() - next + 1,
                     batch.deliveryCount(),
                     batch.deliveryState() != ShareStates.AVAILABLE));
