@@ -16,7 +16,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -26,7 +25,6 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.IntFunction;
-import java.util.stream.LongStream;
 import javax.net.ssl.HttpsURLConnection;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -98,7 +96,9 @@ class OrderedQueueTest {
             worker.workUntil(() -> worker.received.getLast().offset() == records - 1);
             List<Long> offsets = worker.receive(records);
             assertThat(offsets.stream().distinct().count()).isEqualTo(records);
-            assertThat(offsets.stream().filter(offset -> offset > 0 && offset < 190_000).count())
+            assertThat(offsets.stream()
+                            .filter(offset -> offset > 0 && offset < 190_000)
+                            .count())
                     .as("the deliveries among the records that were accepted before the restart")
                     .isEqualTo(189_999);
             eventually(() -> assertThat(CLUSTER.run("status").out()).doesNotContain("further keys"));
@@ -314,14 +314,31 @@ class OrderedQueueTest {
     }
 
     @Test
-    void aStandbyContinuesInOrderAfterADrain() {
+    void aStandbyContinuesInOrderAfterADrain() throws Exception {
         queue("mirrored", "");
         send("mirrored", "aabab");
         try (QueueWorker worker = worker("mirrored", record -> record.offset() == 0 ? RELEASE : ACCEPT)) {
             assertThat(worker.receive(3)).containsExactly(0L, 2L, 4L);
         }
-        STANDBY.succeed("link create paris --topic mirrored --from " + CLUSTER.bootstrap());
+        // Each of these partitions fills a page of the copied progress.
+        queue("wide", "");
+        CLUSTER.admin()
+                .createPartitions(Map.of("wide", NewPartitions.increaseTo(2)))
+                .all()
+                .get();
+        try (var producer = producer(Map.of())) {
+            for (int i = 0; i < 104_000; i++) {
+                producer.send(new ProducerRecord<>("wide", i / 52_000, i % 2 == 0 ? "a" : null, ""));
+            }
+        }
+        try (QueueWorker worker = worker("wide", record -> record.offset() == 0 ? RELEASE : ACCEPT)) {
+            worker.receive(52_002);
+        }
+        STANDBY.succeed("link create paris --topic wide --topic mirrored --from " + CLUSTER.bootstrap());
         eventually(() -> STANDBY.succeed("link failover paris --drain"));
+        assertThat(STANDBY.succeed("group describe wide"))
+                .containsPattern("wide +0 +0 +26000")
+                .containsPattern("wide +1 +0 +26000");
         try (QueueWorker worker = new QueueWorker(STANDBY.bootstrap(), "mirrored", _ -> ACCEPT)) {
             worker.receive(3);
             assertThat(worker.polls).hasToString("[[0], [1], [3]]");

@@ -3,6 +3,7 @@ package io.barnabas.net.feature.copy.link;
 import io.barnabas.metadata.MetadataBarrier;
 import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.rules.access.Operation;
+import io.barnabas.metadata.rules.group.GroupRecord.ShareProgress;
 import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.GivenUpOffsets;
 import io.barnabas.metadata.rules.image.LetterHold;
@@ -13,6 +14,8 @@ import io.barnabas.net.admin.message.link.SourcePosition;
 import io.barnabas.net.admin.message.link.SourceState;
 import io.barnabas.net.broker.BrokerView;
 import io.barnabas.net.broker.security.access.Access;
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -23,6 +26,12 @@ import java.util.stream.Stream;
 
 /** The answers of this cluster to the links of its standbys. */
 record SourceAnswers(BrokerView broker, MetadataQuorum quorum, MetadataBarrier barrier) {
+
+    /** An answer takes no further partition once it has this many runs. */
+    private static final int PAGE_RUNS = 50_000;
+
+    /** The most runs for an earlier release, which cannot ask for more pages. */
+    private static final int MAX_RUNS = 500_000;
 
     /** Returns those of the topics that were never recovered, and have given up no records. */
     CompletableFuture<Set<String>> intact(List<String> topics) {
@@ -44,11 +53,7 @@ record SourceAnswers(BrokerView broker, MetadataQuorum quorum, MetadataBarrier b
                         .filter(name -> access.allowsTopic(Operation.DESCRIBE, name))
                         .flatMap(name -> image.topic(name).stream())
                         .collect(Collectors.toMap(TopicInfo::name, GivenUpOffsets::of)),
-                Stream.ofNullable(question.queue())
-                        .filter(group -> access.allowsGroup(Operation.DESCRIBE, group))
-                        .flatMap(group -> quorum.groupRecords().progress(group).stream())
-                        .filter(progress -> access.allowsTopic(Operation.DESCRIBE, progress.topic()))
-                        .toList(),
+                progress(access, question),
                 LetterHold.all(image).stream()
                         .flatMap(hold -> image
                                 .topic(hold.topicId())
@@ -56,6 +61,32 @@ record SourceAnswers(BrokerView broker, MetadataQuorum quorum, MetadataBarrier b
                                 .stream())
                         .filter(held -> access.allowsTopic(Operation.DESCRIBE, held.topic()))
                         .toList())));
+    }
+
+    private List<ShareProgress> progress(Access access, SourceState.Question question) {
+        String group = question.queue();
+        if (group == null || !access.allowsGroup(Operation.DESCRIBE, group)) {
+            return List.of();
+        }
+        boolean isPaged = !question.partitions().isEmpty();
+        Stream<ShareProgress> wanted = isPaged
+                ? question.partitions().stream()
+                        .distinct()
+                        .flatMap(one -> quorum.groupRecords().progress(group, one.topic(), one.partition()).stream())
+                : quorum.groupRecords().progress(group).stream();
+        Iterator<ShareProgress> allowed = wanted.filter(one -> access.allowsTopic(Operation.DESCRIBE, one.topic()))
+                .iterator();
+        List<ShareProgress> page = new ArrayList<>();
+        for (long runs = 0;
+                (!isPaged || runs < PAGE_RUNS) && allowed.hasNext();
+                runs += page.getLast().runs().size()) {
+            if (runs > MAX_RUNS) {
+                throw AdminException.refused(
+                        "the progress of share group " + group + " is too large; upgrade the standby");
+            }
+            page.add(allowed.next());
+        }
+        return page;
     }
 
     private <A> CompletableFuture<A> withCurrentImage(Function<MetadataImage, A> answer) {

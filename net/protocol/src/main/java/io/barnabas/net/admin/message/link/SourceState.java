@@ -28,8 +28,22 @@ public record SourceState(
     /** A partition of the source. */
     public record Held(String topic, int partition) {}
 
-    /** The topics and the share group to describe. */
-    public record Question(List<String> topics, @Nullable String queue) {}
+    /**
+     * The topics and the share group to describe.
+     *
+     * @param partitions those of the share group, of which the answer may have only the first. Earlier releases always mean all.
+     */
+    public record Question(
+            List<String> topics,
+            @Nullable String queue,
+
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            List<Held> partitions) {
+
+        public Question(List<String> topics, @Nullable String queue) {
+            this(topics, queue, List.of());
+        }
+    }
 
     public Optional<Long> givenUpBelow(TopicPartition id) {
         return Optional.ofNullable(givenUp.get(id.topic())).map(offsets -> offsets.getOrDefault(id.partition(), 0L));

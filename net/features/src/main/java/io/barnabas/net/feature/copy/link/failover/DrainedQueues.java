@@ -17,7 +17,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -33,9 +35,9 @@ record DrainedQueues(MetadataQuorum quorum, SourceTopics source, ComparedStandby
         forEachQueue((queue, starts) -> {
             skipped(queue, starts.keySet(), starts.keySet(), ends).ifPresent(losses::add);
             expired(queue, starts, ends).ifPresent(losses::add);
-            if (hasBacklog(starts, ends)) {
-                copyable(queue)
-                        .ifPresentOrElse(theirs -> copyProgress(queue, theirs, ends), () -> notes.add(repeats(queue)));
+            if (hasBacklog(starts, ends)
+                    && !(canTake(queue) && read(queue, starts, ends, theirs -> copyProgress(queue, theirs, ends)))) {
+                notes.add(repeats(queue));
             }
         });
     }
@@ -45,7 +47,7 @@ record DrainedQueues(MetadataQuorum quorum, SourceTopics source, ComparedStandby
         forEachQueue((queue, starts) -> {
             skipped(queue, starts.keySet(), starts.keySet(), ends).ifPresent(losses::add);
             expired(queue, starts, ends).ifPresent(losses::add);
-            if (hasBacklog(starts, ends) && copyable(queue).isEmpty()) {
+            if (hasBacklog(starts, ends) && !(canTake(queue) && read(queue, starts, ends, _ -> {}))) {
                 notes.add(repeats(queue));
             }
         });
@@ -62,9 +64,13 @@ record DrainedQueues(MetadataQuorum quorum, SourceTopics source, ComparedStandby
                     .collect(Collectors.toSet());
             skipped(queue, starts.keySet(), inBoth, ends).ifPresent(losses::add);
             expired(queue, starts, ends).ifPresent(losses::add);
-            if (source.progress(queue.name())
-                    .map(theirs -> QueueRule.isBehind(theirs, here, ends))
-                    .orElseGet(() -> hasBacklog(starts, ends))) {
+            AtomicBoolean isBehind = new AtomicBoolean();
+            boolean isShown = read(
+                    queue,
+                    starts,
+                    ends,
+                    theirs -> isBehind.compareAndSet(false, QueueRule.isBehind(theirs, here, ends)));
+            if (isShown ? isBehind.get() : hasBacklog(starts, ends)) {
                 notes.add(repeats(queue));
             }
         });
@@ -126,24 +132,40 @@ record DrainedQueues(MetadataQuorum quorum, SourceTopics source, ComparedStandby
                 .anyMatch(start -> start.getValue().offset() < ends.getOrDefault(start.getKey(), 0L));
     }
 
-    /** Returns the source's progress, if it shows it and this cluster can take it. */
-    private Optional<List<ShareProgress>> copyable(CopiedItem queue) {
-        return source.progress(queue.name())
-                .filter(_ -> !standby.isInUse(queue) && quorum.image().has(FeatureLevels.Feature.REJECTED_RECORDS));
+    private boolean canTake(CopiedItem queue) {
+        return !standby.isInUse(queue) && quorum.image().has(FeatureLevels.Feature.REJECTED_RECORDS);
+    }
+
+    /** Reads the source's progress in the mirrored partitions, and returns whether it shows any. */
+    private boolean read(
+            CopiedItem queue,
+            Map<TopicPartition, GroupPosition> starts,
+            Map<TopicPartition, Long> ends,
+            Consumer<List<ShareProgress>> reader) {
+        return source.readProgress(
+                queue.name(), starts.keySet().stream().filter(ends::containsKey).toList(), page -> {
+                    session.check();
+                    reader.accept(page);
+                });
+    }
+
+    private List<ShareProgress> differing(List<ShareProgress> theirs, Map<TopicPartition, Long> ends) {
+        List<ShareProgress> here = theirs.stream()
+                .flatMap(one -> quorum.groupRecords().progress(one.group(), one.topic(), one.partition()).stream())
+                .toList();
+        return QueueRule.toCopy(theirs, here, ends);
     }
 
     private void copyProgress(CopiedItem queue, List<ShareProgress> theirs, Map<TopicPartition, Long> ends) {
         int shard = GroupShards.of(queue.name());
-        for (List<ShareProgress> some :
-                QueueRule.toCopy(theirs, quorum.groupRecords().progress(queue.name()), ends).stream()
-                        .gather(Gatherers.windowFixed(PARTITIONS_AT_ONCE))
-                        .toList()) {
+        for (List<ShareProgress> some : differing(theirs, ends).stream()
+                .gather(Gatherers.windowFixed(PARTITIONS_AT_ONCE))
+                .toList()) {
             var records = new MetadataCommand.ShardRecords(
                     shard, quorum.image().coordinators().get(shard).epoch(), List.copyOf(some));
             new LinkCalls(quorum).propose(new MetadataCommand.AppendGroupRecords(List.of(records)));
         }
-        if (!QueueRule.toCopy(theirs, quorum.groupRecords().progress(queue.name()), ends)
-                .isEmpty()) {
+        if (!differing(theirs, ends).isEmpty()) {
             throw AdminException.unavailable("the progress of share group " + queue.name() + " was not stored");
         }
     }

@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -260,13 +261,26 @@ final class SourceTopics implements AutoCloseable {
         return ends;
     }
 
-    /** Returns the progress of a share group; empty if the source shows only start offsets. */
-    Optional<List<ShareProgress>> progress(String group) {
+    /** Reads the progress of a share group in pages of bounded size; returns false if the source shows only start offsets. */
+    boolean readProgress(String group, Collection<TopicPartition> partitions, Consumer<List<ShareProgress>> reader) {
         Node node = cluster.get(admin.describeCluster().nodes()).stream()
                 .findFirst()
                 .orElseThrow(() -> AdminException.unavailable("the source has no live broker"));
-        return SourceQuestions.ask(link, node, AdminApis.SOURCE_STATE, new SourceState.Question(List.of(), group))
-                .map(SourceState::queue);
+        Set<SourceState.Held> left = new HashSet<>();
+        partitions.forEach(id -> left.add(new SourceState.Held(id.topic(), id.partition())));
+        for (boolean hasAdvanced = true; hasAdvanced && !left.isEmpty(); ) {
+            Optional<SourceState> answer = SourceQuestions.ask(
+                    link, node, AdminApis.SOURCE_STATE, new SourceState.Question(List.of(), group, List.copyOf(left)));
+            if (answer.isEmpty()) {
+                return false;
+            }
+            hasAdvanced = false;
+            for (ShareProgress one : answer.get().queue()) {
+                hasAdvanced |= left.remove(new SourceState.Held(one.topic(), one.partition()));
+            }
+            reader.accept(answer.get().queue());
+        }
+        return true;
     }
 
     /** Returns the offsets below which all transactions have ended. */
