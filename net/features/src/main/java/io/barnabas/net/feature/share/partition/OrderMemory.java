@@ -1,10 +1,14 @@
 package io.barnabas.net.feature.share.partition;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import io.barnabas.log.MemoryShare;
 import io.barnabas.net.feature.share.rules.KeyOrder;
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,8 +19,9 @@ import org.jspecify.annotations.Nullable;
 final class OrderMemory {
 
     private static final int MIN_READ_RECORDS = 8;
-    private static final int MAX_READ_RECORDS = 2_000;
-    private static final int MAX_READ_BYTES = 1 << 20;
+    static final int MAX_READ_RECORDS = 2_000;
+    /** Records that wait for longer make room for larger reads. */
+    private static final Duration CACHE_TIME = Duration.ofSeconds(30);
 
     private record Place(Account owner, long offset) {}
 
@@ -24,6 +29,9 @@ final class OrderMemory {
     private final long cacheBytes;
     private final long reservedBytes;
     private final Cache<Place, RecordCopy> cache;
+    /** The bytes in the cache, and those that the running reads may add. */
+    private final AtomicLong promised = new AtomicLong();
+
     private final AtomicInteger accounts = new AtomicInteger();
 
     OrderMemory(MemoryShare share) {
@@ -34,6 +42,9 @@ final class OrderMemory {
                 .concurrencyLevel(1)
                 .maximumWeight(cacheBytes)
                 .<Place, RecordCopy>weigher((_, copy) -> copy.heapBytes())
+                .expireAfterAccess(CACHE_TIME)
+                .<Place, RecordCopy>removalListener(removed ->
+                        promised.addAndGet(-requireNonNull(removed.getValue()).heapBytes()))
                 .build();
         share.take(cacheBytes);
     }
@@ -46,6 +57,7 @@ final class OrderMemory {
     /** The memory of one partition, which guards it with its lock. */
     final class Account {
         private long held;
+        private int readBytes;
 
         /** Sets the bytes that the partition holds. */
         void hold(long bytes) {
@@ -63,18 +75,26 @@ final class OrderMemory {
         int scannable(long usedBytes, int waiting) {
             long portion = Math.max(reservedBytes / accounts.get(), (long) MIN_READ_RECORDS * KeyOrder.HEAD_BYTES);
             long free = Math.max(portion - usedBytes, share.size() - reservedBytes - share.taken());
-            long wanted = Math.max(portion / KeyOrder.HEAD_BYTES, waiting);
+            long spare = (free - share.size() / 4) / 16;
+            long wanted = Math.max(Math.max(portion, spare) / KeyOrder.HEAD_BYTES, waiting);
             return Math.clamp(Math.min(wanted, free / KeyOrder.HEAD_BYTES), 0, MAX_READ_RECORDS);
         }
 
-        /** The bytes that one read may copy, so that the reads of all partitions fit into the cache. */
-        int readBytes() {
-            return Math.clamp(cacheBytes / (2L * accounts.get()), 1, MAX_READ_BYTES);
+        /**
+         * Returns the bytes that a read may copy: an equal portion of the cache, or half of what is free. The more it copies, the
+         * less often a large batch is decompressed.
+         */
+        int beginRead() {
+            cache.cleanUp();
+            readBytes = Math.clamp(
+                    Math.max(cacheBytes / accounts.get(), cacheBytes - promised.get()) / 2, 1, Integer.MAX_VALUE);
+            promised.addAndGet(readBytes);
+            return readBytes;
         }
 
-        /** The most records that a read with those bytes can copy. */
-        int readRecords() {
-            return Math.clamp(readBytes() / RecordCopy.OVERHEAD_BYTES, 1, MAX_READ_RECORDS);
+        void endRead() {
+            promised.addAndGet(-readBytes);
+            readBytes = 0;
         }
 
         int largestCopy() {
@@ -82,6 +102,7 @@ final class OrderMemory {
         }
 
         void cache(RecordCopy copy) {
+            promised.addAndGet(copy.heapBytes());
             cache.put(new Place(this, copy.offset()), copy);
         }
 
@@ -97,6 +118,7 @@ final class OrderMemory {
         /** The partition's cached records are displaced by others in time. */
         void close() {
             hold(0);
+            endRead();
             if (accounts.decrementAndGet() == 0) {
                 cache.invalidateAll();
             }

@@ -176,12 +176,14 @@ final class OrderedDelivery implements Delivery {
             return;
         }
         boolean isScanDue = order.needsScan() && order.waiting() < KeyOrder.MAX_WAITING && hasUnscanned();
-        int scannable = isScanDue ? memory.scannable(order.bytes(), order.waiting()) : 0;
+        // Ranges that are not scanned yet do not count, or a new leader could never begin.
+        long usedBytes = order.bytes() + Math.min(ledger.bytes(), (long) order.waiting() * ShareLedger.RANGE_BYTES);
+        int scannable = isScanDue ? memory.scannable(usedBytes, order.waiting()) : 0;
         lacksMemory = isScanDue && scannable == 0 && order.waiting() > 0;
         long scanOffset = order.scanOffset();
         hasJustReloaded = evicted.isPresent() && (scannable == 0 || !hasJustReloaded);
         if (hasJustReloaded) {
-            start(Arrays.stream(order.unfinished(evicted.getAsLong(), memory.readRecords()))
+            start(Arrays.stream(order.unfinished(evicted.getAsLong(), OrderMemory.MAX_READ_RECORDS))
                     .filter(offset -> offset < scanOffset)
                     .toArray());
         } else if (scannable > 0) {
@@ -194,7 +196,7 @@ final class OrderedDelivery implements Delivery {
 
     private void start(long[] offsets) {
         isReading = true;
-        KeyScan scan = new KeyScan(offsets, memory.readBytes(), memory.largestCopy());
+        KeyScan scan = new KeyScan(offsets, memory.beginRead(), memory.largestCopy());
         Thread.ofVirtual().name("key-scan").start(() -> {
             try {
                 KeyScan.Result result = scan.read(
@@ -214,6 +216,7 @@ final class OrderedDelivery implements Delivery {
                 isReading = false;
                 reservedBytes = 0;
                 step.run();
+                memory.endRead();
                 account();
             }
         });

@@ -24,7 +24,8 @@ import java.util.function.Predicate;
  */
 public final class ShareLedger {
 
-    private static final int RANGE_BYTES = 80;
+    /** The heap for a range of unfinished records. */
+    public static final int RANGE_BYTES = 80;
 
     private final RecordStates states;
     /** The log start offset: the log has no records below it any more. */

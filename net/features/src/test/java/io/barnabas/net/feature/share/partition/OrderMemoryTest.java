@@ -31,4 +31,18 @@ class OrderMemoryTest {
         accounts.forEach(OrderMemory.Account::close);
         assertThat(share.taken()).isEqualTo(forCache);
     }
+
+    @Test
+    void idlePartitionsDoNotShrinkAReadAndAllReadsTogetherAreBounded() {
+        OrderMemory memory = new OrderMemory(new MemoryShare("ordered queues", 40 << 20));
+        List<OrderMemory.Account> accounts =
+                Stream.generate(memory::open).limit(1_000).toList();
+
+        assertThat(accounts.stream().mapToLong(OrderMemory.Account::beginRead).sum())
+                .isLessThanOrEqualTo(15 << 20);
+        accounts.forEach(OrderMemory.Account::endRead);
+
+        assertThat(accounts.getFirst().beginRead()).isEqualTo(5 << 20);
+        assertThat(accounts.getFirst().scannable(0, 0)).isEqualTo(OrderMemory.MAX_READ_RECORDS);
+    }
 }
