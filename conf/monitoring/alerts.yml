@@ -129,7 +129,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "An ordered queue gets no further keys"
-          description: "Too many records wait behind a stuck or hot key, or the log cannot be read. 'barnabas status' shows the group and the key."
+          description: "Too many records wait behind a stuck or hot key, released records take all locks, or the log cannot be read. 'barnabas status' shows the group and the cause."
       - alert: TransactionHangs
         expr: sum(barnabas_health_findings{kind="transaction_hanging"}) > 0
         for: 1m

@@ -174,6 +174,21 @@ class OrderedQueueTest {
     }
 
     @Test
+    void releasedRecordsThatTakeAllLocksAreReportedWithARemedy() {
+        queue("many", "");
+        CLUSTER.succeed("config set group:many share.partition.max.record.locks=100");
+        send("many", Map.of(), 110, i -> "k" + i, _ -> "");
+        try (QueueWorker worker = worker("many", record -> record.offset() < 100 ? RELEASE : ACCEPT)) {
+            assertThat(worker.receive(100)).hasSize(100);
+            eventually(() -> assertThat(CLUSTER.run("status").out())
+                    .contains("from many:0: all 100 locks", "share.partition.max.record.locks"));
+            CLUSTER.succeed("config set group:many share.partition.max.record.locks=200");
+            assertThat(worker.receive(110)).endsWith(109L);
+            assertThat(CLUSTER.succeed("group describe many")).doesNotContain("locks");
+        }
+    }
+
+    @Test
     void theLeaderLooksPastAHotKeyBetweenPolls() {
         queue("hot", "");
         send("hot", Map.of(), 30_001, i -> i < 30_000 ? "a" : "b", _ -> "");

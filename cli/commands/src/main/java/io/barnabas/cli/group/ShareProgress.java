@@ -84,15 +84,16 @@ final class ShareProgress {
         return rows.subList(0, Math.min(SHOWN, rows.size()));
     }
 
-    /** Returns a row for each partition whose leader reads no further keys. */
+    /** Returns a row for each partition whose leader delivers no further keys. */
     List<Map<String, Object>> blocked() {
         List<Map<String, Object>> rows = new ArrayList<>();
         for (KeyOrderCondition order : keyOrders) {
-            if (order.obstacle() != null) {
+            KeyOrderCondition.Obstacle obstacle = order.obstacle();
+            if (obstacle != null) {
                 Map<String, Object> row = new LinkedHashMap<>();
                 row.put("topic", order.topic());
                 row.put("partition", order.partition());
-                row.put("blocked", order.obstacle());
+                row.put("blocked", obstacle.text());
                 rows.add(row);
             }
         }

@@ -1,5 +1,6 @@
 package io.barnabas.net.feature.share;
 
+import static java.util.Objects.requireNonNull;
 import io.barnabas.net.admin.field.Tags;
 import io.barnabas.net.admin.health.rules.Finding;
 import io.barnabas.net.admin.health.rules.NodeReport;
@@ -54,22 +55,30 @@ final class KeyOrderReports {
     /** Only the advice names the key, and {@link Finding#restrictedTo} removes it for a user who may not read the topic. */
     private static Finding finding(int node, KeyOrderCondition queue) {
         String partition = queue.topic() + ":" + queue.partition();
-        String remedy = queue.keys().stream()
-                .findFirst()
-                .map(key -> "Key \"" + Controls.line(String.valueOf(key.key())) + "\" has "
-                        + Words.count(key.records(), "record")
-                        + " waiting behind offset " + key.behindOffset() + ", for "
-                        + Words.duration(Duration.ofMillis(key.waitMs()))
-                        + ". " + remedy(key))
-                .orElse("Fix the cause");
+        KeyOrderCondition.Obstacle obstacle = requireNonNull(queue.obstacle());
+        String remedy = switch (obstacle.kind()) {
+            case WAITING_RECORDS ->
+                queue.keys().stream().findFirst().map(KeyOrderReports::advice).orElse("Fix the cause")
+                        + ", or give up the order with the group's share.order=none";
+            case BACKOFFS ->
+                "Find out why the workers release so many records. Meanwhile, raise the group's"
+                        + " share.partition.max.record.locks, or lower its share.retry.backoff.ms";
+            case UNREADABLE -> "Fix the cause. The leader retries, and skips nothing";
+        };
         return new Finding(
                 Severity.WARNING,
                 Finding.Kind.QUEUE_BLOCKED,
                 "Group " + Controls.line(queue.group()) + " gets no further keys from " + partition + ": "
-                        + queue.obstacle() + ".",
-                remedy + ", or give up the order with the group's share.order=none",
+                        + obstacle.text() + ".",
+                remedy,
                 List.of(node),
                 List.of(partition));
+    }
+
+    private static String advice(KeyOrderCondition.WaitingKey key) {
+        return "Key \"" + Controls.line(String.valueOf(key.key())) + "\" has " + Words.count(key.records(), "record")
+                + " waiting behind offset " + key.behindOffset() + ", for "
+                + Words.duration(Duration.ofMillis(key.waitMs())) + ". " + remedy(key);
     }
 
     private static String remedy(KeyOrderCondition.WaitingKey key) {

@@ -1,5 +1,6 @@
 package io.barnabas.net.admin.report;
 
+import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 import io.barnabas.net.admin.field.ReportJson;
 import io.barnabas.net.admin.field.Tag;
 import java.io.IOException;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * reports them as JSON in tagged fields (KIP-482).
  *
  * @param longestWaitMs the longest time for which a key has waited behind one record
- * @param obstacle why the leader reads no further, so that other keys wait too; null if nothing keeps it from that
+ * @param obstacle why the leader delivers no further keys; null if nothing keeps it from that
  * @param keys the keys with the most waiting records
  */
 public record KeyOrderCondition(
@@ -22,8 +23,22 @@ public record KeyOrderCondition(
         int partition,
         long waitingRecords,
         long longestWaitMs,
-        @Nullable String obstacle,
+        @Nullable Obstacle obstacle,
         List<WaitingKey> keys) {
+
+    /** @param text the cause, which names no key */
+    public record Obstacle(Kind kind, String text) {
+
+        public enum Kind {
+            /** So many records wait behind others that the leader reads no further. */
+            WAITING_RECORDS,
+            /** Released records take all locks. */
+            BACKOFFS,
+            /** The log cannot be read. */
+            @JsonEnumDefaultValue
+            UNREADABLE
+        }
+    }
 
     /**
      * The records of a key that wait behind the record at an offset.

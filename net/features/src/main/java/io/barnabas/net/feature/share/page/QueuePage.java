@@ -81,7 +81,8 @@ public final class QueuePage implements Page {
                 KeyOrderCondition.in(Tags.WAITING_KEYS, state).forEach(order -> {
                     shown.put("waitingRecords", order.waitingRecords());
                     shown.put("waitingKeys", order.keys());
-                    shown.put("obstacle", order.obstacle());
+                    KeyOrderCondition.Obstacle obstacle = order.obstacle();
+                    shown.put("obstacle", obstacle == null ? null : obstacle.text());
                 });
                 partitions.add(shown);
             }

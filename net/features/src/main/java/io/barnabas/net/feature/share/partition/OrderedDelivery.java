@@ -1,5 +1,7 @@
 package io.barnabas.net.feature.share.partition;
 
+import io.barnabas.net.feature.share.rules.DeliveryLimits;
+import io.barnabas.net.admin.report.KeyOrderCondition.Obstacle;
 import static io.barnabas.net.feature.share.partition.SharedPartition.nowMs;
 
 import com.google.common.collect.Comparators;
@@ -254,7 +256,7 @@ final class OrderedDelivery implements Delivery {
         memory.hold(order.bytes() + ledger.bytes() + reservedBytes);
     }
 
-    KeyOrderCondition condition() {
+    KeyOrderCondition condition(DeliveryLimits limits) {
         long nowMs = nowMs();
         List<KeyOrderCondition.WaitingKey> keys = order
                 .blocked()
@@ -277,7 +279,7 @@ final class OrderedDelivery implements Delivery {
                 place.partition(),
                 order.waiting(),
                 nowMs - oldestMs,
-                obstacle(nowMs),
+                obstacle(limits, nowMs),
                 keys);
     }
 
@@ -285,16 +287,27 @@ final class OrderedDelivery implements Delivery {
         return key.isWhole() ? BytesText.ofKeyInTable(key.prefix()) : BytesText.ofKeyPrefix(key.prefix());
     }
 
-    private @Nullable String obstacle(long nowMs) {
+    private @Nullable Obstacle obstacle(DeliveryLimits limits, long nowMs) {
         if (failure != null && nowMs - failure.sinceMs() >= REPORTED_AFTER_MS) {
-            return "offset " + failure.offset() + " cannot be read (" + failure.reason() + ")";
+            return new Obstacle(
+                    Obstacle.Kind.UNREADABLE,
+                    "offset " + failure.offset() + " cannot be read (" + failure.reason() + ")");
+        }
+        if (order.isBlockedByBackoffs(limits, nowMs)) {
+            return new Obstacle(
+                    Obstacle.Kind.BACKOFFS,
+                    "all " + limits.maxOpen() + " locks are taken by released records that wait for their backoff");
         }
         if (order.waiting() >= KeyOrder.MAX_WAITING) {
-            return "the limit of " + KeyOrder.MAX_WAITING
-                    + " records that wait for earlier ones of their keys is reached";
+            return new Obstacle(
+                    Obstacle.Kind.WAITING_RECORDS,
+                    "the limit of " + KeyOrder.MAX_WAITING
+                            + " records that wait for earlier ones of their keys is reached");
         }
         return lacksMemory
-                ? "the leader's memory for ordered queues is used up, which a larger heap would raise"
+                ? new Obstacle(
+                        Obstacle.Kind.WAITING_RECORDS,
+                        "the leader's memory for ordered queues is used up, which a larger heap would raise")
                 : null;
     }
 

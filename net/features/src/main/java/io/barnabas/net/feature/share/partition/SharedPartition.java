@@ -338,7 +338,7 @@ public final class SharedPartition {
         return delivery instanceof OrderedDelivery ordered
                         && replica.leadership().local()
                         && settings().isOrdered()
-                ? Optional.of(ordered.condition())
+                ? Optional.of(ordered.condition(settings().limits()))
                 : Optional.empty();
     }
 

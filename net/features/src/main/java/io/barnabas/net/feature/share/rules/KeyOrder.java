@@ -261,6 +261,18 @@ public final class KeyOrder {
                 : 0;
     }
 
+    /** Whether further keys get no lock, because records that have failed take them all, and most of those wait for their backoff. */
+    public boolean isBlockedByBackoffs(DeliveryLimits limits, long nowMs) {
+        long failed = 0;
+        long inBackoff = 0;
+        for (Range<DeliveryState> range : states.delivered()) {
+            boolean isFirstDelivery = range.value() instanceof DeliveryState.Held held && held.deliveries() == 1;
+            failed += isFirstDelivery ? 0 : range.length();
+            inBackoff += backoffMs(range.first(), nowMs) > 0 ? range.length() : 0;
+        }
+        return !undeliveredHeads.isEmpty() && failed >= limits.maxOpen() && inBackoff > failed / 2;
+    }
+
     /** An estimate of the heap in use, without the ledger's. */
     public long bytes() {
         return (long) byHead.size() * HEAD_BYTES + (long) waiting * WAITING_BYTES;

@@ -57,6 +57,19 @@ class KeyOrderTest {
     }
 
     @Test
+    void backoffsBlockThePartitionOnlyOnceTheyTakeAllLocks() {
+        scan("-".repeat(101));
+        for (int turn = 0; turn < 10; turn++) {
+            List<Long> taken = take();
+            assertThat(order.isBlockedByBackoffs(LIMITS, nowMs)).isFalse();
+            taken.forEach(offset -> say(offset, Kind.RELEASE));
+        }
+        assertThat(take()).isEmpty();
+        assertThat(order.isBlockedByBackoffs(LIMITS, nowMs)).isTrue();
+        assertThat(order.isBlockedByBackoffs(LIMITS, nowMs + 5_000)).isFalse();
+    }
+
+    @Test
     void aNewLeaderAdvancesAlthoughUnscannedRecordsTakeAllLocks() {
         ledger.states().restore(500, 599, new DeliveryState.Waiting(1, 0));
         scan("abcdefghijklmnop");

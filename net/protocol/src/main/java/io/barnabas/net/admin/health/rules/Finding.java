@@ -60,7 +60,7 @@ public record Finding(
         INTERNAL_ERROR,
         /** A certificate has to be renewed or cannot be loaded, or the replacement of a CA is unfinished. */
         CERTIFICATE,
-        /** The leader of an ordered queue reads no further records, so that all keys wait. */
+        /** The leader of an ordered queue delivers no further keys. */
         QUEUE_BLOCKED,
         /** A problem of the connection from a command to the nodes, or a kind of a later release. */
         @JsonEnumDefaultValue
@@ -89,7 +89,13 @@ public record Finding(
                     severity, kind, problem + " in a topic that this user may not describe.", "", nodes, List.of());
         }
         return kind == Kind.QUEUE_BLOCKED && !topics().allMatch(mayRead)
-                ? new Finding(severity, kind, text, "A user who may read the topic sees the key", nodes, partitions)
+                ? new Finding(
+                        severity,
+                        kind,
+                        text,
+                        "A user who may read the topic sees the advice, which can name a key",
+                        nodes,
+                        partitions)
                 : this;
     }
 
