@@ -148,7 +148,8 @@ class LauncherTest {
         write("sys/fs/cgroup/system.slice/barnabas.service/memory.high", (4L << 30) + "\n");
         assertThat(sizes("", "--container")).contains("-Xmx1024m");
 
-        write("sys/fs/cgroup/memory/memory.stat", "cache 4096\nhierarchical_memory_limit " + (3L << 30) + "\n");
+        // A reader that goes line by line sees such a fragment when the file changes.
+        write("sys/fs/cgroup/memory/memory.stat", "cache 4096\n96\nhierarchical_memory_limit " + (3L << 30) + "\n");
         assertThat(sizes("", "--container")).contains("-Xmx768m");
 
         write("sys/fs/cgroup/memory.max", (512 << 20) + "\n");
