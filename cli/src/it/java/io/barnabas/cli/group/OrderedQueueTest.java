@@ -168,6 +168,8 @@ class OrderedQueueTest {
         try (QueueWorker worker = worker("failing", record -> record.offset() == 0 ? RELEASE : ACCEPT)) {
             worker.receive(1);
             assertThat(CLUSTER.succeed("group describe failing")).containsPattern("failing +0 +a +1 +0 +\\d+ +3\\d{3}");
+            assertThat(CLUSTER.succeed("group describe failing --output json"))
+                    .contains("\"waitingRecords\" : 1", "\"behindOffset\" : 0");
             CLUSTER.succeed("config set group:failing share.retry.backoff.ms=0");
             assertThat(worker.receive(6)).containsExactly(0L, 0L, 0L, 0L, 0L, 1L);
         }
@@ -186,6 +188,17 @@ class OrderedQueueTest {
             assertThat(worker.receive(110)).endsWith(109L);
             assertThat(CLUSTER.succeed("group describe many")).doesNotContain("locks");
         }
+    }
+
+    @Test
+    void theSettingOfAConsumerGroupGetsAWarning() {
+        queue("typed", "");
+        send("typed", "a");
+        polls("typed", 1);
+        CLUSTER.succeed("group reset-offsets readers --topic typed --to-earliest --yes");
+        assertThat(CLUSTER.run("config set group:readers share.order=key").err())
+                .contains("readers is not a share group");
+        assertThat(CLUSTER.run("config set group:typed share.order=key").err()).isEmpty();
     }
 
     @Test

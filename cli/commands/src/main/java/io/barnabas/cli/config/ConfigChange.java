@@ -16,6 +16,7 @@ import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
 import org.apache.kafka.clients.admin.AlterConfigsOptions;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.errors.AuthorizationException;
@@ -45,12 +46,22 @@ public record ConfigChange(Map<String, String> set, List<String> unset) {
     }
 
     /**
-     * Returns a warning when this sets a topic's {@code min.insync.replicas} above its replication factor.
+     * Returns a warning when this sets a topic's {@code min.insync.replicas} above its replication factor, or gives a setting of
+     * share groups to a group of another type.
      *
      * @param newFactor the replication factor that the same command gives the topic
      */
     public Optional<String> warning(
             ClusterClient cluster, Admin admin, ConfigTarget target, Optional<Integer> newFactor) {
+        if (target.resource().type() == ConfigResource.Type.GROUP) {
+            String group = target.resource().name();
+            return set.keySet().stream()
+                    .filter(key -> key.startsWith("share."))
+                    .findFirst()
+                    .filter(_ -> hasOtherType(cluster, admin, group))
+                    .map(key -> "Warning: " + key + " has no effect, because " + group + " is not a share group."
+                            + " Workers with a KafkaShareConsumer need a group id that is not in use.");
+        }
         String value =
                 set.getOrDefault(TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG, "").strip();
         if (target.resource().type() != ConfigResource.Type.TOPIC || !value.matches("\\d{1,9}")) {
@@ -62,6 +73,17 @@ public record ConfigChange(Map<String, String> set, List<String> unset) {
                 .filter(factor -> factor < Integer.parseInt(value))
                 .map(factor -> "Warning: min.insync.replicas=" + value + " is greater than the replication factor of "
                         + topic + ", so it acts as " + factor + ": writes with acks=all need every replica.");
+    }
+
+    /** False also when the group does not exist, or the groups cannot be listed. */
+    private static boolean hasOtherType(ClusterClient cluster, Admin admin, String group) {
+        try {
+            return cluster.get(admin.listGroups().valid()).stream()
+                    .anyMatch(listed ->
+                            listed.groupId().equals(group) && listed.type().orElse(GroupType.SHARE) != GroupType.SHARE);
+        } catch (CommandFailedException e) {
+            return false;
+        }
     }
 
     /** Empty when the topic does not exist, or this user may change its settings but not describe it. */

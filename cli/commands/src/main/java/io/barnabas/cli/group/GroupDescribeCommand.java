@@ -118,9 +118,12 @@ final class GroupDescribeCommand extends ClientCommand implements Runnable {
                         .toList());
         ShareProgress progress = new ShareProgress(cluster, admin, description);
         tables.put("partitions", progress.partitions());
-        tables.put("underWay", progress.underWay());
+        // Programs may know the older text.
+        String noMember = output.isJson() ? "- (waits for one)" : "- (waits for a retry or a dead letter)";
+        tables.put("underWay", progress.underWay(noMember));
         if (cluster.groupSetting(admin, group, GroupConfigs.ORDER.name()).equals(Optional.of("key"))) {
             fields.put("order", "key");
+            fields.put("waitingRecords", progress.waitingRecords());
         }
         if (!progress.waitingKeys().isEmpty()) {
             tables.put("waitingKeys", progress.waitingKeys());

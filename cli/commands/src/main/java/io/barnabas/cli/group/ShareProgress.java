@@ -66,6 +66,11 @@ final class ShareProgress {
         });
     }
 
+    /** The number of records that wait for earlier ones of their keys, as far as the leaders have read. */
+    long waitingRecords() {
+        return keyOrders.stream().mapToLong(KeyOrderCondition::waitingRecords).sum();
+    }
+
     /** Returns a row for each of the keys with the most waiting records. */
     List<Map<String, Object>> waitingKeys() {
         List<Map<String, Object>> rows = new ArrayList<>();
@@ -75,9 +80,9 @@ final class ShareProgress {
             row.put("partition", order.partition());
             row.put("key", key.key());
             row.put("waiting", key.records());
-            row.put("behind offset", key.behindOffset());
-            row.put("waited s", key.waitMs() / 1_000);
-            row.put("backoff s", Math.ceilDiv(key.backoffMs(), 1_000));
+            row.put("behindOffset", key.behindOffset());
+            row.put("waitSeconds", key.waitMs() / 1_000);
+            row.put("backoffSeconds", Math.ceilDiv(key.backoffMs(), 1_000));
             rows.add(row);
         }));
         rows.sort(Comparator.comparingLong(row -> -(long) requireNonNull(row.get("waiting"))));
@@ -125,8 +130,12 @@ final class ShareProgress {
         return rows;
     }
 
-    /** Returns a row for each range of delivered and unfinished records, those with the most deliveries first. */
-    List<Map<String, Object>> underWay() {
+    /**
+     * Returns a row for each range of delivered and unfinished records, those with the most deliveries first.
+     *
+     * @param noMember the text for records that no member holds
+     */
+    List<Map<String, Object>> underWay(String noMember) {
         Map<String, String> clients = new HashMap<>();
         group.members().forEach(member -> clients.put(member.consumerId(), member.clientId()));
         List<Map<String, Object>> rows = new ArrayList<>();
@@ -138,7 +147,7 @@ final class ShareProgress {
             row.put("records", count(records));
             row.put("deliveries", records.deliveries());
             row.put("client", records.member().map(clients::get).orElse(null));
-            row.put("member", records.member().orElse("- (waits for one)"));
+            row.put("member", records.member().orElse(noMember));
             rows.add(row);
         }));
         rows.sort(Comparator.comparingInt((Map<String, Object> row) -> (int) requireNonNull(row.get("deliveries")))

@@ -1,6 +1,7 @@
 package io.barnabas.net.feature.share;
 
 import static java.util.Objects.requireNonNull;
+
 import io.barnabas.net.admin.field.Tags;
 import io.barnabas.net.admin.health.rules.Finding;
 import io.barnabas.net.admin.health.rules.NodeReport;
@@ -27,6 +28,9 @@ final class KeyOrderReports {
 
     private static final int MAX_REPORTED = 20;
     private static final long STUCK_AFTER_MS = 30_000;
+
+    private static final String FINISH =
+            " finish that record or restart its worker, which 'barnabas group describe' names";
 
     private KeyOrderReports() {}
 
@@ -88,8 +92,8 @@ final class KeyOrderReports {
                     + ". Lower the group's share.retry.backoff.ms to retry it sooner";
         }
         return key.waitMs() < STUCK_AFTER_MS
-                ? "If that offset advances, the key is hot: lower the workers' max.poll.records, use more keys"
-                : "Let a worker accept or reject that record";
+                ? "If that offset advances, the key is hot and needs a lower max.poll.records. Otherwise" + FINISH
+                : "To release the key," + FINISH;
     }
 
     static List<MetricSnapshot> metrics(List<KeyOrderCondition> conditions) {
