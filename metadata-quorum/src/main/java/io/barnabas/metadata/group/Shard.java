@@ -32,7 +32,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -205,25 +204,11 @@ final class Shard {
             case GroupRequest.ReadShares read -> true;
             default -> false;
         };
-        if (request instanceof GroupRequest.TakeShare take && take.leaderEpoch() != GroupRequest.NO_LEADER) {
-            onceCommitted(() -> takeOver(take, ticket, groups, moment));
-        } else if (readsOffsets) {
+        if (readsOffsets) {
             onceCommitted(() -> take(groups.handle(request, ticket, moment.nowMs(), moment.image())));
         } else {
             take(groups.handle(request, ticket, moment.nowMs(), moment.image()));
         }
-    }
-
-    /** Writes of the former leader may be under way. They are confirmed to it, so the new leader has to see them. */
-    private void takeOver(GroupRequest.TakeShare request, long ticket, GroupMachine groups, Moment moment) {
-        boolean isStoreBehind = committed < written;
-        take(
-                groups.handle(request, ticket, moment.nowMs(), moment.image()),
-                response -> isStoreBehind && response instanceof GroupResponse.ShareTaken taken
-                        ? new GroupResponse.ShareTaken(
-                                taken.stateEpoch(),
-                                groups.storedProgress(request).or(taken::progress))
-                        : response);
     }
 
     /** Drops a request whose caller no longer waits for the answer. */
@@ -291,19 +276,12 @@ final class Shard {
     }
 
     private void take(GroupStep step) {
-        take(step, UnaryOperator.identity());
-    }
-
-    /** @param update brings an answer up to date once the records before it are committed */
-    private void take(GroupStep step, UnaryOperator<GroupResponse> update) {
         isMeasured = false;
         step.records().forEach(record -> unsent.add(new Unsent.OfGroup(record)));
         endStep(step.records().size(), step.records().stream().allMatch(GroupRecord.CommittedOffset.class::isInstance));
         step.answers()
-                .forEach(answer -> onceCommitted(() -> {
-                    GroupResponse response = update.apply(answer.response());
-                    answer(askedOfGroups.remove(answer.ticket()), response);
-                }));
+                .forEach(answer ->
+                        onceCommitted(() -> answer(askedOfGroups.remove(answer.ticket()), answer.response())));
     }
 
     private void take(TransactionStep step, TransactionMachine transactions, Moment moment) {

@@ -137,11 +137,13 @@ class ShardTest {
 
         store.progress = Optional.of(progressAt(1));
         shard.committed(sent);
+        assertThat(taken).as("before the last write is in the store").isNotDone();
         store.progress = Optional.of(progressAt(2));
         sendAndCommit();
 
         assertThat(last).isCompletedWithValue(new GroupResponse.Done());
-        assertThat(taken).isCompletedWithValue(new GroupResponse.ShareTaken(1, Optional.of(progressAt(2))));
+        assertThat(taken).isDone();
+        assertThat(((GroupResponse.ShareTaken) taken.join()).progress()).contains(progressAt(2));
     }
 
     @Test

@@ -118,11 +118,6 @@ public final class GroupMachine {
         expiry.setTimeKnown(isKnown);
     }
 
-    /** Returns the stored progress of a share group, which lacks the writes that are not committed yet. */
-    public Optional<GroupRecord.ShareProgress> storedProgress(GroupRequest.TakeShare of) {
-        return groups.offsets().progress(of.group(), of.topic(), of.partition());
-    }
-
     /** Handles what is due: sessions and rebalances that time out, offsets that expire. */
     public GroupStep tick(long nowMs, MetadataImage image) {
         Turn turn = Turn.at(nowMs, image);

@@ -135,9 +135,15 @@ public sealed interface GroupResponse {
      * To {@link GroupRequest.TakeShare}.
      *
      * @param stateEpoch the epoch with which the progress is to be written
-     * @param progress the group's progress; empty when it has none in the partition
+     * @param reader the group's progress; empty when it has none in the partition
      */
-    record ShareTaken(int stateEpoch, Optional<GroupRecord.ShareProgress> progress) implements GroupResponse {}
+    record ShareTaken(int stateEpoch, Supplier<Optional<GroupRecord.ShareProgress>> reader) implements GroupResponse {
+
+        /** Reads the store, on the caller's thread. The result has every write that was confirmed to a former leader. */
+        public Optional<GroupRecord.ShareProgress> progress() {
+            return reader.get();
+        }
+    }
 
     /** To {@link GroupRequest.ReadShares}. */
     record SharesRead(Supplier<List<GroupRecord.ShareProgress>> reader) implements GroupResponse {

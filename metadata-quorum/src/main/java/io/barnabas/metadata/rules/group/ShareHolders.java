@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -48,13 +49,13 @@ final class ShareHolders {
         TopicPartition place = new TopicPartition(request.topic(), request.partition());
         Optional<ShareHolder> before = Optional.ofNullable(holders.get(place))
                 .filter(holder -> holder.topicId().equals(request.topicId()));
+        Supplier<Optional<ShareProgress>> stored =
+                () -> before.flatMap(_ -> groups.offsets().progress(group.id(), place.topic(), place.partition()));
         if (request.leaderEpoch() == GroupRequest.NO_LEADER) {
             turn.answer(
                     ticket,
                     new GroupResponse.ShareTaken(
-                            before.map(ShareHolder::stateEpoch).orElse(0),
-                            before.flatMap(holder ->
-                                    groups.offsets().progress(group.id(), place.topic(), place.partition()))));
+                            before.map(ShareHolder::stateEpoch).orElse(0), stored));
             return;
         }
         if (before.isPresent() && request.leaderEpoch() < before.get().leaderEpoch()) {
@@ -77,13 +78,14 @@ final class ShareHolders {
         if (before.isEmpty() || !before.get().equals(after)) {
             group.write(after, turn);
         }
-        Optional<ShareProgress> progress = before.isPresent()
-                ? groups.offsets().progress(group.id(), place.topic(), place.partition())
-                : Optional.empty();
+        Optional<ShareProgress> beginning = fromBeginning(place);
         if (before.isEmpty()) {
-            fromBeginning(place).ifPresent(turn::write);
+            beginning.ifPresent(turn::write);
         }
-        turn.answer(ticket, new GroupResponse.ShareTaken(after.stateEpoch(), progress.or(() -> fromBeginning(place))));
+        turn.answer(
+                ticket,
+                new GroupResponse.ShareTaken(
+                        after.stateEpoch(), () -> stored.get().or(() -> beginning)));
     }
 
     /**

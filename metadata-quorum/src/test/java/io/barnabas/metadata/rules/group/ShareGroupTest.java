@@ -191,14 +191,14 @@ class ShareGroupTest {
     void progressIsTheNewestLeadersToWrite() {
         UUID topic = shard.topic("t", 1);
         join("a");
-        assertThat(take(topic, 0, 4)).isEqualTo(new ShareTaken(0, Optional.empty()));
+        assertThat(take(topic, 0, 4)).isEqualTo(new Taken(0, Optional.empty()));
         ShareProgress first = new ShareProgress(GROUP, "t", 0, 10, List.of(new ShareRun(2, 1, true)));
         assertThat(shard.call(new GroupRequest.WriteShare(first, 0, 4))).isInstanceOf(GroupResponse.Done.class);
 
         assertThat(take(topic, 0, GroupRequest.NO_LEADER))
                 .as("who looks takes nothing over")
-                .isEqualTo(new ShareTaken(0, Optional.of(first)));
-        assertThat(take(topic, 0, 5)).isEqualTo(new ShareTaken(1, Optional.of(first)));
+                .isEqualTo(new Taken(0, Optional.of(first)));
+        assertThat(take(topic, 0, 5)).isEqualTo(new Taken(1, Optional.of(first)));
         ShareProgress late = new ShareProgress(GROUP, "t", 0, 12, List.of());
         assertThat(error(new GroupRequest.WriteShare(late, 0, 4))).isEqualTo(GroupError.FENCED_LEADER_EPOCH);
         assertThat(error(new GroupRequest.TakeShare(GROUP, topic, "t", 0, 4)))
@@ -206,7 +206,7 @@ class ShareGroupTest {
         shard.restart();
         assertThat(error(new GroupRequest.WriteShare(late, 0, 4))).isEqualTo(GroupError.FENCED_LEADER_EPOCH);
         assertThat(shard.call(new GroupRequest.WriteShare(late, 1, 5))).isInstanceOf(GroupResponse.Done.class);
-        assertThat(take(topic, 0, 5)).isEqualTo(new ShareTaken(2, Optional.of(late)));
+        assertThat(take(topic, 0, 5)).isEqualTo(new Taken(2, Optional.of(late)));
     }
 
     @Test
@@ -224,13 +224,13 @@ class ShareGroupTest {
                 .as("a leader that read it before")
                 .isEqualTo(GroupError.FENCED_STATE_EPOCH);
         ShareProgress moved = new ShareProgress(GROUP, "t", 0, 77, List.of());
-        assertThat(take(topic, 0, 4)).isEqualTo(new ShareTaken(2, Optional.of(moved)));
+        assertThat(take(topic, 0, 4)).isEqualTo(new Taken(2, Optional.of(moved)));
         assertThat(((GroupResponse.SharesRead) shard.call(new GroupRequest.ReadShares(GROUP))).progress())
                 .containsExactly(moved);
 
         assertThat(shard.call(new GroupRequest.ForgetShares(GROUP, Set.of("t", "u"))))
                 .isEqualTo(new GroupResponse.SharesForgotten(Set.of("t")));
-        assertThat(take(topic, 0, 4)).isEqualTo(new ShareTaken(0, Optional.empty()));
+        assertThat(take(topic, 0, 4)).isEqualTo(new Taken(0, Optional.empty()));
     }
 
     @Test
@@ -288,7 +288,7 @@ class ShareGroupTest {
         take(topic, 0, 4);
         shard.call(new GroupRequest.WriteShare(new ShareProgress(GROUP, "t", 0, 10, List.of()), 0, 4));
         UUID anew = shard.topic("t", 1);
-        assertThat(take(anew, 0, 0)).isEqualTo(new ShareTaken(0, Optional.empty()));
+        assertThat(take(anew, 0, 0)).isEqualTo(new Taken(0, Optional.empty()));
         shard.deleteTopic("t");
         assertThat(shard.store().progress(GROUP)).isEmpty();
     }
@@ -350,8 +350,11 @@ class ShareGroupTest {
         return new GroupRequest.ShareHeartbeat(GROUP, member, epoch, Optional.empty(), "client", "/host", topics);
     }
 
-    private ShareTaken take(UUID topic, int partition, int leaderEpoch) {
-        return (ShareTaken) shard.call(new GroupRequest.TakeShare(GROUP, topic, "t", partition, leaderEpoch));
+    private record Taken(int stateEpoch, Optional<ShareProgress> progress) {}
+
+    private Taken take(UUID topic, int partition, int leaderEpoch) {
+        var taken = (ShareTaken) shard.call(new GroupRequest.TakeShare(GROUP, topic, "t", partition, leaderEpoch));
+        return new Taken(taken.stateEpoch(), taken.progress());
     }
 
     private GroupError error(GroupRequest request) {

@@ -33,6 +33,10 @@ import io.barnabas.tasks.Task;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData;
 import org.apache.kafka.common.message.DeleteShareGroupOffsetsRequestData;
 import org.apache.kafka.common.message.ShareGroupHeartbeatRequestData;
@@ -107,6 +111,15 @@ public final class ShareFeature implements Feature {
 
     private List<Api<?, ?>> apis() {
         Coordination coordination = new Coordination(broker.groups());
+        // The progress of an ordered queue can take megabytes, so one thread reads them in turn. It ends when it is
+        // idle.
+        Executor progressReads = new ThreadPoolExecutor(
+                0,
+                1,
+                1,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(),
+                Thread.ofPlatform().name("share-progress").daemon().factory());
         return List.of(
                 api(
                         ApiKeys.SHARE_FETCH,
@@ -125,7 +138,7 @@ public final class ShareFeature implements Feature {
                         0,
                         0,
                         Gate.progress(),
-                        new ReadShareGroupStateHandler(broker, coordination, sessions)),
+                        new ReadShareGroupStateHandler(broker, coordination, sessions, progressReads)),
                 api(
                         ApiKeys.WRITE_SHARE_GROUP_STATE,
                         0,
@@ -137,7 +150,7 @@ public final class ShareFeature implements Feature {
                         0,
                         1,
                         Gate.open(),
-                        new DescribeShareGroupOffsetsHandler(broker, coordination)),
+                        new DescribeShareGroupOffsetsHandler(broker, coordination, progressReads)),
                 longApi(
                         ApiKeys.ALTER_SHARE_GROUP_OFFSETS,
                         0,

@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData;
 import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData.DescribeShareGroupOffsetsRequestGroup;
@@ -42,11 +43,13 @@ public final class DescribeShareGroupOffsetsHandler
 
     private final BrokerView broker;
     private final Coordination coordination;
+    private final Executor progressReads;
     private final PartitionEnds ends;
 
-    public DescribeShareGroupOffsetsHandler(ReplicaAccess broker, Coordination coordination) {
+    public DescribeShareGroupOffsetsHandler(ReplicaAccess broker, Coordination coordination, Executor progressReads) {
         this.broker = broker;
         this.coordination = coordination;
+        this.progressReads = progressReads;
         this.ends = new PartitionEnds(broker);
     }
 
@@ -88,7 +91,7 @@ public final class DescribeShareGroupOffsetsHandler
                                         refused(group, KafkaErrors.of(failed.error()), failed.message()));
                             default -> throw new IllegalStateException("a group's progress is not " + response);
                         },
-                        Thread::startVirtualThread);
+                        progressReads);
     }
 
     private CompletableFuture<DescribeShareGroupOffsetsResponseGroup> describe(

@@ -4,6 +4,7 @@ import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.group.GroupRecord.ShareProgress;
 import io.barnabas.metadata.rules.group.GroupRecord.ShareRun;
 import io.barnabas.metadata.rules.group.GroupRequest;
+import io.barnabas.metadata.rules.group.GroupResponse;
 import io.barnabas.metadata.rules.group.GroupResponse.ShareTaken;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import org.apache.kafka.common.message.ReadShareGroupStateRequestData;
 import org.apache.kafka.common.message.ReadShareGroupStateRequestData.ReadStateData;
 import org.apache.kafka.common.message.ReadShareGroupStateResponseData;
@@ -50,11 +52,14 @@ public final class ReadShareGroupStateHandler
     private final PeerAccess broker;
     private final ShareSessions sessions;
     private final Coordination coordination;
+    private final Executor progressReads;
 
-    public ReadShareGroupStateHandler(PeerAccess broker, Coordination coordination, ShareSessions sessions) {
+    public ReadShareGroupStateHandler(
+            PeerAccess broker, Coordination coordination, ShareSessions sessions, Executor progressReads) {
         this.broker = broker;
         this.sessions = sessions;
         this.coordination = coordination;
+        this.progressReads = progressReads;
     }
 
     @Override
@@ -155,21 +160,27 @@ public final class ReadShareGroupStateHandler
     }
 
     private CompletableFuture<PartitionResult> written(String group, TopicInfo topic, int partition, int leaderEpoch) {
-        return coordination.ask(
-                new GroupRequest.TakeShare(group, topic.id(), topic.name(), partition, leaderEpoch),
-                ShareTaken.class,
-                taken -> result(partition, taken),
-                failed -> new PartitionResult()
-                        .setPartition(partition)
-                        .setErrorCode(KafkaErrors.of(failed.error()).code())
-                        .setErrorMessage(failed.message()));
+        return coordination
+                .ask(
+                        new GroupRequest.TakeShare(group, topic.id(), topic.name(), partition, leaderEpoch),
+                        response -> response)
+                .thenApplyAsync(
+                        response -> response instanceof GroupResponse.Failed failed
+                                ? new PartitionResult()
+                                        .setPartition(partition)
+                                        .setErrorCode(
+                                                KafkaErrors.of(failed.error()).code())
+                                        .setErrorMessage(failed.message())
+                                : result(partition, (ShareTaken) response),
+                        progressReads);
     }
 
     private static PartitionResult result(int partition, ShareTaken taken) {
-        long startOffset = taken.progress().map(ShareProgress::startOffset).orElse(NEVER_THERE);
+        Optional<ShareProgress> progress = taken.progress();
+        long startOffset = progress.map(ShareProgress::startOffset).orElse(NEVER_THERE);
         List<StateBatch> batches = new ArrayList<>();
         long first = startOffset;
-        for (ShareRun run : taken.progress().map(ShareProgress::runs).orElse(List.of())) {
+        for (ShareRun run : progress.map(ShareProgress::runs).orElse(List.of())) {
             batches.add(new StateBatch()
                     .setFirstOffset(first)
                     .setLastOffset(first + run.length() - 1)

@@ -12,7 +12,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.kafka.common.Uuid;
@@ -35,7 +37,11 @@ final class ProgressClient {
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(15);
     private static final long PAUSE_MS = 50;
 
+    /** The progress of an ordered queue takes up to 30 MB on its way. More at once would all time out, and be asked for again. */
+    private static final int ORDERED_AT_ONCE = 2;
+
     private final PeerAccess broker;
+    private final Semaphore orderedTurns = new Semaphore(ORDERED_AT_ONCE, true);
 
     ProgressClient(PeerAccess broker) {
         this.broker = broker;
@@ -53,9 +59,33 @@ final class ProgressClient {
         }
     }
 
-    /** Takes a partition over: the coordinator then refuses writes by leaders of earlier epochs. Never fails. */
-    CompletableFuture<Taken> take(SharePlace place, int leaderEpoch) {
-        return take(place, leaderEpoch, System.nanoTime());
+    /**
+     * Takes a partition over: the coordinator then refuses writes by leaders of earlier epochs. Never fails.
+     *
+     * @param isWanted whether the caller still needs the result when its turn has come
+     */
+    CompletableFuture<Taken> take(SharePlace place, int leaderEpoch, BooleanSupplier isWanted) {
+        return inTurn(
+                place,
+                () -> isWanted.getAsBoolean()
+                        ? take(place, leaderEpoch, System.nanoTime())
+                        : CompletableFuture.completedFuture(Taken.failed(Errors.SHARE_SESSION_NOT_FOUND)));
+    }
+
+    private CompletableFuture<Taken> inTurn(SharePlace place, Supplier<CompletableFuture<Taken>> take) {
+        if (!ShareSettings.of(broker, place.group()).isOrdered()) {
+            return take.get();
+        }
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    orderedTurns.acquireUninterruptibly();
+                    try {
+                        return take.get().join();
+                    } finally {
+                        orderedTurns.release();
+                    }
+                },
+                Thread::startVirtualThread);
     }
 
     private CompletableFuture<Taken> take(SharePlace place, int leaderEpoch, long sinceNs) {
@@ -127,7 +157,11 @@ final class ProgressClient {
     /** Any other epoch than the next one shows that the progress may have been reset, or taken over, in between. */
     private CompletableFuture<Written> writeInNextEpoch(
             SharePlace place, long sinceNs, int nextEpoch, int leaderEpoch, ShareLedger.Write write) {
-        return take(place, leaderEpoch, sinceNs)
+        return inTurn(
+                        place,
+                        () -> System.nanoTime() - sinceNs < RETRY_NS
+                                ? take(place, leaderEpoch, sinceNs)
+                                : CompletableFuture.completedFuture(Taken.failed(Errors.COORDINATOR_NOT_AVAILABLE)))
                 .thenCompose(taken -> taken.error() == Errors.NONE && taken.stateEpoch() == nextEpoch
                         ? write(place, sinceNs, nextEpoch, leaderEpoch, write)
                         : CompletableFuture.completedFuture(new Written(Errors.FENCED_STATE_EPOCH, nextEpoch)));

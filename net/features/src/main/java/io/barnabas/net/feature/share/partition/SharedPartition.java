@@ -133,7 +133,7 @@ public final class SharedPartition {
         if (!opening.compareAndSet(false, true)) {
             return;
         }
-        progress.take(place, leaderEpoch)
+        progress.take(place, leaderEpoch, this::isUsable)
                 .thenCompose(taken -> {
                     if (taken.error() != Errors.NONE) {
                         close(taken.error());
@@ -146,7 +146,7 @@ public final class SharedPartition {
                     }
                     return taken.startOffset() >= 0
                             ? CompletableFuture.runAsync(
-                                    () -> opened(taken.stateEpoch(), taken.startOffset(), taken.known()))
+                                    () -> opened(taken.stateEpoch(), restore(taken.startOffset(), taken.known())))
                             : firstOffset().thenCompose(offset -> begin(taken, offset));
                 })
                 .exceptionally(error -> {
@@ -192,19 +192,24 @@ public final class SharedPartition {
                         new ShareLedger.Write(startOffset, List.of(), true))
                 .thenAccept(result -> {
                     if (result.error() == Errors.NONE) {
-                        opened(result.stateEpoch(), startOffset, List.of());
+                        opened(result.stateEpoch(), restore(startOffset, List.of()));
                     } else {
                         close(result.error());
                     }
                 });
     }
 
-    private synchronized void opened(int epoch, long startOffset, List<ShareLedger.KnownRun> known) {
+    /** Takes no lock, because fetches would wait for a large ledger on their lanes. */
+    private ShareLedger restore(long startOffset, List<ShareLedger.KnownRun> known) {
+        return new ShareLedger(startOffset, known, settings().limits());
+    }
+
+    private synchronized void opened(int epoch, ShareLedger restored) {
         if (closed != Errors.NONE) {
             return;
         }
         stateEpoch = epoch;
-        ledger = Optional.of(new ShareLedger(startOffset, known, settings().limits()));
+        ledger = Optional.of(restored);
         if (!ledger.get().givenUp().isEmpty()) {
             save(new CompletableFuture<>());
         }

@@ -2,8 +2,10 @@ package io.barnabas.net.feature.share.partition;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.barnabas.metadata.rules.MetadataCommand;
+import io.barnabas.metadata.rules.image.ConfigResource;
 import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.net.broker.connection.testing.FakeBroker;
@@ -14,8 +16,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.WriteShareGroupStateRequestData;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -49,6 +54,40 @@ class CoordinatorFailuresTest {
 
             assertThat(new ProgressClient(withoutPeers).write(place, arrivedNs, 0, 0, WRITE))
                     .isCompletedWithValue(new ProgressClient.Written(Errors.COORDINATOR_NOT_AVAILABLE, 0));
+        }
+    }
+
+    @Test
+    void orderedQueuesAreTakenOverTwoAtATimeAndOthersDoNotWaitForThem(@TempDir Path directory) {
+        CompletableFuture<ApiMessage> answer = new CompletableFuture<>();
+        AtomicInteger asked = new AtomicInteger();
+        try (FakeBroker broker = new FakeBroker(directory)) {
+            broker.quorum()
+                    .apply(new MetadataCommand.AlterConfigs(
+                            new ConfigResource.Group("ordered"), Map.of("share.order", "key"), List.of()));
+            broker.peers(new NoPeers() {
+                @Override
+                public CompletableFuture<ApiMessage> ask(
+                        NodeInfo node, short version, ApiMessage request, Duration timeout) {
+                    asked.incrementAndGet();
+                    return answer;
+                }
+            });
+            ProgressClient client = new ProgressClient(broker);
+            List<CompletableFuture<ProgressClient.Taken>> taken = IntStream.range(0, 10)
+                    .mapToObj(i -> client.take(new SharePlace("ordered", new UUID(0, 1), i), 0, () -> !answer.isDone()))
+                    .toList();
+            await().atMost(Duration.ofMinutes(1)).until(() -> asked.get() >= 2);
+            var other = client.take(new SharePlace("other", new UUID(0, 1), 0), 0, () -> true);
+            assertThat(asked).hasValue(3);
+
+            answer.complete(ReadShareGroupStateResponse.toResponseData(Uuid.ONE_UUID, 0, 0, 1, List.of()));
+
+            assertThat(other.join().error()).isEqualTo(Errors.NONE);
+            assertThat(taken)
+                    .as("the others were no longer wanted in their turn")
+                    .filteredOn(one -> one.join().error() == Errors.NONE)
+                    .hasSize(2);
         }
     }
 
