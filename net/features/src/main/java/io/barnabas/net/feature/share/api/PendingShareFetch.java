@@ -8,6 +8,7 @@ import io.barnabas.net.broker.connection.RequestContext;
 import io.barnabas.net.broker.connection.SliceRecords;
 import io.barnabas.net.feature.share.partition.ShareSession;
 import io.barnabas.net.feature.share.partition.ShareSession.Wanted;
+import io.barnabas.net.feature.share.partition.ShareSettings;
 import io.barnabas.net.feature.share.partition.SharedPartition;
 import io.barnabas.net.feature.share.partition.SharedPartition.Found;
 import io.barnabas.net.feature.share.rules.ShareLedger;
@@ -88,12 +89,17 @@ final class PendingShareFetch {
      */
     CompletableFuture<SortedMap<Wanted, PartitionData>> start(CompletableFuture<?> written) {
         Callbacks.whenComplete(response, (done, error) -> stopWaiting());
-        if (written.isDone() || !othersWait()) {
+        if (written.isDone() || !(othersWait() || isOrdered())) {
             attempt();
         } else {
             Callbacks.whenComplete(written, (done, error) -> wakeUp());
         }
         return response;
+    }
+
+    /** The records of an ordered queue are copies in the heap, which must not pile up while the coordinator is slow. */
+    private boolean isOrdered() {
+        return ShareSettings.of(broker, request.groupId()).isOrdered();
     }
 
     private boolean othersWait() {
