@@ -324,6 +324,20 @@ class OrderedQueueTest {
     }
 
     @Test
+    void aResetAlsoAppliesWhileADeadLetterKeepsThePartitionOpen() {
+        queue("kept", "");
+        CLUSTER.succeed("topic create dlq.kept --partitions 1");
+        CLUSTER.succeed("config set group:kept errors.deadletterqueue.topic.name=dlq.kept");
+        send("kept", "baa");
+        try (QueueWorker worker = worker("kept", record -> record.offset() == 0 ? REJECT : ACCEPT)) {
+            worker.receive(3);
+        }
+        send("kept", "a");
+        eventually(() -> CLUSTER.succeed("group reset-offsets kept --topic kept --to-earliest --yes"));
+        assertThat(polls("kept", 4)).isEqualTo("[[0, 1], [2], [3]]");
+    }
+
+    @Test
     void theOrderCanBeAppliedWhileWorkersRun() throws Exception {
         queue("live", "");
         CLUSTER.succeed("config unset group:live share.order");

@@ -88,6 +88,12 @@ public final class SharedPartition {
     private @Nullable DeliveryLimits lastLimits;
     private boolean writing;
 
+    /**
+     * The offsets may have been reset before a member joined, and only a write shows that. Until it has ended, an ordered queue
+     * delivers nothing, or a record could come before the earlier ones that the reset repeats.
+     */
+    private CompletableFuture<Errors> joinWrite = CompletableFuture.completedFuture(Errors.NONE);
+
     /** Acknowledgements to answer when the ledger's present state is written. */
     private List<CompletableFuture<Errors>> unwritten = new ArrayList<>();
     /** When the first of them arrived. */
@@ -219,7 +225,15 @@ public final class SharedPartition {
 
     /** Adds a member that reads here; returns false when the partition is closed. */
     synchronized boolean join(String member) {
-        return closed == Errors.NONE && members.add(member);
+        if (closed != Errors.NONE || !members.add(member)) {
+            return false;
+        }
+        if (ledger.isPresent() && settings().isOrdered()) {
+            joinWrite = new CompletableFuture<>();
+            Callbacks.watch(joinWrite.thenRun(this::passOn));
+            save(joinWrite);
+        }
+        return true;
     }
 
     /** Removes a member; the records that it holds become available to others. */
@@ -269,7 +283,7 @@ public final class SharedPartition {
     public synchronized Found acquire(String member, Demand demand, int maxBytes) {
         if (closed != Errors.NONE) {
             return new Found.Failed(closed);
-        } else if (ledger.isEmpty()) {
+        } else if (ledger.isEmpty() || !joinWrite.isDone()) {
             return new Found.Nothing(OptionalLong.empty());
         }
         ShareSettings settings = settings();
@@ -510,7 +524,7 @@ public final class SharedPartition {
             wakeAll();
             return;
         }
-        if (ledger.isEmpty()) {
+        if (ledger.isEmpty() || !joinWrite.isDone()) {
             return;
         }
         ShareSettings settings = settings();
