@@ -40,6 +40,7 @@ final class KeyScan implements RecordReader.Visitor {
     private final List<KeyOrder.Scanned> records = new ArrayList<>();
     private final List<RecordCopy> copies = new ArrayList<>();
     private long room;
+    private long readableBelow = Long.MAX_VALUE;
     private boolean isAlone;
     private boolean hasLogAppendTime;
     private int leaderEpoch;
@@ -61,7 +62,7 @@ final class KeyScan implements RecordReader.Visitor {
         if (below <= wanted[0]) {
             throw new IOException("the log ends before this offset");
         }
-        return new Result(wanted[0], below, records, copies);
+        return new Result(wanted[0], Math.min(below, readableBelow), records, copies);
     }
 
     @Override
@@ -91,6 +92,16 @@ final class KeyScan implements RecordReader.Visitor {
         copies.add(new RecordCopy(record.offset(), record.timestamp(), hasLogAppendTime, leaderEpoch, fields));
         room -= copies.getLast().heapBytes();
         return true;
+    }
+
+    /** The records before such a batch are still delivered. The next read begins with it, and fails. */
+    @Override
+    public void unreadable(BatchHeader batch, UnreadableRecordsException cause) throws IOException {
+        readableBelow = Math.max(
+                batch.baseOffset(), records.isEmpty() ? 0 : records.getLast().offset() + 1);
+        if (readableBelow <= wanted[0]) {
+            RecordReader.Visitor.super.unreadable(batch, cause);
+        }
     }
 
     private static final class KeyReader implements Pieces {

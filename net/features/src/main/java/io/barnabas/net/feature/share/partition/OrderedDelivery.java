@@ -1,19 +1,19 @@
 package io.barnabas.net.feature.share.partition;
 
-import io.barnabas.net.feature.share.rules.DeliveryLimits;
-import io.barnabas.net.admin.report.KeyOrderCondition.Obstacle;
 import static io.barnabas.net.feature.share.partition.SharedPartition.nowMs;
 
 import com.google.common.collect.Comparators;
 import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.ReadOutcome;
 import io.barnabas.net.admin.report.KeyOrderCondition;
+import io.barnabas.net.admin.report.KeyOrderCondition.Obstacle;
 import io.barnabas.net.broker.RecordMemory;
 import io.barnabas.net.broker.connection.SliceRecords;
 import io.barnabas.net.broker.recordio.PartitionReader;
 import io.barnabas.net.common.record.BytesText;
 import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.feature.share.partition.SharedPartition.Found;
+import io.barnabas.net.feature.share.rules.DeliveryLimits;
 import io.barnabas.net.feature.share.rules.KeyOrder;
 import io.barnabas.net.feature.share.rules.ShareLedger;
 import io.barnabas.net.feature.share.rules.ShareLedger.Acquired;
@@ -181,7 +181,7 @@ final class OrderedDelivery implements Delivery {
         // Ranges that are not scanned yet do not count, or a new leader could never begin.
         long usedBytes = order.bytes() + Math.min(ledger.bytes(), (long) order.waiting() * ShareLedger.RANGE_BYTES);
         int scannable = isScanDue ? memory.scannable(usedBytes, order.waiting()) : 0;
-        lacksMemory = isScanDue && scannable == 0 && order.waiting() > 0;
+        lacksMemory = isScanDue && scannable == 0;
         long scanOffset = order.scanOffset();
         hasJustReloaded = evicted.isPresent() && (scannable == 0 || !hasJustReloaded);
         if (hasJustReloaded) {
@@ -304,7 +304,8 @@ final class OrderedDelivery implements Delivery {
                     "the limit of " + KeyOrder.MAX_WAITING
                             + " records that wait for earlier ones of their keys is reached");
         }
-        return lacksMemory
+        // Records that workers hold will soon make room.
+        return lacksMemory && (order.waiting() > 0 || order.inBackoff(nowMs) > 0)
                 ? new Obstacle(
                         Obstacle.Kind.WAITING_RECORDS,
                         "the leader's memory for ordered queues is used up, which a larger heap would raise")

@@ -263,14 +263,19 @@ public final class KeyOrder {
 
     /** Whether further keys get no lock, because records that have failed take them all, and most of those wait for their backoff. */
     public boolean isBlockedByBackoffs(DeliveryLimits limits, long nowMs) {
-        long failed = 0;
-        long inBackoff = 0;
-        for (Range<DeliveryState> range : states.delivered()) {
-            boolean isFirstDelivery = range.value() instanceof DeliveryState.Held held && held.deliveries() == 1;
-            failed += isFirstDelivery ? 0 : range.length();
-            inBackoff += backoffMs(range.first(), nowMs) > 0 ? range.length() : 0;
-        }
-        return !undeliveredHeads.isEmpty() && failed >= limits.maxOpen() && inBackoff > failed / 2;
+        long failed = states.delivered().stream()
+                .filter(range -> !(range.value() instanceof DeliveryState.Held held && held.deliveries() == 1))
+                .mapToLong(Range::length)
+                .sum();
+        return !undeliveredHeads.isEmpty() && failed >= limits.maxOpen() && inBackoff(nowMs) > failed / 2;
+    }
+
+    /** Returns the number of released records that wait for their backoff. */
+    public long inBackoff(long nowMs) {
+        return states.delivered().stream()
+                .filter(range -> backoffMs(range.first(), nowMs) > 0)
+                .mapToLong(Range::length)
+                .sum();
     }
 
     /** An estimate of the heap in use, without the ledger's. */

@@ -2,13 +2,16 @@ package io.barnabas.net.feature.share.partition;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.log.DecompressionBudget;
+import io.barnabas.log.rules.BatchHeader;
 import io.barnabas.net.broker.RecordMemory;
 import io.barnabas.net.broker.recordio.PartitionReader;
 import io.barnabas.net.common.record.BytesText;
 import io.barnabas.net.feature.share.rules.KeyOrder;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import org.apache.kafka.common.compress.Compression;
@@ -79,11 +82,34 @@ class KeyScanTest {
                 .allMatch(batch -> batch.isValid() && batch.timestampType() == TimestampType.LOG_APPEND_TIME);
     }
 
+    @Test
+    void aReadEndsBeforeAnUnreadableBatchAndNeverSkipsIt() throws IOException {
+        ByteBuffer good =
+                MemoryRecords.withRecords(10, Compression.NONE, RECORDS[0]).buffer();
+        ByteBuffer bad = MemoryRecords.withRecords(11, Compression.gzip().build(), RECORDS[0])
+                .buffer();
+        bad.putInt(BatchHeader.SIZE, 0);
+        ByteBuffer log = ByteBuffer.allocate(good.limit() + bad.limit())
+                .put(good)
+                .put(bad)
+                .flip();
+
+        assertThat(scan(log, 1 << 20, 10, 11).below()).isEqualTo(11);
+        assertThatThrownBy(() -> scan(log, 1 << 20, 11)).hasMessageContaining("offset 11");
+    }
+
     private static KeyScan.Result scan(int room, long... wanted) throws IOException {
-        MemoryRecords log = MemoryRecords.withRecords(10, Compression.gzip().build(), RECORDS);
+        return scan(
+                MemoryRecords.withRecords(10, Compression.gzip().build(), RECORDS)
+                        .buffer(),
+                room,
+                wanted);
+    }
+
+    private static KeyScan.Result scan(ByteBuffer log, int room, long... wanted) throws IOException {
         return new KeyScan(wanted, room, 50_000)
                 .read(
-                        (from, _, _) -> new PartitionReader.Batches(log.buffer(), List.of(), from, 15, 15),
+                        (from, _, _) -> new PartitionReader.Batches(log.duplicate(), List.of(), from, 15, 15),
                         RecordMemory.of(512 << 20, DecompressionBudget.alone()));
     }
 
