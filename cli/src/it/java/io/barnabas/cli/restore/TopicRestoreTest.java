@@ -19,6 +19,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -26,6 +27,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -98,6 +100,34 @@ class TopicRestoreTest {
         assertThat(cluster.read(copy).stream().map(record -> record.split(" ", 3)[1]))
                 .containsExactly("delivered=0ms", "last=0ms");
         assertThat(cluster.run("delayed", "list", "retimed").out()).contains("waiting");
+    }
+
+    @Test
+    void aQueueThatTheClusterDoesNotKnowGetsItsSettingsBack() throws Exception {
+        TopicPartition jobs = cluster.tiered("jobs", 1, Map.of());
+        cluster.write(jobs, System.currentTimeMillis(), "a", "b");
+        List<ConfigResource> queues = Stream.of("unknown", "known")
+                .map(name -> new ConfigResource(ConfigResource.Type.GROUP, name))
+                .toList();
+        for (ConfigResource queue : queues) {
+            cluster.set(queue, "share.order", "key");
+            cluster.admin()
+                    .alterShareGroupOffsets(queue.name(), Map.of(jobs, 1L))
+                    .all()
+                    .get();
+        }
+        cluster.awaitUploaded(jobs);
+        OneNode.awaitBackup(store);
+        String until = Instant.now().toString();
+        queues.forEach(queue -> cluster.run("config", "unset", "group:" + queue.name(), "share.order"));
+        cluster.admin().deleteShareGroups(List.of("unknown")).all().get();
+
+        Run run = cluster.restore(store, "--topic", "jobs", "--as", "earlier-jobs", "--until", until);
+
+        assertThat(run.exit()).as("%s", run).isZero();
+        assertThat(cluster.setting(queues.getFirst(), "share.order")).isEqualTo("key");
+        assertThat(cluster.setting(queues.getLast(), "share.order")).isEqualTo("none");
+        assertThat(run.err()).contains("group known keeps its settings", "share.order=key");
     }
 
     private static void schedule(String topic, String key, String delay) throws Exception {

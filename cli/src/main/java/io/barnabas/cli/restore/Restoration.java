@@ -3,12 +3,15 @@ package io.barnabas.cli.restore;
 import io.barnabas.cli.follow.Copies;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.net.common.compare.rules.Comparison;
+import io.barnabas.net.common.compare.rules.CopiedItem;
 import io.barnabas.net.common.compare.rules.Difference;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.kafka.common.config.TopicConfig;
 
 /** The steps that carry a plan out. Each may be repeated, so a run that was stopped goes on when it is started again. */
@@ -52,6 +55,9 @@ final class Restoration {
             Duration copying = Duration.ofNanos(System.nanoTime() - begunNs);
             topics.requireSame();
             topics.trim(unfinished);
+            if (cluster.isEmpty()) {
+                queueSettings(plan, unfinished, target, notes);
+            }
             RestoredGroups positions = new RestoredGroups(target, request, notes);
             int groups = positions.set(plan.positions(), unfinished).size();
             List<Difference> differences = new ArrayList<>(positions
@@ -72,6 +78,23 @@ final class Restoration {
         } catch (CommandFailedException e) {
             notes.progress("the restore did not finish; run the same command to resume it");
             throw e;
+        }
+    }
+
+    /** Comes before the positions, which create the groups. */
+    private static void queueSettings(
+            RestorePlan plan, List<RestorePlan.Topic> topics, TargetCluster target, Notes notes) {
+        for (RestorePlan.Topic topic : topics) {
+            Set<String> queues = new HashSet<>();
+            plan.positions()
+                    .forEachPage(
+                            List.of(topic),
+                            page -> page.keySet().stream()
+                                    .filter(group -> group.kind() == CopiedItem.Kind.SHARE_GROUP)
+                                    .forEach(group -> queues.add(group.name())));
+            topic.stored()
+                    .backup()
+                    .ifPresent(backup -> new RestoredSettings(backup, target, notes, false).queues(queues));
         }
     }
 }

@@ -27,8 +27,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.AlterClientQuotasOptions;
 import org.apache.kafka.clients.admin.FinalizedVersionRange;
+import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
@@ -132,6 +134,34 @@ final class RestoredSettings {
                             values,
                             "client metrics " + settings.name());
                 default -> notes.failed("this release does not support settings for " + settings.resource());
+            }
+        }
+    }
+
+    /** Gives share groups their settings, such as their order, if the target knows neither them nor any setting of theirs. */
+    void queues(Set<String> groups) {
+        List<BackupEntry.Settings> all = backup.all(BackupEntry.Settings.class).stream()
+                .filter(one -> one.resource().equals(BackupEntry.Settings.GROUP) && groups.contains(one.name()))
+                .toList();
+        if (all.isEmpty()) {
+            return;
+        }
+        Set<String> present = target.ask(admin -> admin.listGroups().all()).stream()
+                .map(GroupListing::groupId)
+                .collect(Collectors.toSet());
+        for (BackupEntry.Settings old : all) {
+            ConfigResource group = new ConfigResource(ConfigResource.Type.GROUP, old.name());
+            Map<String, String> own = new TreeMap<>();
+            Optional<String> refusal = refusal(() -> own.putAll(target.groupSettings(group)));
+            List<String> lacking = old.values().entrySet().stream()
+                    .filter(setting -> !own.entrySet().contains(setting))
+                    .map(Map.Entry::toString)
+                    .toList();
+            if (refusal.isEmpty() && own.isEmpty() && !present.contains(old.name())) {
+                set(group, old.values(), "group " + old.name());
+            } else if (!lacking.isEmpty()) {
+                notes.add("group " + old.name() + " keeps its settings in this cluster; in the backup it has "
+                        + Notes.named(lacking));
             }
         }
     }

@@ -89,6 +89,14 @@ record TargetCluster(ClusterClient cluster, Admin admin, Retries retries, Metada
                 .collect(Collectors.toMap(ConfigEntry::name, ConfigEntry::value));
     }
 
+    /** Returns a group's own settings. */
+    Map<String, String> groupSettings(ConfigResource group) {
+        return retries.call(() -> cluster.config(admin, group)).entries().stream()
+                .filter(entry ->
+                        entry.value() != null && entry.source() == ConfigEntry.ConfigSource.DYNAMIC_GROUP_CONFIG)
+                .collect(Collectors.toMap(ConfigEntry::name, ConfigEntry::value));
+    }
+
     /** Returns the settings of one node that are not built-in defaults; none when the cluster does not show them to this user. */
     Map<String, String> nodeDefaults() {
         try {
