@@ -10,6 +10,8 @@ import io.barnabas.cli.AsciiDigits;
 import io.barnabas.cli.ClusterFixture;
 import io.barnabas.cli.Run;
 import io.barnabas.cli.shared.HttpTls;
+import io.barnabas.net.common.kafkaclient.KafkaConnection;
+import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -33,7 +35,12 @@ import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.ShareFetchRequestData;
+import org.apache.kafka.common.message.ShareFetchResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.BeforeAll;
@@ -199,6 +206,54 @@ class OrderedQueueTest {
         assertThat(CLUSTER.run("config set group:readers share.order=key").err())
                 .contains("readers is not a share group");
         assertThat(CLUSTER.run("config set group:typed share.order=key").err()).isEmpty();
+    }
+
+    /** Copies that were acquired earlier would stay in the heap for as long as the coordinator needs. */
+    @Test
+    void aFetchAcquiresOnlyAfterItsAcknowledgementsAreStored() throws Exception {
+        queue("turns", "");
+        send("turns", "aab");
+        CLUSTER.admin()
+                .alterShareGroupOffsets("turns", Map.of(new TopicPartition("turns", 0), 0L))
+                .all()
+                .get();
+        Uuid topicId = CLUSTER.admin()
+                .describeTopics(List.of("turns"))
+                .allTopicNames()
+                .get()
+                .get("turns")
+                .topicId();
+        var partition = new ShareFetchRequestData.FetchPartition();
+        var topic = new ShareFetchRequestData.FetchTopic().setTopicId(topicId);
+        topic.partitions().add(partition);
+        var request = new ShareFetchRequestData()
+                .setGroupId("turns")
+                .setMemberId("m")
+                .setMaxWaitMs(60_000)
+                .setMaxRecords(1)
+                .setShareAcquireMode((byte) 1);
+        request.topics().add(topic);
+        Node node = CLUSTER.admin().describeCluster().nodes().get().iterator().next();
+        try (var connection = new KafkaConnection(node, Map.of(), Duration.ofMinutes(2))) {
+            assertThat(firstAcquired(connection, request)).isZero();
+            partition
+                    .acknowledgementBatches()
+                    .add(new ShareFetchRequestData.AcknowledgementBatch().setAcknowledgeTypes(List.of(ACCEPT.id)));
+            assertThat(firstAcquired(connection, request.setShareSessionEpoch(1)))
+                    .isOne();
+        }
+    }
+
+    private static long firstAcquired(KafkaConnection connection, ShareFetchRequestData request) throws IOException {
+        var response = connection.call(ApiKeys.SHARE_FETCH, (short) 2, request, ShareFetchResponseData.class);
+        return response.responses()
+                .iterator()
+                .next()
+                .partitions()
+                .getFirst()
+                .acquiredRecords()
+                .getFirst()
+                .firstOffset();
     }
 
     @Test
