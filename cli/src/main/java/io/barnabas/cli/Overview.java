@@ -15,7 +15,7 @@ final class Overview {
               produce   Send lines as records.
               consume   Print the records of a topic.
               group     Show the lag of consumer groups, and reset their offsets.
-              config    Show and change the settings of topics and nodes.
+              config    Show and change the settings of topics, groups and nodes.
               events    Show what has happened in the cluster, and who did it.
               profile   Give names to clusters, and choose the one to use.
 

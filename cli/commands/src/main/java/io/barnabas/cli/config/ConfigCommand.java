@@ -5,7 +5,7 @@ import picocli.CommandLine.Command;
 /** The group of config commands. */
 @Command(
         name = "config",
-        description = "Show and change settings of topics and nodes.",
+        description = "Show and change settings of topics, groups and nodes.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {ConfigDescribeCommand.class, ConfigSetCommand.class, ConfigUnsetCommand.class})

@@ -1,4 +1,4 @@
-/** {@code barnabas config}: shows and changes the settings of topics and nodes while they run. */
+/** {@code barnabas config}: shows and changes the settings of topics, groups and nodes while they run. */
 @NullMarked
 package io.barnabas.cli.config;
 
