@@ -58,7 +58,7 @@ final class ConfirmedRecords implements GroupRecords {
     static boolean canKeep(AppendGroupRecords command) {
         for (ShardRecords shard : command.shards()) {
             for (GroupRecord record : shard.records()) {
-                if (!record.isPosition()) {
+                if (!record.replacesPosition()) {
                     return false;
                 }
             }

@@ -109,7 +109,7 @@ final class GroupStore implements GroupRecords, AutoCloseable {
     private static boolean hasOnlyPositions(Collection<ShardRecords> shards) {
         for (ShardRecords shard : shards) {
             for (GroupRecord record : shard.records()) {
-                if (!record.isPosition()) {
+                if (!record.replacesPosition()) {
                     return false;
                 }
             }

@@ -25,7 +25,7 @@ public sealed interface GroupRecord {
     String group();
 
     /** Whether this is a group's whole position in a partition, which replaces the one before. */
-    default boolean isPosition() {
+    default boolean replacesPosition() {
         return this instanceof CommittedOffset || this instanceof ShareProgress;
     }
 
