@@ -121,7 +121,7 @@ public final class Tags {
     public static final Tag<DescribeLogDirsResponseData> DEAD_LETTERS = new Tag<>(10_052);
 
     /** JSON: the partitions of ordered queues whose leader reads no further. */
-    public static final Tag<DescribeLogDirsResponseData> BLOCKED_QUEUES = new Tag<>(10_160);
+    public static final Tag<DescribeLogDirsResponseData> BLOCKED_QUEUES = new Tag<>(10_054);
 
     /** The record batches that were read from a set-aside log. */
     public static final Tag<ApiMessage> SET_ASIDE_BATCHES = new Tag<>(10_111);
