@@ -102,7 +102,8 @@ class ReleaseDataTest {
             rightsHold(sasl);
         }
         verifyLogs();
-        // The release before this one opens them too.
+        // The release before this one opens them too. It lacks the merge operator, which only level 10 uses.
+        formats.replaceAll((key, value) -> key.matches(".*/groups .* merge_operator") ? "StringAppendOperator" : value);
         assertThat(DatabaseFormats.in(directory.resolve("data")))
                 .hasSizeGreaterThan(100)
                 .isEqualTo(formats);
