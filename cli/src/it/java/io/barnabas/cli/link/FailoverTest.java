@@ -93,6 +93,7 @@ class FailoverTest {
         STANDBY.create("own", 1);
         TopicPartition own = new TopicPartition("own", 0);
         Map<String, Object> settings = Map.of("bootstrap.servers", STANDBY.bootstrap(), "transactional.id", "own");
+        AtomicInteger transactions = new AtomicInteger();
         try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
             producer.initTransactions();
             for (String line : List.of(
@@ -102,16 +103,22 @@ class FailoverTest {
                 producer.send(new ProducerRecord<>("own", "across")).get();
                 STANDBY.succeed(line);
                 producer.commitTransaction();
-                producer.beginTransaction();
-                producer.send(new ProducerRecord<>("own", "after")).get();
-                producer.commitTransaction();
+                transactions.incrementAndGet();
 
-                assertThat(Math.abs(producerId("own") - before))
-                        .as("not from a reserved block")
-                        .isGreaterThan(100_000);
+                // The command has waited for one node. The coordinator may be another, which applies the history later.
+                await("an id that is not from a reserved block")
+                        .pollInSameThread()
+                        .atMost(Duration.ofSeconds(30))
+                        .until(() -> {
+                            producer.beginTransaction();
+                            producer.send(new ProducerRecord<>("own", "after")).get();
+                            producer.commitTransaction();
+                            transactions.incrementAndGet();
+                            return Math.abs(producerId("own") - before) > 100_000;
+                        });
             }
         }
-        until(() -> STANDBY.read(own).size() == 4);
+        until(() -> STANDBY.read(own).size() == transactions.get());
         assertThat(STANDBY.succeed("link failover ids"))
                 .contains("revoked rights may be back. Check 'barnabas user list --bootstrap-server ");
     }
