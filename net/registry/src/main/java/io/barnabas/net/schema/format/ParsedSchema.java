@@ -1,6 +1,7 @@
 package io.barnabas.net.schema.format;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.barnabas.net.schema.format.typed.TypedValue;
 import io.barnabas.net.schema.format.value.InvalidJsonException;
 import io.barnabas.net.schema.format.value.JsonText;
 import java.io.IOException;
@@ -59,6 +60,9 @@ public interface ParsedSchema {
 
     /** Decodes a payload, without moving the buffer's position. Time and memory are bounded by the payload's size. */
     JsonNode decode(ByteBuffer payload) throws SchemaException;
+
+    /** Decodes a payload into values with types, within the same bounds. */
+    TypedValue decodeTyped(ByteBuffer payload) throws SchemaException;
 
     /** Decodes a payload into one line of JSON. */
     default void decodeText(ByteBuffer payload, Writer out) throws SchemaException, IOException {

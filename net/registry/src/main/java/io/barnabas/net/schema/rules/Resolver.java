@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SequencedMap;
 import java.util.Set;
@@ -78,6 +79,29 @@ public final class Resolver {
         return versions.stream().map(this::resolved).toList();
     }
 
+    /** The texts of a schema, for a process that parses them itself. */
+    public record Source(int id, SchemaType type, String text, SequencedMap<String, String> references) {}
+
+    /**
+     * Returns the texts of the schema that a record names, whoever may read it.
+     *
+     * @throws RegistryException when it is invalid
+     */
+    public Optional<Source> sourceOf(SchemaId id, Subject subject) {
+        return find(id, subject).stream().findFirst().map(this::source);
+    }
+
+    /** The same for the latest version of a subject. */
+    public Optional<Source> latestSource(Subject subject) {
+        return schemas.get(new SubjectVersion(subject, SubjectVersion.LATEST))
+                .filter(found -> !found.deleted())
+                .map(this::source);
+    }
+
+    private Source source(RegisteredSchema found) {
+        return source(found.id(), found.schema(), found.subject().context());
+    }
+
     private Resolved resolved(RegisteredSchema found) {
         ParsedSchema parsed = parse(found);
         return new Resolved(
@@ -118,6 +142,16 @@ public final class Resolver {
 
     /** Parses a schema whose references count in this context. */
     ParsedSchema parse(Schema schema, String context) {
+        Source source = source(0, schema, context);
+        try {
+            return parsers.parse(source.type(), source.text(), source.references());
+        } catch (SchemaException e) {
+            throw RegistryError.INVALID_SCHEMA.because(
+                    "Invalid schema of type " + source.type() + ": " + e.getMessage());
+        }
+    }
+
+    private Source source(int id, Schema schema, String context) {
         SchemaType type = SchemaType.named(schema.type())
                 .orElseThrow(() -> invalid("its type '" + schema.type() + "' is not AVRO, JSON or PROTOBUF"));
         SequencedMap<String, String> references = new LinkedHashMap<>();
@@ -128,11 +162,7 @@ public final class Resolver {
             throw RegistryError.TOO_LARGE.because(
                     "A schema with its references may have at most " + MAX_CHARS + " characters.");
         }
-        try {
-            return parsers.parse(type, schema.text(), references);
-        } catch (SchemaException e) {
-            throw RegistryError.INVALID_SCHEMA.because("Invalid schema of type " + type + ": " + e.getMessage());
-        }
+        return new Source(id, type, schema.text(), references);
     }
 
     private void collect(Schema schema, String context, Map<String, String> texts, Set<String> seen, int depth) {

@@ -4,16 +4,19 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.barnabas.net.schema.format.ParsedSchema;
 import io.barnabas.net.schema.format.SchemaException;
+import io.barnabas.net.schema.format.typed.TypedValue;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import org.apache.avro.Schema;
+import org.jspecify.annotations.Nullable;
 
 /** A parsed Avro schema with its texts. */
 final class AvroSchema implements ParsedSchema {
     private final Schema schema;
     private final String text;
     private final String normalizedText;
+    private volatile @Nullable TypedDecoder typed;
 
     // Only this deprecated method prints referenced types as names.
     @SuppressWarnings("deprecation")
@@ -76,6 +79,16 @@ final class AvroSchema implements ParsedSchema {
     @Override
     public JsonNode decode(ByteBuffer payload) throws SchemaException {
         return PayloadDecoder.decode(schema, payload);
+    }
+
+    @Override
+    public TypedValue decodeTyped(ByteBuffer payload) throws SchemaException {
+        TypedDecoder decoder = typed;
+        if (decoder == null) {
+            decoder = new TypedDecoder(schema);
+            typed = decoder;
+        }
+        return decoder.decode(payload);
     }
 
     @Override

@@ -27,8 +27,8 @@ final class PayloadDecoder {
     private final long maxValues;
     private long values;
 
-    private PayloadDecoder(byte[] payload) {
-        bytes = new ByteArrayInputStream(payload);
+    private PayloadDecoder(byte[] payload, int from) {
+        bytes = new ByteArrayInputStream(payload, from, payload.length - from);
         in = DecoderFactory.get().directBinaryDecoder(bytes, null);
         // Nulls and records take no bytes, so the payload's end alone does not bound their number.
         maxValues = Math.min(MAX_VALUES, 10_000 + 100L * payload.length);
@@ -37,11 +37,20 @@ final class PayloadDecoder {
     static JsonNode decode(Schema schema, ByteBuffer payload) throws SchemaException {
         byte[] copy = new byte[payload.remaining()];
         payload.duplicate().get(copy);
-        PayloadDecoder decoder = new PayloadDecoder(copy);
+        PayloadDecoder decoder = new PayloadDecoder(copy, 0);
         JsonNode json = decoder.value(schema, Path.ROOT);
         if (decoder.bytes.available() > 0) {
             throw new SchemaException("$: " + decoder.bytes.available() + " bytes are left after the end of the value");
         }
+        return json;
+    }
+
+    /** Decodes the value at the position of a buffer that wraps a whole array, and moves the position behind it. */
+    @SuppressWarnings("ByteBufferBackingArray")
+    static JsonNode decodeNext(Schema schema, ByteBuffer payload) throws SchemaException {
+        PayloadDecoder decoder = new PayloadDecoder(payload.array(), payload.position());
+        JsonNode json = decoder.value(schema, Path.ROOT);
+        payload.position(payload.limit() - decoder.bytes.available());
         return json;
     }
 
@@ -53,7 +62,7 @@ final class PayloadDecoder {
         try {
             return switch (type.getType()) {
                 case NULL -> NODES.nullNode();
-                case BOOLEAN -> bool(take(1, path)[0]);
+                case BOOLEAN -> NODES.booleanNode(isTrue(take(1, path)[0]));
                 case INT -> number(type, in.readInt());
                 case LONG -> number(type, in.readLong());
                 case FLOAT -> NODES.numberNode(in.readFloat());
@@ -93,7 +102,7 @@ final class PayloadDecoder {
 
     private JsonNode array(Schema type, Path path) throws IOException, SchemaException {
         ArrayNode array = NODES.arrayNode();
-        for (long left = block(); left > 0; left = left == 1 ? block() : left - 1) {
+        for (long left = block(in); left > 0; left = left == 1 ? block(in) : left - 1) {
             array.add(value(type.getElementType(), path.item(array.size())));
         }
         return array;
@@ -101,7 +110,7 @@ final class PayloadDecoder {
 
     private JsonNode map(Schema type, Path path) throws IOException, SchemaException {
         ObjectNode object = NODES.objectNode();
-        for (long left = block(); left > 0; left = left == 1 ? block() : left - 1) {
+        for (long left = block(in); left > 0; left = left == 1 ? block(in) : left - 1) {
             String key = string(path);
             object.set(key, value(type.getValueType(), path.field(key)));
         }
@@ -109,7 +118,7 @@ final class PayloadDecoder {
     }
 
     /** Returns the number of items in the next block. A negative count is followed by the block's size. */
-    private long block() throws IOException {
+    static long block(Decoder in) throws IOException {
         long count = in.readLong();
         if (count < 0) {
             in.readLong();
@@ -127,11 +136,11 @@ final class PayloadDecoder {
     }
 
     /** Avro's own decoder takes any other byte for false. */
-    private static JsonNode bool(byte value) throws IOException {
+    static boolean isTrue(byte value) throws IOException {
         if (value != 0 && value != 1) {
             throw new IOException("A boolean is 0 or 1");
         }
-        return NODES.booleanNode(value == 1);
+        return value == 1;
     }
 
     private static JsonNode number(Schema type, long value) {

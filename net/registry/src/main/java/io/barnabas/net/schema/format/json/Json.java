@@ -8,6 +8,7 @@ import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -16,6 +17,8 @@ import com.fasterxml.jackson.databind.node.DecimalNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.barnabas.net.schema.format.SchemaException;
+import io.barnabas.net.schema.format.value.InvalidJsonException;
+import io.barnabas.net.schema.format.value.JsonText;
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -40,11 +43,18 @@ final class Json {
             .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
             .build();
 
+    private static final ObjectReader WITHOUT_DUPLICATES =
+            MAPPER.reader().with(DeserializationFeature.FAIL_ON_READING_DUP_TREE_KEY);
+
     private Json() {}
 
     static JsonNode read(String text, String subject) throws SchemaException {
+        return read(MAPPER.reader(), text, subject);
+    }
+
+    private static JsonNode read(ObjectReader reader, String text, String subject) throws SchemaException {
         try {
-            JsonNode json = MAPPER.readTree(text.startsWith("\uFEFF") ? text.substring(1) : text);
+            JsonNode json = reader.readTree(text.startsWith("\uFEFF") ? text.substring(1) : text);
             if (json.isMissingNode()) {
                 throw new SchemaException(subject + " is empty");
             }
@@ -57,6 +67,24 @@ final class Json {
             throw new SchemaException(subject + " is not JSON" + where + ": " + excerpt(e.getOriginalMessage()), e);
         } catch (NumberFormatException e) {
             throw new SchemaException(subject + " has a number that is out of range", e);
+        }
+    }
+
+    /** Reads the value of a record. A field that is given twice is refused, since one of its values would be lost. */
+    static JsonNode readValue(String text) throws SchemaException {
+        try {
+            return read(WITHOUT_DUPLICATES, text, "The value");
+        } catch (SchemaException e) {
+            if (e.getCause() instanceof JsonProcessingException cause
+                    && !(cause instanceof StreamConstraintsException)) {
+                // That reader has no limit on tokens, but stops at the same place, and has plainer messages.
+                try {
+                    JsonText.read(text);
+                } catch (InvalidJsonException plain) {
+                    throw new SchemaException("The value is not valid JSON: " + plain.getMessage(), plain);
+                }
+            }
+            throw e;
         }
     }
 

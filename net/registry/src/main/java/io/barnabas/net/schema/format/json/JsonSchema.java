@@ -3,6 +3,7 @@ package io.barnabas.net.schema.format.json;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.barnabas.net.schema.format.ParsedSchema;
 import io.barnabas.net.schema.format.SchemaException;
+import io.barnabas.net.schema.format.typed.TypedValue;
 import io.barnabas.net.schema.format.value.InvalidJsonException;
 import io.barnabas.net.schema.format.value.JsonText;
 import io.barnabas.net.schema.format.value.Surrogates;
@@ -57,6 +58,11 @@ final class JsonSchema implements ParsedSchema {
     @Override
     public JsonNode decode(ByteBuffer payload) throws SchemaException {
         return Json.read(text(payload), "The payload");
+    }
+
+    @Override
+    public TypedValue decodeTyped(ByteBuffer payload) throws SchemaException {
+        return TypedJson.decode(payload, graph.root());
     }
 
     @Override

@@ -8,13 +8,16 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.DynamicMessage;
 import io.barnabas.net.schema.format.SchemaException;
+import io.barnabas.net.schema.format.typed.TypedValue;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
@@ -27,6 +30,7 @@ final class PayloadCodec {
     private final FileDescriptor file;
     private final List<Descriptor> messages;
     private final PayloadTypes types;
+    private final Map<Descriptor, TypedMessages> typed = new ConcurrentHashMap<>();
 
     PayloadCodec(FileDescriptor file) {
         this.file = file;
@@ -41,14 +45,29 @@ final class PayloadCodec {
         return messages;
     }
 
+    private interface Conversion<T> {
+        T of(DynamicMessage message) throws IOException;
+    }
+
     JsonNode decode(ByteBuffer payload) throws SchemaException {
+        return decode(payload, new MessagePrinter(types)::print);
+    }
+
+    TypedValue decodeTyped(ByteBuffer payload) throws SchemaException {
+        return decode(
+                payload,
+                message -> typed.computeIfAbsent(message.getDescriptorForType(), type -> new TypedMessages(type, types))
+                        .convert(message));
+    }
+
+    private <T> T decode(ByteBuffer payload, Conversion<T> conversion) throws SchemaException {
         ByteString bytes = ByteString.copyFrom(payload.duplicate());
         CodedInputStream in = bytes.newCodedInput();
         Descriptor type = readIndexes(in);
         ByteString body = bytes.substring(in.getTotalBytesRead());
         try {
             PayloadLimits.checkRecord(body, type, types);
-            return new MessagePrinter(types).print(DynamicMessage.parseFrom(type, body, types.extensions()));
+            return conversion.of(DynamicMessage.parseFrom(type, body, types.extensions()));
         } catch (IOException | RuntimeException e) {
             // The library throws unchecked exceptions at well-known types with values out of range.
             throw new SchemaException("The record cannot be read as " + type.getFullName() + ": " + e.getMessage(), e);

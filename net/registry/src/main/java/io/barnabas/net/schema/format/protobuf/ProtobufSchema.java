@@ -6,6 +6,7 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import io.barnabas.net.schema.format.ParsedSchema;
 import io.barnabas.net.schema.format.SchemaException;
+import io.barnabas.net.schema.format.typed.TypedValue;
 import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.List;
@@ -67,6 +68,11 @@ final class ProtobufSchema implements ParsedSchema {
     @Override
     public JsonNode decode(ByteBuffer payload) throws SchemaException {
         return codec.decode(payload);
+    }
+
+    @Override
+    public TypedValue decodeTyped(ByteBuffer payload) throws SchemaException {
+        return codec.decodeTyped(payload);
     }
 
     @Override
