@@ -101,7 +101,9 @@ public final class FeatureLevels {
         /** {@code storage.url} may have schemes that earlier releases cannot parse. */
         AZURE_AND_GOOGLE_STORAGE(10, "remote storage in Azure Blob Storage and Google Cloud Storage"),
         /** Leaders obey {@code share.order}, store changes of a large progress, and get a new state epoch when they read it. */
-        ORDERED_QUEUES(10, "queues that keep the order of each key");
+        ORDERED_QUEUES(10, "queues that keep the order of each key"),
+        /** Earlier releases do not know the settings of tables, and would let compaction overtake one. */
+        TABLES(10, "topics as Iceberg tables");
 
         private final int level;
         private final String words;

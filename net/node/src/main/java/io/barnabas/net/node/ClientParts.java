@@ -29,6 +29,7 @@ import io.barnabas.net.broker.transaction.MarkerWriter;
 import io.barnabas.net.common.config.GroupConfigs;
 import io.barnabas.net.common.config.LostTopic;
 import io.barnabas.net.feature.production.ProductionFeature;
+import io.barnabas.net.feature.table.TableFeature;
 import io.barnabas.net.node.data.FileNeeds;
 import io.barnabas.net.node.settings.GroupSettingsReader;
 import io.barnabas.net.node.settings.NodeConfig;
@@ -186,7 +187,9 @@ final class ClientParts {
                         new RequestLatencies(),
                         config.http().byPartition(),
                         new ProductionFeature.Site(
-                                files.warning(config.sockets().maxConnections()), OpenListeners.of(config))));
+                                files.warning(config.sockets().maxConnections()), OpenListeners.of(config)),
+                        Optional.of(new TableFeature.Http(
+                                config.http().listener(), encrypted.first().isPresent()))));
     }
 
     /** Creates the Kafka listeners, without binding their ports yet. */

@@ -40,6 +40,7 @@ import io.barnabas.net.feature.schema.SchemaFeature;
 import io.barnabas.net.feature.schema.SchemaRegistry;
 import io.barnabas.net.feature.schema.SchemaValidation;
 import io.barnabas.net.feature.share.ShareFeature;
+import io.barnabas.net.feature.table.TableFeature;
 import io.barnabas.net.feature.telemetry.TelemetryFeature;
 import io.barnabas.net.feature.tier.TierFeature;
 import io.barnabas.net.feature.verify.VerifyFeature;
@@ -95,7 +96,8 @@ public final class NodeServices {
             Certificates certificates,
             RequestLatencies latencies,
             boolean byPartition,
-            ProductionFeature.Site site) {}
+            ProductionFeature.Site site,
+            Optional<TableFeature.Http> http) {}
 
     public NodeServices(Broker broker, Options options) {
         this.broker = broker;
@@ -150,6 +152,7 @@ public final class NodeServices {
                 new ShareFeature(broker, records),
                 backup,
                 new TierFeature(broker, options.storage(), access, monitoring.byPartition()),
+                new TableFeature(broker, options.storage(), schemas, access, monitoring.http()),
                 new SchemaFeature(broker, schemas, access),
                 new FindFeature(broker, schemas, access, options.quotas()),
                 new TelemetryFeature(broker, access),

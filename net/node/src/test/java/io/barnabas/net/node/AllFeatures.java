@@ -43,7 +43,8 @@ public final class AllFeatures {
                         new Certificates(),
                         new RequestLatencies(),
                         true,
-                        new ProductionFeature.Site(Optional.empty(), List.of())));
+                        new ProductionFeature.Site(Optional.empty(), List.of()),
+                        Optional.empty()));
     }
 
     public static NodeServices services(Broker broker) {

@@ -31,6 +31,7 @@ import io.barnabas.net.admin.message.SetAsideMessages.Batches;
 import io.barnabas.net.admin.message.SetAsideMessages.Contents;
 import io.barnabas.net.admin.message.SetAsideMessages.Listing;
 import io.barnabas.net.admin.message.SetAsideMessages.Query;
+import io.barnabas.net.admin.message.TableMessages;
 import io.barnabas.net.admin.message.VerifyMessages;
 import io.barnabas.net.admin.message.balance.BalanceReport;
 import io.barnabas.net.admin.message.balance.BalanceRequest;
@@ -224,6 +225,28 @@ public final class AdminApis {
                 }
             });
 
+    // Tables
+
+    public static final AdminApi<Nothing, TableMessages.All> TABLE_LIST =
+            table("list", 10_350, Nothing.class, TableMessages.All.class);
+    public static final AdminApi<String, TableMessages.Description> TABLE_DESCRIBE =
+            table("describe", 10_351, String.class, TableMessages.Description.class);
+    public static final AdminApi<TableMessages.Verify, TableMessages.VerifyStatus> TABLE_VERIFY =
+            table("verify", 10_352, TableMessages.Verify.class, TableMessages.VerifyStatus.class);
+    /** Returns the number of the new build. */
+    public static final AdminApi<TableMessages.Order, Integer> TABLE_REBUILD =
+            tableOrder("rebuild", 10_353, Integer.class);
+    /** Returns whether the build is gone. Otherwise the request has to be repeated. */
+    public static final AdminApi<TableMessages.Order, Boolean> TABLE_DELETE =
+            tableOrder("delete", 10_354, Boolean.class);
+
+    public static final AdminApi<Nothing, TableMessages.Conditions> TABLE_CONDITIONS = row(
+            "table conditions",
+            carrier(DESCRIBE_LOG_DIRS, 4, 10_355, "tables"),
+            OTHER_NODE,
+            CHOSEN_NODE,
+            new JsonEnvelope<>(Nothing.class, TableMessages.Conditions.class));
+
     // Balancing
 
     public static final AdminApi<BalanceRequest, BalanceReport> BALANCE_QUERY =
@@ -384,6 +407,31 @@ public final class AdminApis {
         AdminApi<Q, A> api = new AdminApi<>(name, carrier, permission, routing, envelope);
         ALL.add(api);
         return api;
+    }
+
+    private static <Q, A> AdminApi<Q, A> table(String action, int tag, Class<Q> request, Class<A> answer) {
+        Carrier carrier = carrier(DESCRIBE_PRODUCERS, 0, tag, "tables");
+        return row("table " + action, carrier, PER_TOPIC, ANY_NODE, new JsonEnvelope<>(request, answer));
+    }
+
+    private static <A> AdminApi<TableMessages.Order, A> tableOrder(String action, int tag, Class<A> answer) {
+        Carrier carrier = carrier(DESCRIBE_LOG_DIRS, 4, tag, "tables");
+        return row(
+                "table " + action,
+                carrier,
+                ALTER_CLUSTER,
+                ANY_NODE,
+                new JsonEnvelope<>(TableMessages.Order.class, answer) {
+                    @Override
+                    public String arguments(TableMessages.Order order) {
+                        return order.topic() + "@" + order.build();
+                    }
+
+                    @Override
+                    public boolean isDryRun(TableMessages.Order order) {
+                        return order.dryRun();
+                    }
+                });
     }
 
     private static <A> AdminApi<Query, A> setAside(Permission permission, Envelope<Query, A> envelope) {

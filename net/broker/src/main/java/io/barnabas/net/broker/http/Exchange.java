@@ -161,6 +161,9 @@ final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
     }
 
     private static Reply.Whole refusal(String uri, int status, String message) {
+        if (uri.startsWith(CatalogRoute.PATH)) {
+            return CatalogRoute.refusal(status, message);
+        }
         return uri.startsWith(RegistryRoute.PATH)
                 ? RegistryRoute.refusal(status, message)
                 : Reply.text(status, message);

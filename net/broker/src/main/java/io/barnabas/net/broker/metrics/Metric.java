@@ -496,6 +496,18 @@ public enum Metric {
             "Bytes of the node's replicas that have no key filter yet.",
             "topic"),
 
+    TABLE_LAG(
+            Subject.TABLES,
+            Type.GAUGE,
+            "barnabas_table_lag_seconds",
+            "Time since the table last had all uploaded records. Add barnabas_storage_lag_seconds for its freshness.",
+            "topic"),
+    TABLE_ROWS(Subject.TABLES, Type.GAUGE, "barnabas_table_rows", "Rows of the table.", "topic"),
+    TABLE_BAD_ROWS(
+            Subject.TABLES, Type.GAUGE, "barnabas_table_bad_rows", "Rows whose value could not be decoded.", "topic"),
+    TABLE_GAP_OFFSETS(
+            Subject.TABLES, Type.GAUGE, "barnabas_table_gap_offsets", "Offsets that could not be converted.", "topic"),
+
     QUEUE_WAITING(
             Subject.ORDERED_QUEUES,
             Type.GAUGE,
@@ -638,7 +650,8 @@ public enum Metric {
         KEY_FILTERS,
         ORDERED_QUEUES,
         DELAYED_DELIVERY,
-        REMOTE_STORAGE
+        REMOTE_STORAGE,
+        TABLES
     }
 
     /** The Prometheus type of a metric. */

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +58,19 @@ record AzureContainer(String account, String name, @Nullable URI endpoint) imple
     @Override
     public ObjectStore open(String prefix, Duration deadline) throws IOException {
         return new AzureStore(this, prefix);
+    }
+
+    @Override
+    public String readerLocation() {
+        String host = server().getHost();
+        return "abfss://" + name + "@"
+                + (HOST.matcher(host).matches() ? host : usualServer(account).getHost())
+                        .replaceFirst("\\.blob\\.", ".dfs.");
+    }
+
+    @Override
+    public Map<String, String> readerSettings() {
+        return Map.of("adls.account-name", account);
     }
 
     @Override

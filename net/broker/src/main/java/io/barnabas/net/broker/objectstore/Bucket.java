@@ -3,6 +3,7 @@ package io.barnabas.net.broker.objectstore;
 import io.barnabas.log.store.ObjectStore;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Map;
 
 /** A bucket or container as a storage URL names it. Only {@link #open} loads its vendor's library. */
 sealed interface Bucket permits S3Bucket, AzureContainer, GoogleBucket {
@@ -16,6 +17,12 @@ sealed interface Bucket permits S3Bucket, AzureContainer, GoogleBucket {
 
     /** The canonical URL of an encoded path, which is empty or starts with a slash. */
     String url(String path);
+
+    /** See {@link StorageUrl#readerLocation}. */
+    String readerLocation();
+
+    /** See {@link StorageUrl#readerSettings}. */
+    Map<String, String> readerSettings();
 
     default Conditions conditions() {
         return Conditions.HTTP;

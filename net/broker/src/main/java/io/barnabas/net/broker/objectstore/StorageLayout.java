@@ -136,6 +136,11 @@ public final class StorageLayout {
     /** Returns why a topic's settings, which are valid by themselves, cannot change so; empty when they can. */
     public static Optional<String> validationError(
             MetadataImage image, String topic, Map<String, String> before, Map<String, String> after) {
+        return TableSetup.validationError(image, before, after).or(() -> tieringError(image, topic, before, after));
+    }
+
+    private static Optional<String> tieringError(
+            MetadataImage image, String topic, Map<String, String> before, Map<String, String> after) {
         if (!isTiered(before) && isTiered(after) && url(image).isEmpty()) {
             return Optional.of("remote.storage.enable requires a bucket or a directory; first run 'barnabas config"
                     + " set nodes storage.url=URL'");

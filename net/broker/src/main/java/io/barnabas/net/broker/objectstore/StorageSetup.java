@@ -37,7 +37,11 @@ public final class StorageSetup {
 
     public static boolean isAffectedBy(MetadataCommand.AlterConfigs change) {
         return change.resource() instanceof ConfigResource.AllNodes
-                && (change.set().containsKey(URL) || change.unset().contains(URL));
+                && (changesUrl(change) || TableSetup.isChangedBy(change));
+    }
+
+    private static boolean changesUrl(MetadataCommand.AlterConfigs change) {
+        return change.set().containsKey(URL) || change.unset().contains(URL);
     }
 
     /**
@@ -47,6 +51,14 @@ public final class StorageSetup {
      * @throws IOException when the store cannot be used
      */
     public static MetadataCommand.AlterConfigs prepare(
+            MetadataImage image, MetadataCommand.AlterConfigs change, boolean validateOnly) throws IOException {
+        TableSetup.requireSeparate(image, change);
+        MetadataCommand.AlterConfigs checked =
+                TableSetup.isChangedBy(change) ? TableSetup.prepare(image, change, validateOnly) : change;
+        return changesUrl(change) ? prepareUrl(image, checked, validateOnly) : checked;
+    }
+
+    private static MetadataCommand.AlterConfigs prepareUrl(
             MetadataImage image, MetadataCommand.AlterConfigs change, boolean validateOnly) throws IOException {
         Optional<String> tiered = image.topics().values().stream()
                 .filter(topic -> StorageLayout.dependsOnStore(image, topic) && !isGivenUp(topic))

@@ -108,6 +108,23 @@ public final class StorageUrl {
                 : Optional.of(new StorageUrl(bucket, path.substring(0, path.lastIndexOf('/'))));
     }
 
+    /** The address as readers of Iceberg tables expect it, without a slash at its end. */
+    public String readerLocation() {
+        return (bucket == null ? "file://" : bucket.readerLocation()) + path;
+    }
+
+    /** The properties with which readers of Iceberg tables find the server. */
+    public Map<String, String> readerSettings() {
+        return bucket == null ? Map.of() : bucket.readerSettings();
+    }
+
+    /** Whether one address is the other, or lies below it. A server may have several names, so these do not count. */
+    boolean overlaps(StorageUrl other) {
+        String own = readerLocation() + "/";
+        String others = other.readerLocation() + "/";
+        return own.startsWith(others) || others.startsWith(own);
+    }
+
     boolean isDirectory() {
         return bucket == null;
     }

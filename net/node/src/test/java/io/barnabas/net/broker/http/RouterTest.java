@@ -140,7 +140,7 @@ class RouterTest {
                                 certificates,
                                 served.latencies(),
                                 true,
-                                plain.monitoring().site())));
+                                plain.monitoring().site(), Optional.empty())));
         HttpListener bound = HttpListener.bind("127.0.0.1", 0, Optional.empty(), () -> "the node starts");
         bound.open(services.pages(Optional::empty, List.of("barnabas.example.org")));
         return bound;

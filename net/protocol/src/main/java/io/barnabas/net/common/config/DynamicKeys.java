@@ -53,6 +53,10 @@ public final class DynamicKeys {
             Bucket or shared directory for tiered topics and backups: s3://BUCKET/PREFIX,
             azure://ACCOUNT/CONTAINER/PREFIX, gs://BUCKET/PREFIX or file:///DIRECTORY. Add ?endpoint=URL for another
             server, and region=NAME to an S3 URL if needed.""");
+    public static final Setting<String> TABLE_URL =
+            ONLY_DYNAMIC.optional("table.url", ValueType.text(), "s3://bucket/tables", """
+                    Bucket or shared directory for the Iceberg tables of topics, in the same forms as storage.url. Neither
+                    may contain the other.""");
     public static final Setting<Long> STORAGE_BACKUP_INTERVAL_MS =
             ONLY_DYNAMIC.add("storage.backup.interval.ms", longInteger(1_000), 60_000, """
             Interval at which the metadata, and the records of segments that are still open, are uploaded.""");
@@ -141,7 +145,7 @@ public final class DynamicKeys {
 
     /** Whether a setting can only be the same for all nodes. */
     public static boolean isOfAllNodes(String key) {
-        return key.equals(STORAGE_URL.name()) || BalanceKeys.contains(key);
+        return key.equals(STORAGE_URL.name()) || key.equals(TABLE_URL.name()) || BalanceKeys.contains(key);
     }
 
     /** Whether a setting has an effect only where the cluster has the balancer. */

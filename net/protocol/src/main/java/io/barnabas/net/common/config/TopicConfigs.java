@@ -220,6 +220,16 @@ public final class TopicConfigs {
     private static final Setting<Boolean> KEY_FILTER_ENABLE = TOPIC.add("key.filter.enable", bool(), false, """
             Whether segments get filters of their keys and headers, so that a search reads only the parts that can
             match. The filters take about 2.5 bytes per key and header. Requires feature level 8.""");
+    public static final Setting<String> TABLE_MODE = TOPIC.add(
+            "table.mode",
+            text("off or append; upserts are not supported", List.of("off", "append")::contains),
+            "off",
+            """
+            With 'append', each committed record of a tiered topic becomes a row of an Iceberg table in table.url.
+            With 'off', an existing table stays as it is.""");
+    public static final Setting<String> TABLE_VALUE_SUBJECT =
+            TOPIC.add("table.value.subject", text("a subject of the schema registry", _ -> true), "", """
+                    Subject whose latest schema decodes the values that carry no schema ID, for the topic's table.""");
 
     static {
         String flush = NO_EFFECT + "the node's log.flush determines when records are synced to disk.";

@@ -62,6 +62,8 @@ public record Finding(
         CERTIFICATE,
         /** The leader of an ordered queue delivers no further keys. */
         QUEUE_BLOCKED,
+        /** The table of a topic does not advance, or has a new gap. */
+        TABLE,
         /** A problem of the connection from a command to the nodes, or a kind of a later release. */
         @JsonEnumDefaultValue
         OTHER
@@ -82,6 +84,7 @@ public record Finding(
             case DELIVERY_OVERDUE, DELIVERY_REFUSED -> "Scheduled records are not delivered";
             case TRANSACTION_HANGING -> "A transaction hangs";
             case QUEUE_BLOCKED -> "An ordered queue is blocked";
+            case TABLE -> "A table has a problem";
             default -> "";
         };
         if (!problem.isEmpty() && !topics().allMatch(mayDescribe)) {
