@@ -47,6 +47,7 @@
     <module>cli/commands</module>
     <module>cli</module>
     <module>cli/bench</module>
+    <module>net/tables</module>
     <module>cli/packages</module>
     <module>cli/testkit-node</module>
     <module>chaos-tests</module>
@@ -131,6 +132,12 @@
     <guava.version>33.7.2-jre</guava.version>
     <prometheus-metrics.version>1.10.0</prometheus-metrics.version>
     <jackson.version>2.22.4</jackson.version>
+    <iceberg.version>1.12.0</iceberg.version>
+    <!-- The one that Iceberg uses. -->
+    <parquet.version>1.17.1</parquet.version>
+    <!-- The one that kafka-clients uses. -->
+    <zstd.version>1.5.7-17</zstd.version>
+    <hadoop.version>3.5.0</hadoop.version>
     <avro.version>1.12.2</avro.version>
     <!-- Newer than those that protobuf-java-util and kafka-clients ask for. -->
     <gson.version>2.13.2</gson.version>
@@ -489,6 +496,62 @@
         <groupId>com.fasterxml.jackson.core</groupId>
         <artifactId>jackson-databind</artifactId>
         <version>${jackson.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.barnabas</groupId>
+        <artifactId>net-tables</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <!-- Without the codecs and clients that the converter of tables never loads. -->
+      <dependency>
+        <groupId>org.apache.iceberg</groupId>
+        <artifactId>iceberg-core</artifactId>
+        <version>${iceberg.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>io.airlift</groupId>
+            <artifactId>aircompressor</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>org.apache.httpcomponents.client5</groupId>
+            <artifactId>httpclient5</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.iceberg</groupId>
+        <artifactId>iceberg-parquet</artifactId>
+        <version>${iceberg.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>org.apache.parquet</groupId>
+            <artifactId>parquet-avro</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.parquet</groupId>
+        <artifactId>parquet-hadoop</artifactId>
+        <version>${parquet.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>io.airlift</groupId>
+            <artifactId>aircompressor</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>commons-pool</groupId>
+            <artifactId>commons-pool</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>javax.annotation</groupId>
+            <artifactId>javax.annotation-api</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>com.github.luben</groupId>
+        <artifactId>zstd-jni</artifactId>
+        <version>${zstd.version}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.avro</groupId>

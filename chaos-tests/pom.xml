@@ -20,6 +20,11 @@
       <groupId>io.barnabas</groupId>
       <artifactId>cli</artifactId>
     </dependency>
+    <!-- The checkers read tables with its libraries, from tables/ of the distribution. -->
+    <dependency>
+      <groupId>io.barnabas</groupId>
+      <artifactId>net-tables</artifactId>
+    </dependency>
     <!-- The tests of the manual check the commands of 'barnabas bench' too. -->
     <dependency>
       <groupId>io.barnabas</groupId>

@@ -10,7 +10,7 @@ from pathlib import Path
 
 GROUP = "io.barnabas"
 FOR_USERS = {"cli", "testkit", "testkit-node"}
-INTERNAL = {"first-tier", "chaos-tests", "test-seeds", "net-testing", "packages", "bench"}
+INTERNAL = {"first-tier", "chaos-tests", "test-seeds", "net-testing", "packages", "bench", "net-tables"}
 REQUIRED = ["groupId", "artifactId", "version", "name", "description", "url", "licenses/license/name", "licenses/license/url",
             "developers/developer/name", "scm/url", "scm/connection", "scm/developerConnection"]
 

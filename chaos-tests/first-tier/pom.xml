@@ -133,6 +133,13 @@
     </dependency>
     <dependency>
       <groupId>io.barnabas</groupId>
+      <artifactId>net-tables</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.barnabas</groupId>
       <artifactId>net-features</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>

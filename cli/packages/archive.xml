@@ -17,6 +17,19 @@
         <include>org.hdrhistogram:HdrHistogram</include>
       </includes>
     </dependencySet>
+    <dependencySet>
+      <outputDirectory>tables</outputDirectory>
+      <scope>runtime</scope>
+      <useProjectArtifact>false</useProjectArtifact>
+      <includes>
+        <include>io.barnabas:net-tables</include>
+        <include>org.apache.iceberg:*</include>
+        <include>org.apache.parquet:*</include>
+        <include>com.github.ben-manes.caffeine:*</include>
+        <include>org.roaringbitmap:*</include>
+        <include>org.locationtech.jts:*</include>
+      </includes>
+    </dependencySet>
   </dependencySets>
   <componentDescriptors>
     <componentDescriptor>../src/main/assembly/contents.xml</componentDescriptor>

@@ -28,6 +28,10 @@
       <groupId>io.barnabas</groupId>
       <artifactId>bench</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.barnabas</groupId>
+      <artifactId>net-tables</artifactId>
+    </dependency>
     <!-- Barnabas logs with it; the parent would limit it to the tests. -->
     <dependency>
       <groupId>ch.qos.logback</groupId>

@@ -45,13 +45,19 @@
     <dependencySet>
       <outputDirectory>lib</outputDirectory>
       <scope>runtime</scope>
-      <!-- The archive has those of the benchmarks in bench/. -->
+      <!-- The archive has those of the benchmarks in bench/, and those of the converter of tables in tables/. -->
       <excludes>
         <exclude>io.barnabas:packages</exclude>
         <exclude>io.barnabas:testkit-node</exclude>
         <exclude>io.barnabas:bench</exclude>
         <exclude>org.apache.kafka:kafka-streams</exclude>
         <exclude>org.hdrhistogram:HdrHistogram</exclude>
+        <exclude>io.barnabas:net-tables</exclude>
+        <exclude>org.apache.iceberg:*</exclude>
+        <exclude>org.apache.parquet:*</exclude>
+        <exclude>com.github.ben-manes.caffeine:*</exclude>
+        <exclude>org.roaringbitmap:*</exclude>
+        <exclude>org.locationtech.jts:*</exclude>
       </excludes>
     </dependencySet>
     <!-- Else these would be unpacked into the temporary directory, which may be read-only or mounted with noexec. -->

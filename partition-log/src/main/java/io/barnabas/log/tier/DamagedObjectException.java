@@ -3,7 +3,7 @@ package io.barnabas.log.tier;
 import java.io.IOException;
 
 /** The failure of a checksum: the store answered, with other bytes than were written. */
-final class DamagedObjectException extends IOException {
+public final class DamagedObjectException extends IOException {
     DamagedObjectException(String message) {
         super(message);
     }

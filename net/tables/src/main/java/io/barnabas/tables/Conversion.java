@@ -1,0 +1,197 @@
+package io.barnabas.tables;
+
+import io.barnabas.log.store.ObjectStore;
+import io.barnabas.log.tier.DamagedObjectException;
+import io.barnabas.log.tier.rules.Manifest;
+import io.barnabas.net.admin.message.TableMessages.Totals;
+import io.barnabas.net.common.text.Causes;
+import io.barnabas.net.feature.table.shared.TableState;
+import io.barnabas.net.feature.table.shared.TableState.Position;
+import io.barnabas.tables.rules.ColumnTypes;
+import io.barnabas.tables.rules.Columns;
+import io.barnabas.tables.rules.Cursor;
+import io.barnabas.tables.rules.KafkaColumn;
+import io.barnabas.tables.rules.LogRecord;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.apache.iceberg.AppendFiles;
+import org.apache.iceberg.DataFile;
+import org.apache.iceberg.Schema;
+import org.apache.iceberg.StructLike;
+
+/** Appends the records that were uploaded since a version. Rows, columns and offsets are published together, or not at all. */
+final class Conversion {
+    /** After this time the rows are published, and other tables get their turn. */
+    private static final Duration MAX_TIME = Duration.ofSeconds(15);
+
+    private static final int MAX_FILES = 100;
+
+    private final Job job;
+    private final TableVersion table;
+    private final TableState before;
+    private final SortedMap<Integer, Position> positions;
+    private final Columns columns;
+    private final RecordRows rows;
+    private final NewFiles files;
+    private final List<String> problems = new ArrayList<>();
+    private Schema schema;
+    private int schemaVersion;
+    private long badRows;
+    private long deadlineNs;
+    private boolean hasAdvanced;
+    private boolean hasMore;
+
+    /**
+     * The end of a conversion.
+     *
+     * @param problems why partitions wait
+     * @param hasMore whether it has left records that it could read
+     */
+    record Result(List<String> problems, boolean hasMore, int files) {}
+
+    Conversion(Job job, TableVersion table) {
+        this.job = job;
+        this.table = table;
+        this.before = table.state();
+        this.positions = new TreeMap<>(before.positions());
+        this.columns = new Columns(before.columns());
+        this.rows = new RecordRows(job, columns);
+        this.files = new NewFiles(table.io(), job.today());
+        this.schema = ColumnTypes.schemaOf(before.columns());
+    }
+
+    Result run() throws IOException {
+        // The ends are fixed before the first question for a schema, so the node's registry is newer than all records.
+        Map<Integer, Long> ends = ends();
+        deadlineNs = System.nanoTime() + MAX_TIME.toNanos();
+        for (Map.Entry<Integer, Long> end : ends.entrySet()) {
+            int partition = end.getKey();
+            boolean hasDiverged = false;
+            try {
+                hasDiverged = goesOn() && !convert(partition, end.getValue());
+            } catch (IOException e) {
+                noteWaiting(partition, Causes.message(e));
+            }
+            if (hasDiverged) {
+                table.publish(before.diverged("partition " + partition + " has other records than those that were"
+                        + " converted, as after a recovery; 'barnabas table rebuild " + before.topic()
+                        + "' begins a new table"));
+                return new Result(List.of(), false, 0);
+            }
+        }
+        List<DataFile> added = files.finish();
+        if (!positions.equals(before.positions())) {
+            publish(added);
+        }
+        return new Result(problems, hasMore, added.size());
+    }
+
+    private void noteWaiting(int partition, String reason) {
+        problems.add("partition " + partition + " waits: " + reason);
+    }
+
+    /** Returns the uploaded ends of the partitions that have work. Each version begins with another, so none starves. */
+    private Map<Integer, Long> ends() throws IOException {
+        ObjectStore.requireMarker(job.stores().log());
+        int count = job.order().topic().partitions();
+        Map<Integer, Long> ends = new LinkedHashMap<>();
+        for (int i = 0; i < count; i++) {
+            int partition = (int) ((table.number() + i) % count);
+            Position position = positions.get(partition);
+            try {
+                Manifest head =
+                        job.partition(partition).manifestWithoutSegments().orElse(null);
+                if (head == null && position != null && position.nextOffset() > 0) {
+                    noteWaiting(partition, "its manifest is missing from the remote storage");
+                } else if (head != null
+                        && (position == null
+                                || position.nextOffset() != head.endOffset()
+                                || position.leaderEpoch() != head.stamp().leaderEpoch())) {
+                    ends.put(partition, head.endOffset());
+                }
+            } catch (DamagedObjectException e) {
+                noteWaiting(partition, Causes.message(e));
+            }
+        }
+        return ends;
+    }
+
+    /** However slow the stores are, each round advances. */
+    private boolean goesOn() {
+        hasMore |= hasAdvanced && (System.nanoTime() - deadlineNs > 0 || files.count() >= MAX_FILES);
+        return !hasMore;
+    }
+
+    /** Returns false if the partition has diverged. */
+    private boolean convert(int partition, long end) throws IOException {
+        UploadedLog log = new UploadedLog(job.partition(partition));
+        Manifest manifest = log.manifest();
+        Position position = positions.get(partition);
+        if (position == null) {
+            // Records that were deleted before the table was made never enter it.
+            position = Cursor.at(manifest.asOf(before.createdMs()).startOffset(), manifest.cleanedTo());
+        }
+        UploadedLog.Agreement agreement = log.compareWith(position);
+        if (agreement == UploadedLog.Agreement.DIFFERENT) {
+            return false;
+        } else if (agreement == UploadedLog.Agreement.SHORTER) {
+            throw new IOException("its uploaded records end at offset " + manifest.endOffset() + ", and those of the"
+                    + " table at " + position.nextOffset() + ". If a recovery has lost records, run 'barnabas table"
+                    + " rebuild " + before.topic() + "'");
+        }
+        Cursor cursor = new Cursor(position, job.order().nowMs());
+        long from = cursor.next();
+        cursor.compactedTo(manifest.cleanedTo());
+        try {
+            log.read(cursor, Math.min(end, manifest.endOffset()), record -> add(partition, record), () -> {
+                hasAdvanced |= cursor.next() > from;
+                return goesOn();
+            });
+        } finally {
+            positions.put(partition, cursor.position(manifest.stamp().leaderEpoch()));
+        }
+        return true;
+    }
+
+    private void add(int partition, LogRecord record) throws IOException {
+        StructLike row = rows.of(partition, record);
+        try {
+            if (schemaVersion != columns.version()) {
+                files.finish();
+                schemaVersion = columns.version();
+                schema = ColumnTypes.schemaOf(columns.all());
+            }
+            files.add(schema, row);
+            if (files.isFull()) {
+                files.finish();
+            }
+        } catch (IOException e) {
+            // Rows of other partitions are lost with the file, so this must end the whole conversion.
+            throw new UncheckedIOException(e);
+        }
+        if (row.get(0, StructLike.class).get(KafkaColumn.ERROR, Object.class) != null) {
+            badRows++;
+        }
+    }
+
+    private void publish(List<DataFile> added) throws IOException {
+        table.setColumns(columns.all());
+        if (!added.isEmpty()) {
+            AppendFiles append = table.table().newAppend();
+            added.forEach(append::appendFile);
+            table.apply(append);
+        }
+        table.publish(before.advanced(
+                added.isEmpty() ? before.updatedMs() : job.nowMs(),
+                new Totals(0, before.totals().badRows() + badRows, 0, 0, 0),
+                positions,
+                columns.all()));
+    }
+}

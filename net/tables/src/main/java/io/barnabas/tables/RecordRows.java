@@ -1,0 +1,188 @@
+package io.barnabas.tables;
+
+import io.barnabas.net.common.text.Causes;
+import io.barnabas.net.common.text.Words;
+import io.barnabas.net.feature.table.shared.ConverterMessages.Answer;
+import io.barnabas.net.feature.table.shared.ConverterMessages.SchemaQuestion;
+import io.barnabas.net.schema.format.ParsedSchema;
+import io.barnabas.net.schema.format.SchemaException;
+import io.barnabas.net.schema.format.SchemaId;
+import io.barnabas.net.schema.format.json.TypedJson;
+import io.barnabas.net.schema.format.typed.TypedValue;
+import io.barnabas.net.schema.rules.Resolver;
+import io.barnabas.net.schema.rules.SchemaType;
+import io.barnabas.tables.rules.Columns;
+import io.barnabas.tables.rules.KafkaColumn;
+import io.barnabas.tables.rules.KafkaColumn.Value;
+import io.barnabas.tables.rules.LogRecord;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.iceberg.StructLike;
+import org.jspecify.annotations.Nullable;
+
+/** Turns the records of one order into rows. A value that cannot be decoded becomes a row with its bytes and the reason. */
+final class RecordRows {
+    /** Decoded, a value takes many times its size. */
+    static final int MAX_DECODED_BYTES = 4 << 20;
+
+    /** For so long after its upload, a record waits for a schema that a link or a restore may still bring. */
+    static final Duration SCHEMA_WAIT = Duration.ofMinutes(10);
+
+    private static final int MAX_SCHEMAS = 256;
+    private static final int MAX_ERROR = 500;
+    private static final SchemaQuestion OF_SUBJECT = new SchemaQuestion(null, null);
+    private static final ByteBuffer FIRST_MESSAGE = ByteBuffer.allocate(1);
+
+    private final Job job;
+    private final Columns columns;
+    private final Map<SchemaQuestion, Found> schemas = new HashMap<>();
+
+    /** The answer to a question, with its schema if it has a valid one. */
+    private record Found(Answer answer, @Nullable ParsedSchema schema, String absence) {
+        boolean is(SchemaType type) {
+            return answer.schema() != null && answer.schema().type() == type;
+        }
+    }
+
+    private interface Decoding {
+        TypedValue run() throws SchemaException;
+    }
+
+    RecordRows(Job job, Columns columns) {
+        this.job = job;
+        this.columns = columns;
+    }
+
+    /** @throws IOException if the record has to wait for the registry */
+    StructLike of(int partition, LogRecord record) throws IOException {
+        ByteBuffer bytes = record.value();
+        Value value = bytes == null || record.omission() != null
+                ? new Value(null, null, true, record.omission())
+                : value(record, bytes.slice());
+        return KafkaColumn.row(partition, record, value);
+    }
+
+    private Value value(LogRecord record, ByteBuffer payload) throws IOException {
+        ByteBuffer header = Optional.ofNullable(record.header(SchemaId.VALUE_HEADER))
+                .map(ByteBuffer::slice)
+                .orElse(null);
+        Optional<SchemaId> inHeader = header == null ? Optional.empty() : SchemaId.read(header);
+        if (header != null && inHeader.isPresent()) {
+            // Protobuf's message indexes follow the id, also into a header.
+            return withSchema(record, find(question(inHeader.get())), joined(header, payload));
+        }
+        Found named = job.order().topic().valueSubject().isEmpty() ? null : find(OF_SUBJECT);
+        if (named != null && named.schema() == null) {
+            throw new IOException(named.absence());
+        }
+        // Plain Avro can begin like an id, but plain Protobuf and JSON cannot.
+        Optional<SchemaId> id = named != null && named.is(SchemaType.AVRO) ? Optional.empty() : SchemaId.read(payload);
+        if (id.isPresent()) {
+            return withSchema(record, find(question(id.get())), payload);
+        } else if (named != null) {
+            return withSchema(record, named, named.is(SchemaType.PROTOBUF) ? joined(FIRST_MESSAGE, payload) : payload);
+        }
+        return looksLikeJson(payload)
+                ? decoded(null, payload, () -> TypedJson.decode(payload))
+                : new Value(null, null, true, null);
+    }
+
+    private static SchemaQuestion question(SchemaId id) {
+        return switch (id) {
+            case SchemaId.Numeric numeric -> new SchemaQuestion(numeric.id(), null);
+            case SchemaId.Guid guid -> new SchemaQuestion(null, guid.guid());
+        };
+    }
+
+    private static ByteBuffer joined(ByteBuffer first, ByteBuffer second) {
+        return ByteBuffer.allocate(first.remaining() + second.remaining())
+                .put(first.duplicate())
+                .put(second.duplicate())
+                .flip();
+    }
+
+    /** Whether a value begins with an object or an array of them, after a byte-order mark and white space. */
+    private static boolean looksLikeJson(ByteBuffer value) {
+        int at = value.remaining() > 3 && value.getInt(0) >>> 8 == 0xEFBBBF ? 3 : 0;
+        while (at < value.limit() && Character.isWhitespace(value.get(at))) {
+            at++;
+        }
+        int last = value.limit() - 1;
+        while (last > at && Character.isWhitespace(value.get(last))) {
+            last--;
+        }
+        // Lines of logs begin with a bracket too.
+        return at < value.limit() && (value.get(at) == '{' || (value.get(at) == '[' && value.get(last) == ']'));
+    }
+
+    private Value withSchema(LogRecord record, Found found, ByteBuffer payload) throws IOException {
+        ParsedSchema schema = found.schema();
+        Resolver.Source source = found.answer().schema();
+        if (schema != null && source != null) {
+            return decoded(source.id(), payload, () -> schema.decodeTyped(payload));
+        } else if (source == null
+                && found.answer().mayArrive()
+                && job.order().nowMs() - record.uploadedMs() < SCHEMA_WAIT.toMillis()) {
+            throw new IOException(found.absence() + " yet; offset " + record.offset() + " waits for it for up to "
+                    + Words.duration(SCHEMA_WAIT) + " after its upload");
+        }
+        return failed(null, found.absence());
+    }
+
+    private Value decoded(@Nullable Integer schemaId, ByteBuffer payload, Decoding decoding) {
+        if (payload.remaining() > MAX_DECODED_BYTES) {
+            return failed(schemaId, "values of more than " + MAX_DECODED_BYTES + " bytes are not decoded");
+        }
+        TypedValue typed;
+        try {
+            typed = decoding.run();
+        } catch (SchemaException e) {
+            return failed(schemaId, Causes.message(e));
+        } catch (RuntimeException | StackOverflowError e) {
+            // Not even a fault in a library may stop the table.
+            return failed(schemaId, e.toString());
+        }
+        Object value = typed.value();
+        try {
+            StructLike fields = value == null ? null : columns.map(typed.type(), value);
+            return new Value(fields, schemaId, !typed.isComplete(), null);
+        } catch (Columns.TooLargeException e) {
+            return failed(schemaId, Causes.message(e));
+        }
+    }
+
+    private static Value failed(@Nullable Integer schemaId, String error) {
+        return new Value(null, schemaId, true, Words.shortened(error, MAX_ERROR));
+    }
+
+    private Found find(SchemaQuestion question) throws IOException {
+        Found found = schemas.get(question);
+        if (found == null) {
+            Answer answer = job.node().ask(question);
+            if (!answer.refusal().isEmpty()) {
+                throw new IOException(answer.refusal());
+            }
+            found = parsed(answer);
+            if (schemas.size() >= MAX_SCHEMAS) {
+                schemas.clear();
+            }
+            schemas.put(question, found);
+        }
+        return found;
+    }
+
+    private Found parsed(Answer answer) {
+        Resolver.Source source = answer.schema();
+        try {
+            return source == null
+                    ? new Found(answer, null, answer.absence())
+                    : new Found(answer, job.parsers().parse(source.type(), source.text(), source.references()), "");
+        } catch (SchemaException e) {
+            return new Found(answer, null, "the schema is not valid: " + Causes.message(e));
+        }
+    }
+}

@@ -1,0 +1,84 @@
+package io.barnabas.tables;
+
+import io.barnabas.log.store.ObjectStore;
+import io.barnabas.net.feature.table.shared.TableStore;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.apache.iceberg.ManifestFile;
+import org.apache.iceberg.ManifestFiles;
+import org.apache.iceberg.Snapshot;
+import org.apache.iceberg.io.CloseableIterable;
+
+/**
+ * Deletes the files that no snapshot reaches. It lists them, publishes a version, and only then deletes. A writer whose file was
+ * listed began from an earlier version, so it can no longer publish, however long it was frozen.
+ */
+record Sweeper(Job job, TableVersion table) {
+    /** Each batch needs the node's permission. */
+    private static final int DELETED_AT_ONCE = 1_000;
+
+    void run() throws IOException {
+        boolean hasExpired = table.expireSnapshots();
+        Set<String> garbage = job.order().ownership().allowsDeletion() ? unreached() : new HashSet<>();
+        // A reader may be between the hint and the version that it names.
+        String present = table.build().metadataKey();
+        garbage.remove(present);
+        if (!hasExpired && garbage.stream().allMatch(this::isPreviousVersion)) {
+            return;
+        }
+        table.publish(table.state());
+        List<String> keys = List.copyOf(garbage);
+        for (int from = 0; from < keys.size(); from += DELETED_AT_ONCE) {
+            job.node().requirePermission(true);
+            job.tables().objects().delete(keys.subList(from, Math.min(keys.size(), from + DELETED_AT_ONCE)));
+        }
+    }
+
+    /** Each sweep leaves one, which is no reason for another. */
+    private boolean isPreviousVersion(String key) {
+        String name = key.substring(key.lastIndexOf('/') + 1);
+        return name.matches("\\d{1,18}-.*\\.metadata\\.json") && TableVersion.numberOf(name) == table.number() - 1;
+    }
+
+    private Set<String> unreached() throws IOException {
+        String directory = table.build().directory();
+        Set<String> keys = new HashSet<>();
+        for (String name : List.of(TableStore.DATA, TableStore.METADATA)) {
+            for (ObjectStore.Listed listed : job.tables().objects().list(directory + name)) {
+                if (!listed.name().endsWith("/")) {
+                    keys.add(directory + name + listed.name());
+                }
+            }
+        }
+        keys.remove(directory + TableStore.HINT);
+        StoreFileIO io = table.io();
+        Set<String> read = new HashSet<>();
+        for (Snapshot snapshot : table.current().snapshots()) {
+            keys.remove(io.keyOf(snapshot.manifestListLocation()));
+            table.requireWhole(snapshot);
+            for (ManifestFile manifest : snapshot.allManifests(io)) {
+                if (read.add(manifest.path())) {
+                    keys.remove(io.keyOf(manifest.path()));
+                    removeFilesOf(manifest, keys);
+                }
+            }
+        }
+        return keys;
+    }
+
+    private void removeFilesOf(ManifestFile manifest, Set<String> keys) throws IOException {
+        long count = 0;
+        try (CloseableIterable<String> paths =
+                ManifestFiles.readPaths(manifest, table.io(), table.current().specsById())) {
+            for (String path : paths) {
+                keys.remove(table.io().keyOf(path));
+                count++;
+            }
+        }
+        if (count != manifest.addedFilesCount() + manifest.existingFilesCount()) {
+            throw new IOException(manifest.path() + " is damaged: it lists only " + count + " files");
+        }
+    }
+}

@@ -1,0 +1,291 @@
+package io.barnabas.tables;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.util.ByteBufferBackedInputStream;
+import io.barnabas.log.store.ObjectStore;
+import io.barnabas.net.admin.field.ReportJson;
+import io.barnabas.net.admin.message.TableMessages.Totals;
+import io.barnabas.net.feature.table.shared.Column;
+import io.barnabas.net.feature.table.shared.ConverterMessages;
+import io.barnabas.net.feature.table.shared.TableState;
+import io.barnabas.net.feature.table.shared.TableStore;
+import io.barnabas.net.feature.table.shared.TableStore.Build;
+import io.barnabas.tables.rules.ColumnTypes;
+import io.barnabas.tables.rules.KafkaColumn;
+import io.barnabas.tables.rules.VersionRules;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Consumer;
+import org.apache.iceberg.BaseTable;
+import org.apache.iceberg.DataFile;
+import org.apache.iceberg.ExpireSnapshots;
+import org.apache.iceberg.ManifestFile;
+import org.apache.iceberg.ManifestFiles;
+import org.apache.iceberg.ManifestReader;
+import org.apache.iceberg.PartitionSpec;
+import org.apache.iceberg.Schema;
+import org.apache.iceberg.Snapshot;
+import org.apache.iceberg.SnapshotSummary;
+import org.apache.iceberg.SnapshotUpdate;
+import org.apache.iceberg.SortOrder;
+import org.apache.iceberg.Table;
+import org.apache.iceberg.TableMetadata;
+import org.apache.iceberg.TableMetadataParser;
+import org.apache.iceberg.TableOperations;
+import org.apache.iceberg.TableProperties;
+import org.apache.iceberg.io.LocationProvider;
+import org.apache.iceberg.util.JsonUtil;
+
+/**
+ * One version of a table, and the changes that will make the next. Iceberg's commits only change this object. {@link #publish}
+ * stores them, on the condition that no other version has come since, so Iceberg never applies a change to another version. After
+ * a failure the object is of no use.
+ */
+final class TableVersion implements TableOperations {
+    /** Iceberg stamps snapshots by the machine's clock, which may be wrong. */
+    private static final String COMMITTED_MS = "barnabas.committed-ms";
+
+    private static final Map<String, String> PROPERTIES = Map.of(
+            TableProperties.MANIFEST_MIN_MERGE_COUNT,
+            "16",
+            TableProperties.MANIFEST_TARGET_SIZE_BYTES,
+            Integer.toString(1 << 20));
+
+    private final Job job;
+    private final StoreFileIO files;
+    private Build build;
+    private TableMetadata metadata;
+    private TableState state;
+
+    private TableVersion(Job job, Build build, TableMetadata metadata, TableState state) {
+        this.job = job;
+        this.files = new StoreFileIO(job.tables().objects(), metadata.location(), build.directory());
+        this.build = build;
+        this.metadata = metadata;
+        this.state = state;
+    }
+
+    /** Creates and publishes a table without rows. */
+    static TableVersion create(Job job, Build build) throws IOException {
+        ConverterMessages.Topic topic = job.order().topic();
+        Schema schema = ColumnTypes.schemaOf(KafkaColumn.ONLY);
+        TableMetadata empty = TableMetadata.buildFromEmpty(2)
+                .assignUUID()
+                .setLocation(job.tables().locationOf(build.directory()))
+                .setCurrentSchema(schema, schema.highestFieldId())
+                .setDefaultPartitionSpec(PartitionSpec.unpartitioned())
+                .setDefaultSortOrder(SortOrder.unsorted())
+                .setProperties(PROPERTIES)
+                .build();
+        TableVersion table = new TableVersion(
+                job,
+                build,
+                empty,
+                new TableState(
+                        TableState.VERSION,
+                        topic.name(),
+                        topic.source(),
+                        job.order().nowMs(),
+                        0,
+                        Totals.NONE,
+                        new TreeMap<>(),
+                        "",
+                        List.of(),
+                        KafkaColumn.ONLY));
+        table.publish(table.state);
+        return table;
+    }
+
+    /** Reads the version that a build's hint names. */
+    static TableVersion read(Job job, Build build) throws IOException {
+        return read(job, build, build.hint());
+    }
+
+    /** Reads any version of a build, which replaces the present one if it is published. */
+    static TableVersion read(Job job, Build build, String version) throws IOException {
+        Build wanted = build.at(version);
+        ByteBufferBackedInputStream bytes =
+                new ByteBufferBackedInputStream(job.tables().metadata(wanted));
+        TableMetadata metadata;
+        try {
+            metadata = TableMetadataParser.fromJson(
+                    withoutFutureTimes((ObjectNode) JsonUtil.mapper().readTree(bytes)));
+        } catch (IOException | RuntimeException e) {
+            throw new IOException(wanted.metadataKey() + " is damaged: " + e.getMessage(), e);
+        }
+        if (!metadata.location().equals(job.tables().locationOf(build.directory()))) {
+            throw new IOException("the table was copied from " + metadata.location() + ", to which its files refer; set"
+                    + " table.url back, or run 'barnabas table rebuild " + build.topic() + "'");
+        }
+        return new TableVersion(job, build, metadata, TableState.of(metadata.properties()));
+    }
+
+    /** Iceberg refuses a commit that is older than the last one, so a clock that was ahead once would stop the table. */
+    private static JsonNode withoutFutureTimes(ObjectNode json) {
+        long nowMs = System.currentTimeMillis();
+        json.withArray("snapshot-log")
+                .removeIf(entry -> entry.path("timestamp-ms").asLong() > nowMs);
+        return json.put("last-updated-ms", nowMs);
+    }
+
+    Build build() {
+        return build;
+    }
+
+    TableState state() {
+        return state;
+    }
+
+    Table table() {
+        return new BaseTable(this, state.topic(), _ -> {});
+    }
+
+    /** Makes Iceberg's schema that of some columns. */
+    void setColumns(Column columns) {
+        Schema schema = ColumnTypes.schemaOf(columns);
+        if (!schema.sameSchema(metadata.schema())) {
+            metadata = TableMetadata.buildFrom(metadata)
+                    .setCurrentSchema(schema, schema.highestFieldId())
+                    .build();
+        }
+    }
+
+    /** Adds a snapshot. */
+    void apply(SnapshotUpdate<?> update) throws IOException {
+        update.set(COMMITTED_MS, Long.toString(job.nowMs()));
+        update.commit();
+        requireWhole(metadata.currentSnapshot());
+    }
+
+    /** Avro takes a file that is cut off for a shorter one. The files behind the cut would be dropped, and then deleted. */
+    void requireWhole(Snapshot snapshot) throws IOException {
+        long listed = snapshot.dataManifests(files).stream()
+                .mapToLong(manifest -> manifest.addedFilesCount() + manifest.existingFilesCount())
+                .sum();
+        String expected = snapshot.summary().get(SnapshotSummary.TOTAL_DATA_FILES_PROP);
+        if (!Long.toString(listed).equals(expected)) {
+            throw new IOException("the manifests of the table are damaged: they list " + listed + " of " + expected
+                    + " data files; 'barnabas table rebuild " + state.topic() + "' begins a new table");
+        }
+    }
+
+    /** Passes on the data files of the present snapshot, without their statistics. */
+    void forEachFile(Consumer<DataFile> action) throws IOException {
+        Snapshot snapshot = metadata.currentSnapshot();
+        for (ManifestFile manifest : snapshot == null ? List.<ManifestFile>of() : snapshot.dataManifests(files)) {
+            try (ManifestReader<DataFile> reader = ManifestFiles.read(manifest, files, metadata.specsById())
+                    .select(List.of(
+                            "content",
+                            "file_path",
+                            "file_format",
+                            "partition",
+                            "file_size_in_bytes",
+                            "record_count",
+                            "split_offsets"))) {
+                reader.forEach(action);
+            }
+        }
+    }
+
+    /** Removes the snapshots that no query uses any more, but not their files. Returns whether there were any. */
+    boolean expireSnapshots() {
+        List<Snapshot> all = metadata.snapshots().stream()
+                .sorted(Comparator.comparingLong(Snapshot::sequenceNumber))
+                .toList();
+        List<Long> times = all.stream()
+                .map(snapshot -> Long.parseLong(
+                        snapshot.summary().getOrDefault(COMMITTED_MS, Long.toString(snapshot.timestampMillis()))))
+                .toList();
+        int expired = VersionRules.expired(times, job.order().expiryMs());
+        if (expired > 0) {
+            ExpireSnapshots expiry = table().expireSnapshots()
+                    .expireOlderThan(0)
+                    .cleanupLevel(ExpireSnapshots.CleanupLevel.NONE)
+                    .cleanExpiredMetadata(true);
+            all.subList(0, expired).forEach(snapshot -> expiry.expireSnapshotId(snapshot.snapshotId()));
+            expiry.commit();
+        }
+        return expired > 0;
+    }
+
+    /** Stores all changes with a state as the next version. If this fails, they may have been stored all the same. */
+    void publish(TableState given) throws IOException {
+        expireSnapshots();
+        TableState next = given.withTotals(totals(given));
+        if (build.isReadable()) {
+            next = next.withCheckpoints(VersionRules.checkpoints(
+                    next.checkpoints(), job.order().ownership().hold(), build.hint()));
+        }
+        metadata = TableMetadata.buildFrom(metadata)
+                .setProperties(Map.of(TableState.PROPERTY, ReportJson.write(next)))
+                .discardChanges()
+                .build();
+        String version = String.format(Locale.ROOT, "%05d-%s", number() + 1, UUID.randomUUID());
+        byte[] json = TableMetadataParser.toJson(metadata).getBytes(StandardCharsets.UTF_8);
+        job.tables().objects().put(build.at(version).metadataKey(), ObjectStore.Content.of(json));
+        job.node().requirePermission(false);
+        build = job.tables().commit(build, version);
+        state = next;
+    }
+
+    /** The number of the published version; 0 before the first. */
+    long number() {
+        return build.isReadable() ? numberOf(build.hint()) : 0;
+    }
+
+    /** Returns the number with which the name of a version begins. */
+    static long numberOf(String version) {
+        return Long.parseLong(version.substring(0, version.indexOf('-')));
+    }
+
+    private Totals totals(TableState next) {
+        Snapshot snapshot = metadata.currentSnapshot();
+        Map<String, String> summary = snapshot == null ? Map.of() : snapshot.summary();
+        return new Totals(
+                Long.parseLong(summary.getOrDefault(SnapshotSummary.TOTAL_RECORDS_PROP, "0")),
+                next.totals().badRows(),
+                next.positions().values().stream()
+                        .flatMap(position -> position.gaps().stream())
+                        .mapToLong(gap -> gap.toOffset() - gap.fromOffset())
+                        .sum(),
+                Long.parseLong(summary.getOrDefault(SnapshotSummary.TOTAL_DATA_FILES_PROP, "0")),
+                Long.parseLong(summary.getOrDefault(SnapshotSummary.TOTAL_FILE_SIZE_PROP, "0")));
+    }
+
+    @Override
+    public TableMetadata current() {
+        return metadata;
+    }
+
+    @Override
+    public TableMetadata refresh() {
+        return metadata;
+    }
+
+    @Override
+    public void commit(TableMetadata base, TableMetadata changed) {
+        metadata = changed;
+    }
+
+    @Override
+    public StoreFileIO io() {
+        return files;
+    }
+
+    @Override
+    public String metadataFileLocation(String name) {
+        return metadata.location() + "/" + TableStore.METADATA + name;
+    }
+
+    @Override
+    public LocationProvider locationProvider() {
+        throw new UnsupportedOperationException("NewFiles names the data files");
+    }
+}
