@@ -40,6 +40,7 @@ import org.apache.kafka.common.errors.PolicyViolationException;
 final class RestoredTopics {
 
     private static final String MARKS_GROUP = "barnabas-restore";
+    private static final String TABLE_MODE = TopicConfigs.TABLE_MODE.name();
     private static final String TIERED = TopicConfigs.REMOTE_STORAGE_ENABLE.name();
 
     private final List<RestorePlan.Topic> all;
@@ -138,6 +139,7 @@ final class RestoredTopics {
      */
     boolean create(List<RestorePlan.Topic> topics) {
         boolean canTier = noteChanges(topics, false);
+        noteTables(topics, canTier);
         create(topics, canTier, false);
         return canTier;
     }
@@ -166,6 +168,21 @@ final class RestoredTopics {
                     + " are stored on its disks: " + Notes.named(tiered));
         }
         return canTier;
+    }
+
+    /** Notes the topics that have had a table, and get none here. */
+    private void noteTables(List<RestorePlan.Topic> topics, boolean canTier) {
+        List<String> converted = names(
+                topics.stream().filter(topic -> losesTable(topic, canTier)).toList());
+        if (!converted.isEmpty()) {
+            notes.add("the cluster lacks storage.url or table.url, so these topics get no table: "
+                    + Notes.named(converted));
+        }
+    }
+
+    private boolean losesTable(RestorePlan.Topic topic, boolean canTier) {
+        return "append".equals(topic.settings().get(TABLE_MODE))
+                && !(canTier && hasSetting(DynamicKeys.TABLE_URL.name()));
     }
 
     private void create(List<RestorePlan.Topic> topics, boolean canTier, boolean validateOnly) {
@@ -236,8 +253,12 @@ final class RestoredTopics {
     }
 
     private boolean hasStore() {
+        return hasSetting(DynamicKeys.STORAGE_URL.name());
+    }
+
+    private boolean hasSetting(String url) {
         try {
-            return target.nodeSettings().containsKey(DynamicKeys.STORAGE_URL.name());
+            return target.nodeSettings().containsKey(url);
         } catch (CommandFailedException e) {
             if (!e.isCausedBy(AuthorizationException.class)) {
                 throw e;
@@ -275,6 +296,9 @@ final class RestoredTopics {
         if (!canTier) {
             settings.remove(TIERED);
         }
+        if (losesTable(topic, canTier)) {
+            settings.remove(TABLE_MODE);
+        }
         return new NewTopic(topic.name(), Optional.of(topic.partitions()), replicas).configs(settings);
     }
 
@@ -286,8 +310,8 @@ final class RestoredTopics {
         Map<String, String> changes = new HashMap<>(topic.settings());
         // A value that the copy has already may come from an earlier run's --config, or from the operator.
         changes.keySet()
-                .removeIf(
-                        key -> !request.configs().containsKey(key) && (present.containsKey(key) || key.equals(TIERED)));
+                .removeIf(key -> !request.configs().containsKey(key)
+                        && (present.containsKey(key) || key.equals(TIERED) || key.equals(TABLE_MODE)));
         changes.put(Copies.FOLLOWS, mark);
         if (!present.entrySet().containsAll(changes.entrySet())) {
             target.set(Copies.resource(topic.name()), changes, validateOnly);
