@@ -28,6 +28,7 @@ import io.barnabas.cli.restore.RestoreCommand;
 import io.barnabas.cli.schema.SchemaCommand;
 import io.barnabas.cli.start.StartCommand;
 import io.barnabas.cli.storage.StorageCommand;
+import io.barnabas.cli.table.TableCommand;
 import io.barnabas.cli.top.EventsCommand;
 import io.barnabas.cli.top.StatusCommand;
 import io.barnabas.cli.top.TopCommand;
@@ -65,6 +66,7 @@ final class Commands {
             GetCommand.class,
             DelayedCommand.class,
             SchemaCommand.class,
+            TableCommand.class,
             GroupCommand.class,
             TransactionCommand.class,
             PartitionCommand.class,

@@ -19,7 +19,7 @@ final class Overview {
               events    Show what has happened in the cluster, and who did it.
               profile   Give names to clusters, and choose the one to use.
 
-            Records:    tail, find, get, take, delayed, schema, transaction
+            Records:    tail, find, get, take, delayed, schema, table, transaction
             Cluster:    cluster, top, node, partition, balance, quorum, upgrade
             Access:     user, acl, quota, access
             Copies:     export, apply, link, follow, restore, storage, set-aside

@@ -53,6 +53,7 @@ class AdviceTest {
             "net/protocol/src/main",
             "net/broker/src/main",
             "net/features/src/main",
+            "net/tables/src/main",
             "net/node/src/main",
             "cli/commands/src/main",
             "cli/src/main",

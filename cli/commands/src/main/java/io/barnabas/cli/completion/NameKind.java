@@ -39,7 +39,7 @@ public enum NameKind {
         String place = argument instanceof OptionSpec option ? option.longestName() : path;
         return Optional.ofNullable(
                 switch (argument.paramLabel()) {
-                    case "TOPIC" -> TOPIC;
+                    case "TOPIC", "TABLE" -> TOPIC;
                     case "TOPIC[:P]" -> PARTITION;
                     case "GROUP" -> GROUP;
                     case "USER" -> USER;

@@ -18,7 +18,8 @@ public final class Unmanaged {
             TopicConfigs.FOLLOWER_THROTTLED_REPLICAS.name(), "it throttles a move",
             DynamicKeys.LEADER_THROTTLED_RATE.name(), "it throttles a move",
             DynamicKeys.FOLLOWER_THROTTLED_RATE.name(), "it throttles a move",
-            DynamicKeys.STORAGE_URL.name(), "set it with 'barnabas config set nodes storage.url=URL'");
+            DynamicKeys.STORAGE_URL.name(), "set it with 'barnabas config set nodes storage.url=URL'",
+            DynamicKeys.TABLE_URL.name(), "set it with 'barnabas config set nodes table.url=URL'");
 
     private Unmanaged() {}
 
