@@ -42,6 +42,7 @@ inBrowser('smoke', async open => {
     await show(tab, at, text)
     for (const view of await linksIn(page, '.tabs.of-topic')) await show(tab, view)
   }
+  await show(tab, 'topics/orders/table', 'This topic has no Iceberg table')
 
   await page.goto(`${CONSOLE}/manual/index.html`)
   await page.getByLabel('Search the manual').fill('heap')
