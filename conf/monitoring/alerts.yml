@@ -308,6 +308,13 @@ groups:
         annotations:
           summary: "The metadata backup is failing"
           description: "A restore would bring back outdated topics, users and group offsets. 'barnabas status' shows the cause."
+      - alert: TableIsBehind
+        expr: max by (topic) (barnabas_table_lag_seconds) > 900
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "The table of topic {{ $labels.topic }} has not caught up for more than 15 minutes"
+          description: "Queries miss recent records. Producers and consumers are not affected. 'barnabas table describe {{ $labels.topic }}' shows the cause."
       # The condition covers a lag that is unknown, for which barnabas_link_lag_seconds has no series.
       - alert: LinkIsBehind
         expr: max by (link) (barnabas_link_condition{condition=~"behind|troubled"}) > 0

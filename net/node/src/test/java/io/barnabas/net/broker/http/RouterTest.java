@@ -14,6 +14,7 @@ import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.net.broker.connection.ListenerSecurity;
 import io.barnabas.net.broker.connection.testing.FakeBroker;
 import io.barnabas.net.broker.connection.testing.ServedBroker;
+import io.barnabas.net.broker.metrics.Metric;
 import io.barnabas.net.broker.security.access.AccessControl;
 import io.barnabas.net.broker.security.login.Mechanisms;
 import io.barnabas.net.broker.security.quota.ClientQuotas;
@@ -140,7 +141,8 @@ class RouterTest {
                                 certificates,
                                 served.latencies(),
                                 true,
-                                plain.monitoring().site(), Optional.empty())));
+                                plain.monitoring().site(),
+                                Optional.empty())));
         HttpListener bound = HttpListener.bind("127.0.0.1", 0, Optional.empty(), () -> "the node starts");
         bound.open(services.pages(Optional::empty, List.of("barnabas.example.org")));
         return bound;
@@ -205,6 +207,8 @@ class RouterTest {
                             ListenersPage.PATH,
                             ChartHistory.PATH,
                             TopicsPage.PATH,
+                            "/api/v1/tables",
+                            CatalogRoute.PATH + "/v1/config",
                             "/metrics",
                             "/health/live");
         }
@@ -338,6 +342,8 @@ class RouterTest {
                 asked.removeIf(name -> name.startsWith("barnabas_link_"));
                 // A node that has peers has these too; NetworkMetricsTest checks their names.
                 asked.removeIf(name -> name.startsWith("barnabas_peer_"));
+                // Only a node that converts a table has this.
+                asked.remove(Metric.TABLE_LAG.familyName());
                 assertThat(names).as(file).containsAll(asked).noneMatch(name -> name.matches(OF_REMOTE_STORAGE));
             }
             // Those that Strimzi's alerts for Kafka and its exporter ask for.
