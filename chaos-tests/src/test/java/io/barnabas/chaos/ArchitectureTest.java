@@ -55,6 +55,7 @@ class ArchitectureTest {
                       | feature.find          | feature.console feature.schema
                       | feature.console       | feature.schema
                       | feature.delay         | feature.schema
+                      | feature.table         | feature.schema
                       | feature.schema        |
                       | feature.backup        | feature.copy.batch
                       | feature.copy          | feature.copy.batch
@@ -241,6 +242,26 @@ class ArchitectureTest {
                             + "|java.util.Date.<init>\\(\\)|.*.checkValidity\\(\\)|.*.utils.Time.SYSTEM"))
             .because(
                     "a node's clock may be wrong; see docs/contribute/decisions/replication.md#nodes-use-the-clusters-time");
+
+    @ArchTest
+    static final ArchRule onlyTheConverterLoadsIceberg = noClasses()
+            .that()
+            .resideOutsideOfPackages("io.barnabas.tables..", "io.barnabas.chaos..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("io.barnabas.tables..", "org.apache.iceberg..", "org.apache.parquet..")
+            .because("a table must not be able to harm a node, so its libraries run in another process");
+
+    @ArchTest
+    static final ArchRule theConverterOnlyReadsTheLog = noClasses()
+            .that()
+            .resideInAPackage("io.barnabas.tables..")
+            .and()
+            .doNotHaveSimpleName("Stores")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("io.barnabas.net.broker..", "io.barnabas.metadata..", "org.apache.hadoop..")
+            .because("Stores opens the log's objects for reading only, and no other class may open a store");
 
     @ArchTest
     static final ArchRule netDoesNotKnowTheCli = noClasses()

@@ -68,6 +68,7 @@ final class CommandTable {
             SHOWS    | group dead-letters     | workers                                  | []
             SHOWS    | group redrive          | workers --dry-run                        | "redriven":0
             SHOWS    | delayed list           | reminders                                | "waiting":3
+            SHOWS    | table list             |                                          | []
             SHOWS    | transaction list       |                                          | "payer"
             SHOWS    | transaction describe   | payer                                    | "timeoutMs":900000
             SHOWS    | transaction hanging    |                                          | "heldBack":1
@@ -139,13 +140,15 @@ final class CommandTable {
             DESTROYS | quorum confirm-settings |                                         | need no confirmation
             DESTROYS | storage take-over      |                                          | !has no storage.url
             DESTROYS | storage fork           |                                          | !has no storage.url
+            DESTROYS | table rebuild          | orders                                   | !has no tables
+            DESTROYS | table delete           | orders                                   | !has no tables
             DESTROYS | quorum recover         | --config CONFIG                          | !needs no recovery
             DESTROYS | quorum rejoin          | --config CONFIG --to 2@127.0.0.1:1       | !node 1 is running
 
             REPORTS  | quorum bootstrap, quorum join-token, follow, restore, chaos run, chaos replay
             REPORTS  | link create, set-aside restore
             REPORTS  | chaos standby
-            REPORTS  | bench find
+            REPORTS  | table describe, table verify, bench find
             REPORTS  | bench produce, bench consume, bench end-to-end, bench failover, bench move, bench partitions
             REPORTS  | bench transactions, bench streams, bench queue, bench mixed, bench limit, bench compare
             REPORTS  | bench commits, bench rebalance, bench coordinator, bench link, bench delayed

@@ -1,0 +1,234 @@
+package io.barnabas.tables;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.barnabas.log.store.ObjectStore;
+import io.barnabas.log.tier.UploadedPartition;
+import io.barnabas.net.admin.message.TableMessages.Comparison;
+import io.barnabas.net.broker.objectstore.TableSetup;
+import io.barnabas.net.feature.table.shared.ConverterMessages;
+import io.barnabas.net.feature.table.shared.ConverterMessages.Answer;
+import io.barnabas.net.feature.table.shared.ConverterMessages.Order;
+import io.barnabas.net.feature.table.shared.ConverterMessages.Outcome;
+import io.barnabas.net.feature.table.shared.ConverterMessages.Ownership;
+import io.barnabas.net.feature.table.shared.TableState;
+import io.barnabas.net.feature.table.shared.TableStore;
+import io.barnabas.net.schema.cache.ParserCache;
+import io.barnabas.net.schema.format.SchemaId;
+import io.barnabas.net.schema.rules.Resolver;
+import io.barnabas.net.schema.rules.SchemaType;
+import io.barnabas.tables.parquet.RowReader;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.iceberg.DataFile;
+import org.apache.iceberg.StructLike;
+import org.apache.iceberg.types.Type;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+
+/** The stores, the registry and the node of one topic, in the heap. */
+final class Rig implements Node {
+    final HeapStore log = new HeapStore();
+    final HeapStore files = new HeapStore();
+    final TableStore tables = new TableStore(files, "file:///tables", "id");
+    final Map<Integer, Resolver.Source> schemas = new HashMap<>();
+    long nowMs = Duration.ofDays(20_000).toMillis();
+    String source = "topics/orders/first/";
+    String valueSubject = "";
+    String refusal = "";
+    boolean isStandby;
+    Ownership ownership = new Ownership(0, false, true);
+
+    private final int partitions;
+    private final Map<String, UploadedPartition> uploaded = new HashMap<>();
+    private Work work = newConverter();
+
+    Rig(int partitions) {
+        this.partitions = partitions;
+        log.objects.put(ObjectStore.MARKER, new byte[1]);
+        files.objects.put(TableSetup.MARKER, new byte[1]);
+    }
+
+    Work newConverter() {
+        return new Work(this, _ -> new Stores(log, tables));
+    }
+
+    void restart() {
+        work = newConverter();
+    }
+
+    @Override
+    public Answer ask(ConverterMessages.Report question) {
+        return question instanceof ConverterMessages.SchemaQuestion(Integer id, var _) && refusal.isEmpty()
+                ? new Answer("", schemas.get(id == null ? schemas.size() : id), "no such schema", isStandby)
+                : Answer.refused(refusal);
+    }
+
+    UploadedPartition partition(int partition) {
+        return uploaded.computeIfAbsent(source + partition, _ -> new UploadedPartition(log, source, partition));
+    }
+
+    int register(SchemaType type, String text) {
+        int id = schemas.size() + 1;
+        schemas.put(id, new Resolver.Source(id, type, text, new LinkedHashMap<>()));
+        return id;
+    }
+
+    byte[] encode(int id, String json) throws Exception {
+        Resolver.Source schema = schemas.get(id);
+        return new SchemaId.Numeric(id)
+                .before(schema.type()
+                        .parser()
+                        .parse(schema.text(), schema.references())
+                        .encodeText(json, Optional.empty()));
+    }
+
+    static byte[] utf8(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Uploads one batch, and returns the key of its segment. */
+    String upload(int partition, SimpleRecord... records) throws IOException {
+        UploadedPartition target = partition(partition);
+        return target.upload(
+                List.of(MemoryRecords.withRecords(target.manifest().endOffset(), Compression.NONE, records)
+                        .buffer()),
+                List.of(),
+                nowMs);
+    }
+
+    String upload(byte[]... values) throws IOException {
+        return upload(
+                0,
+                Stream.of(values)
+                        .map(value -> new SimpleRecord(nowMs, null, value))
+                        .toArray(SimpleRecord[]::new));
+    }
+
+    String uploadText(String... values) throws IOException {
+        return upload(Stream.of(values).map(Rig::utf8).toArray(byte[][]::new));
+    }
+
+    Order order(int verifiedBuild) {
+        return new Order(
+                new ConverterMessages.Places("", "", "id"),
+                new ConverterMessages.Topic("orders", source, partitions, valueSubject),
+                ownership,
+                verifiedBuild,
+                nowMs,
+                nowMs);
+    }
+
+    Outcome round() {
+        return work.carryOut(order(0));
+    }
+
+    /** Runs rounds until the table has all records, and fails for a problem. */
+    void convert() {
+        Outcome outcome;
+        do {
+            outcome = round();
+            assertThat(outcome.problem()).isEmpty();
+        } while (outcome.hasMore());
+        assertThat(outcome.isComplete()).isTrue();
+    }
+
+    Comparison verify() throws IOException {
+        Outcome outcome = work.carryOut(order(build().number()));
+        assertThat(outcome.problem()).isEmpty();
+        return outcome.comparison();
+    }
+
+    TableStore.Build build() throws IOException {
+        return tables.builds("orders").getFirst();
+    }
+
+    TableState state() throws IOException {
+        return tables.state(build());
+    }
+
+    TableVersion version(TableStore.Build build) throws IOException {
+        return TableVersion.read(new Job(order(0), new Stores(log, tables), this, new ParserCache()), build);
+    }
+
+    /** Returns the rows of the newest version by partition and offset. Nulls are left out, and bytes are shown as text. */
+    List<ObjectNode> rows() throws IOException {
+        return rows(version(build()));
+    }
+
+    List<ObjectNode> rows(TableVersion table) throws IOException {
+        List<DataFile> data = new ArrayList<>();
+        table.forEachFile(file -> data.add(file.copy()));
+        List<ObjectNode> rows = new ArrayList<>();
+        for (DataFile file : data) {
+            new RowReader(files, table.io().keyOf(file.location()), file.fileSizeInBytes())
+                    .read(
+                            table.current().schema(),
+                            row -> rows.add(
+                                    (ObjectNode) json(table.current().schema().asStruct(), row)));
+        }
+        rows.sort(Comparator.comparingLong(
+                        (ObjectNode row) -> row.at("/_kafka/partition").asLong())
+                .thenComparingLong(row -> row.at("/_kafka/offset").asLong()));
+        return rows;
+    }
+
+    /** Returns each row without {@code _kafka}, as JSON with single quotes. */
+    List<String> values() throws IOException {
+        return rows().stream()
+                .map(row -> row.without("_kafka").toString().replace('"', '\''))
+                .toList();
+    }
+
+    List<String> raws() throws IOException {
+        return rows().stream().map(row -> row.at("/_kafka/raw").asText()).toList();
+    }
+
+    private static JsonNode json(Type type, Object value) {
+        JsonNodeFactory nodes = JsonNodeFactory.instance;
+        return switch (value) {
+            case null -> nodes.nullNode();
+            case StructLike struct -> {
+                ObjectNode object = nodes.objectNode();
+                for (int i = 0; i < struct.size(); i++) {
+                    var field = type.asStructType().fields().get(i);
+                    if (struct.get(i, Object.class) != null) {
+                        object.set(field.name(), json(field.type(), struct.get(i, Object.class)));
+                    }
+                }
+                yield object;
+            }
+            case List<?> list -> {
+                ArrayNode array = nodes.arrayNode();
+                list.forEach(item -> array.add(json(type.asListType().elementType(), item)));
+                yield array;
+            }
+            case Map<?, ?> map -> {
+                ObjectNode object = nodes.objectNode();
+                map.forEach((key, item) ->
+                        object.set(key.toString(), json(type.asMapType().valueType(), item)));
+                yield object;
+            }
+            case ByteBuffer bytes ->
+                nodes.textNode(StandardCharsets.ISO_8859_1.decode(bytes).toString());
+            case String text -> nodes.textNode(text);
+            case Integer _, Long _ -> nodes.numberNode(((Number) value).longValue());
+            default -> nodes.pojoNode(value);
+        };
+    }
+}
