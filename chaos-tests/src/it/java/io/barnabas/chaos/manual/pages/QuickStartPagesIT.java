@@ -21,10 +21,7 @@ class QuickStartPagesIT {
     @Test
     @TestsPage("start/quick-start.md#steps")
     void oneNodeGrowsToThreeAndSurvivesAKill(Site site) throws IOException {
-        Machine machine = site.machine("node1");
-        // Stands in for the launcher of a checkout, which builds the distribution and then hands over in the same way.
-        machine.write("barnabas", "#!/bin/sh\nBARNABAS_PROGRAM=$0 exec /opt/barnabas/bin/barnabas \"$@\"\n");
-        machine.run("chmod +x barnabas");
+        Machine machine = checkout(site);
 
         Walk page = site.open("start/quick-start.md#steps");
         page.next("start").inBackgroundOn("node1");
@@ -43,6 +40,34 @@ class QuickStartPagesIT {
         machine.inBackground("./barnabas start");
         assertThat(machine.await("barnabas status")).contains("3 nodes");
         assertThat(machine.run("barnabas get orders alice")).contains("one tea");
+    }
+
+    /** The machines have no PyIceberg, so {@code .ci/tables} runs the query. */
+    @Test
+    @TestsPage("use/tables.md")
+    void theFlightsBecomeATable(Site site) throws IOException {
+        Machine machine = checkout(site);
+        String flights = "cli/src/main/resources/io/barnabas/cli/demo/flights-5k.json";
+        machine.run("mkdir -p $(dirname " + flights
+                + ") && unzip -p /opt/barnabas/lib/cli-[0-9]*.jar '*/flights-5k.json' > " + flights);
+        Walk page = site.open("use/tables.md");
+        page.next("start").inBackgroundOn("node1");
+        page.restOn("node1");
+        assertThat(machine.run(
+                        "curl --silent --fail http://127.0.0.1:9090/iceberg/v1/namespaces/topics/tables/flights"))
+                .contains("\"total-records\":\"5000\"");
+
+        machine.stop();
+        machine.inBackground("./barnabas start");
+        machine.await("barnabas table verify flights");
+    }
+
+    private static Machine checkout(Site site) {
+        Machine machine = site.machine("node1");
+        // Stands in for the launcher of a checkout, which builds the distribution and then hands over in the same way.
+        machine.write("barnabas", "#!/bin/sh\nBARNABAS_PROGRAM=$0 exec /opt/barnabas/bin/barnabas \"$@\"\n");
+        machine.run("chmod +x barnabas");
+        return machine;
     }
 
     @Test
