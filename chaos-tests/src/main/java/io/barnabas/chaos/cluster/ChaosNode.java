@@ -6,6 +6,7 @@ import io.barnabas.net.node.data.DataDirectories;
 import io.barnabas.net.node.data.DataDirectoryException;
 import io.barnabas.net.node.settings.InvalidNodeConfigException;
 import io.barnabas.net.node.settings.NodeConfig;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -33,6 +34,7 @@ public final class ChaosNode {
     public static final String METADATA_FAILED = "stops: the metadata directory";
 
     private static final String JAVA_OPTIONS = "BARNABAS_JAVA_OPTS";
+    private static final String CONVERTER = "io.barnabas.tables.Converter";
     private static final Duration COMMAND_TIMEOUT = Duration.ofMinutes(2);
 
     private final int id;
@@ -41,6 +43,7 @@ public final class ChaosNode {
     private final Optional<NodeDisk> disk;
     private final Map<String, String> environment;
     private final boolean usesTls;
+    private final List<ProcessHandle> frozenConverters = new ArrayList<>();
     private Path launcher;
     private Optional<NodeProcess> process = Optional.empty();
     private volatile long logBytesAtFill;
@@ -195,6 +198,55 @@ public final class ChaosNode {
         }
     }
 
+    /** Kills the converters of tables, and returns their number. */
+    public int killConverters() {
+        List<ProcessHandle> all = converters();
+        all.forEach(ProcessHandle::destroyForcibly);
+        return all.size();
+    }
+
+    /** Sends SIGSTOP to the converters of tables, and returns their number. */
+    public int freezeConverters() {
+        List<ProcessHandle> all = converters();
+        frozenConverters.clear();
+        frozenConverters.addAll(all);
+        signalFrozenConverters("STOP");
+        return all.size();
+    }
+
+    public void thawConverters() {
+        signalFrozenConverters("CONT");
+        frozenConverters.clear();
+    }
+
+    /** Gives the converters the node's priority. With their own, they need a minute to start on a busy machine. */
+    public void raiseConverterPriority() {
+        for (ProcessHandle converter : converters()) {
+            // On Linux, each thread has its own priority.
+            String[] threads = new File("/proc/" + converter.pid() + "/task").list();
+            if (threads != null) {
+                HostCommand.attempt(Stream.concat(Stream.of("renice", "0", "-p"), Stream.of(threads))
+                        .toArray(String[]::new));
+            }
+        }
+    }
+
+    private void signalFrozenConverters(String name) {
+        frozenConverters.stream()
+                .filter(ProcessHandle::isAlive)
+                .forEach(converter -> HostCommand.attempt("kill", "-" + name, Long.toString(converter.pid())));
+    }
+
+    /** A converter is a child of the node, and ends with it unless it is frozen. It has no file on the node's disk. */
+    private List<ProcessHandle> converters() {
+        Stream<ProcessHandle> children = process.filter(NodeProcess::isRunning).stream()
+                .flatMap(running -> running.handle().children())
+                .filter(child -> child.info().commandLine().orElse("").contains(CONVERTER));
+        return Stream.concat(children, frozenConverters.stream().filter(ProcessHandle::isAlive))
+                .distinct()
+                .toList();
+    }
+
     /** Fills the node's disk completely. */
     public void fillDisk() {
         logBytesAtFill = log().toFile().length();
@@ -229,6 +281,7 @@ public final class ChaosNode {
      */
     public void losePower(int draw) {
         kill();
+        killConverters();
         SplittableRandom random = random(draw);
         if (random.nextInt(3) == 0) {
             blockDisk().cutPower();
@@ -365,5 +418,6 @@ public final class ChaosNode {
         // The disk comes first: a process that waits for a stalled disk cannot be killed.
         disk.ifPresent(NodeDisk::close);
         kill();
+        killConverters();
     }
 }

@@ -176,7 +176,8 @@ final class EverythingScenario {
                         .filter(violation -> kinds.add(violation.what().replaceAll("\\S*r\\d+|(?<!node )\\d+", "")))
                         .limit(SHOWN_VIOLATIONS)
                         .toList(),
-                all.undecided());
+                all.undecided(),
+                all.figures());
     }
 
     private static Path write(RandomPlan plan, Path file) {

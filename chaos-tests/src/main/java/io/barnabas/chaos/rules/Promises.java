@@ -36,6 +36,7 @@ import io.barnabas.chaos.rules.checkpoint.LagNotUnderstated;
 import io.barnabas.chaos.rules.checkpoint.LastCopyKept;
 import io.barnabas.chaos.rules.checkpoint.OnlyLostRecordsSaved;
 import io.barnabas.chaos.rules.checkpoint.ReportsAreTrue;
+import io.barnabas.chaos.rules.checkpoint.TablesMatch;
 import io.barnabas.chaos.rules.history.History;
 import io.barnabas.chaos.rules.linear.LinearRegisters;
 import io.barnabas.chaos.rules.linear.LinearTopics;
@@ -98,6 +99,7 @@ public final class Promises {
                 new AccessEnds(),
                 new ReportsAreTrue(),
                 new CopiesEqual(),
+                new TablesMatch(),
                 new GroupsContinue(),
                 new OnlyLostRecordsSaved(),
                 new LagNotUnderstated());

@@ -24,6 +24,10 @@ public enum Action {
     CRASH_STANDBY(Kind.FAULT, Need.STANDBY),
     /** A producer dies in a transaction. It has written to each topic, or to the output of the topic's application. */
     HANG_TRANSACTION(Kind.FAULT),
+    KILL_CONVERTERS(Kind.FAULT, Need.TABLE),
+    /** A frozen converter outlives a node that is killed, and may continue its round when it is thawed. */
+    FREEZE_CONVERTERS(Kind.FAULT, Need.TABLE),
+    UNMOUNT_TABLES(Kind.FAULT, Need.TABLE),
 
     HANG_DISK(Kind.LASTING_FAULT, Need.NODES),
     SLOW_DISK(Kind.LASTING_FAULT, Need.NODES),
@@ -94,6 +98,8 @@ public enum Action {
     RECONNECT(Kind.SEQUEL, Need.NODES),
     RESET_CLOCK(Kind.SEQUEL, Need.NODES),
     MOUNT_BUCKET(Kind.SEQUEL, Need.TIERING),
+    THAW_CONVERTERS(Kind.SEQUEL, Need.TABLE),
+    MOUNT_TABLES(Kind.SEQUEL, Need.TABLE),
     RECONNECT_STANDBY(Kind.SEQUEL, Need.STANDBY),
     RETURN_DISK(Kind.SEQUEL, Need.NODES),
     RESTORE_COPY(Kind.SEQUEL, Need.NODES),
@@ -129,6 +135,7 @@ public enum Action {
         TOPIC,
         TIERING,
         RETENTION,
+        TABLE,
         STANDBY,
         UPGRADE
     }
@@ -153,20 +160,30 @@ public enum Action {
 
     /** Whether a topic has the features that the action needs. */
     boolean suits(PlanTopic topic) {
-        return (!needs(Need.TIERING) || topic.has(PlanTopic.Feature.TIERING))
-                && (!needs(Need.RETENTION) || topic.has(PlanTopic.Feature.RETENTION));
+        return topicFeature().map(topic::has).orElse(true);
+    }
+
+    /** Returns the feature that the action needs in a topic. */
+    Optional<PlanTopic.Feature> topicFeature() {
+        if (needs(Need.TIERING)) {
+            return Optional.of(PlanTopic.Feature.TIERING);
+        } else if (needs(Need.RETENTION)) {
+            return Optional.of(PlanTopic.Feature.RETENTION);
+        }
+        return needs(Need.TABLE) ? Optional.of(PlanTopic.Feature.TABLE) : Optional.empty();
     }
 
     /** Whether the manual promises that clients can write while the action is carried out, if there is no fault. */
     public boolean keepsTopicsAvailable() {
         return kind == Kind.OPERATION
                 || kind == Kind.SECURITY
+                || needs(Need.TABLE)
                 || this == SLOW_COPIES
                 || this == FAST_COPIES
                 || this == APPLY;
     }
 
-    /** Whether the action touches no process and no disk. A process that waits for a hung disk cannot even be killed. */
+    /** Whether the action touches no node and no disk. A process that waits for a hung disk cannot even be killed. */
     boolean canFollowLastingFault() {
         return keepsTopicsAvailable() && this != DECOMMISSION && this != RESTORE_TOPIC;
     }
@@ -190,6 +207,8 @@ public enum Action {
                     case ISOLATE, CUT_LINK, WRONG_MTU -> RECONNECT;
                     case WRONG_CLOCK -> RESET_CLOCK;
                     case UNMOUNT_BUCKET -> MOUNT_BUCKET;
+                    case FREEZE_CONVERTERS -> THAW_CONVERTERS;
+                    case UNMOUNT_TABLES -> MOUNT_TABLES;
                     case ISOLATE_STANDBY -> RECONNECT_STANDBY;
                     case EMPTY_MOUNT -> RETURN_DISK;
                     case COPY_DISK -> RESTORE_COPY;

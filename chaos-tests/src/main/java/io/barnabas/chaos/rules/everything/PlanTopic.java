@@ -19,13 +19,19 @@ public record PlanTopic(String name, int partitions, int replicas, int minInsync
         /** The producer starts before the topic is created. */
         LATE,
         /** Its queue has {@code share.order=key}, and two workers. Keys repeat only with {@link #COMPACTION}. */
-        ORDER
+        ORDER,
+        /** It has {@code table.mode=append}. */
+        TABLE
     }
 
     public PlanTopic {
         features = Set.copyOf(features);
         if (features.contains(Feature.ORDER) && !features.contains(Feature.QUEUE)) {
             throw new IllegalArgumentException("the feature 'order' needs the feature 'queue'");
+        }
+        if (features.contains(Feature.TABLE)
+                && (!features.contains(Feature.TIERING) || features.contains(Feature.COMPACTION))) {
+            throw new IllegalArgumentException("the feature 'table' needs 'tiering', and excludes 'compaction'");
         }
         RandomPlan.requireWithin("partitions", partitions, 1, 1_000);
         RandomPlan.requireWithin("replicas", replicas, 1, RandomPlan.FIRST_NODES);

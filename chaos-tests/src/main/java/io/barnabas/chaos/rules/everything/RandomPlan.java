@@ -80,6 +80,10 @@ public record RandomPlan(
         if (steps.stream().noneMatch(PlanStep::isHarmful)) {
             return Optional.of("the plan has no fault and no mistake");
         }
+        if (features.contains(Feature.UPGRADE)
+                && topics.stream().anyMatch(topic -> topic.has(PlanTopic.Feature.TABLE))) {
+            return Optional.of("a plan with the feature 'upgrade' cannot have a table");
+        }
         Set<String> revoked = new HashSet<>();
         boolean hasJoined = false;
         boolean hasLastingFault = false;
@@ -121,7 +125,7 @@ public record RandomPlan(
             }
             if (affected.stream().noneMatch(step.action()::suits)) {
                 return Optional.of(line + " needs a topic with the feature '"
-                        + (step.action().needs(Action.Need.TIERING) ? "tiering" : "retention") + "'");
+                        + PlanText.word(step.action().topicFeature().orElseThrow()) + "'");
             }
         }
         return Optional.empty();

@@ -114,7 +114,7 @@ public final class RandomPlans {
     }
 
     public static RandomPlan of(long seed) {
-        return SecurePlans.draw(new RandomPlans(seed, false).draw(seed));
+        return TablePlans.draw(SecurePlans.draw(new RandomPlans(seed, false).draw(seed)));
     }
 
     /** Returns a plan that begins with an upgrade from an earlier release. */
@@ -192,7 +192,7 @@ public final class RandomPlans {
     private PlanTopic topic(String name) {
         int replicas = random.nextInt(1, 4);
         Set<PlanTopic.Feature> drawn = Stream.of(PlanTopic.Feature.values())
-                .filter(feature -> feature != PlanTopic.Feature.ORDER)
+                .filter(feature -> feature != PlanTopic.Feature.ORDER && feature != PlanTopic.Feature.TABLE)
                 .filter(feature -> chance(25) && !(upgrades && feature == PlanTopic.Feature.LATE))
                 .collect(Collectors.toSet());
         // The setting may exceed the number of replicas, which then caps it.
@@ -267,7 +267,7 @@ public final class RandomPlans {
 
     private static List<Action> ofKind(Action.Kind kind) {
         return Stream.of(Action.values())
-                .filter(action -> action.kind() == kind)
+                .filter(action -> action.kind() == kind && !action.needs(Action.Need.TABLE))
                 .toList();
     }
 

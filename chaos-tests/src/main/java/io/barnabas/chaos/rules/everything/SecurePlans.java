@@ -10,7 +10,7 @@ import java.util.SplittableRandom;
 final class SecurePlans {
 
     /** Actions after which the clients are stopped, metadata may be lost, or the plan has a fixed ending. */
-    private static final Set<Action> LATE = EnumSet.of(
+    static final Set<Action> LATE = EnumSet.of(
             Action.STOP_CLIENTS,
             Action.RECOVER_QUORUM,
             Action.RESTORE_COPY,

@@ -14,6 +14,7 @@ import org.apache.kafka.common.TopicPartition;
 public sealed interface Fact
         permits Write,
                 LogContent,
+                TableContent,
                 Excuse,
                 Round,
                 Fact.Checkpoint,

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 
-/** A shared directory as remote storage, which can be unmounted. For one thread. */
+/** A shared directory as remote storage or for tables, which can be unmounted. For one thread. */
 final class Bucket {
     private final Path directory;
     private Optional<String> storageId = Optional.empty();

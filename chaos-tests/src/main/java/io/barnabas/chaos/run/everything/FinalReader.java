@@ -87,6 +87,9 @@ final class FinalReader {
             compareReplicas();
             // Records that could not be read are not known to be lost.
             if (failures.isEmpty()) {
+                for (PlanTopic topic : plan.topicsWith(PlanTopic.Feature.TABLE)) {
+                    new TableReader(clusters.primary(), ledger, topic.name()).read(reader);
+                }
                 ledger.note(new Fact.FinalState(queues, reader.inSync(names::contains), schemas));
                 reader.note(LogContent.Role.PRIMARY, topic -> topic, ends);
             }

@@ -67,10 +67,12 @@ final class Healing {
     /** Returns whether the cluster has become healthy. */
     boolean run() throws InterruptedException {
         site.bucket().mount();
+        site.tables().mount();
         machines.repairDisks();
         for (int node : machines.installed()) {
             machines.reconnect(node);
             machines.thaw(node);
+            site.cluster().node(node).thawConverters();
             site.cluster().clock(node).shift(Duration.ZERO);
             machines.freeDisk(node);
         }

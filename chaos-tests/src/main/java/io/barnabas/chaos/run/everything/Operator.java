@@ -1,6 +1,7 @@
 package io.barnabas.chaos.run.everything;
 
 import io.barnabas.chaos.cluster.ChaosCluster;
+import io.barnabas.chaos.cluster.ChaosNode;
 import io.barnabas.chaos.rules.everything.Action;
 import io.barnabas.chaos.rules.everything.PlanStep;
 import io.barnabas.chaos.rules.everything.PlanText;
@@ -11,6 +12,7 @@ import io.barnabas.chaos.rules.plan.LinkCondition;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -87,6 +89,11 @@ final class Operator {
             case CUT_POWER -> machines.cutPower(step.nodes(), draw());
             case UNMOUNT_BUCKET -> site.bucket().unmount();
             case MOUNT_BUCKET -> site.bucket().mount();
+            case UNMOUNT_TABLES -> site.tables().unmount();
+            case MOUNT_TABLES -> site.tables().mount();
+            case KILL_CONVERTERS -> hitConverters(ChaosNode::killConverters);
+            case FREEZE_CONVERTERS -> hitConverters(ChaosNode::freezeConverters);
+            case THAW_CONVERTERS -> cluster.nodes().forEach(ChaosNode::thawConverters);
             case HANG_DISK, SLOW_DISK, READ_ONLY_DISK -> new LastingFault(clusters, step).inject();
             case COPY_DISK -> machines.whileFrozen(step.nodes(), node -> disks.takeCopy(node, SNAPSHOT));
             case START_CLONE -> others.startClone();
@@ -140,6 +147,11 @@ final class Operator {
                 }
             }
         }
+    }
+
+    private void hitConverters(ToIntFunction<ChaosNode> fault) {
+        clusters.commentary()
+                .say("  converters: " + cluster.nodes().stream().mapToInt(fault).sum());
     }
 
     private Standby standby() {

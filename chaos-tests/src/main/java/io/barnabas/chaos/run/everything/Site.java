@@ -13,7 +13,13 @@ import org.apache.kafka.clients.admin.Admin;
 
 /** A cluster with the operator's means to act on it. */
 record Site(
-        ChaosCluster cluster, Machines machines, Disks disks, Bucket bucket, Terminal terminal, Recoveries recoveries) {
+        ChaosCluster cluster,
+        Machines machines,
+        Disks disks,
+        Bucket bucket,
+        Bucket tables,
+        Terminal terminal,
+        Recoveries recoveries) {
 
     private static final int ADMIN_TIMEOUT_MS = 10_000;
 
@@ -33,6 +39,7 @@ record Site(
                 machines,
                 disks,
                 bucket,
+                new Bucket(Files.createDirectories(directory.resolve("tables")).toAbsolutePath()),
                 terminal,
                 new Recoveries(cluster, machines, disks, bucket, terminal, ledger));
     }

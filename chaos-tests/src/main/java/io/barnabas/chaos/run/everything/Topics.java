@@ -133,6 +133,9 @@ final class Topics {
         if (!plan.topicsWith(PlanTopic.Feature.TIERING).isEmpty()) {
             Map<String, String> storage = new TreeMap<>(site.bucket().settings());
             storage.putAll(plan.aging().storageSettings());
+            if (!plan.topicsWith(PlanTopic.Feature.TABLE).isEmpty()) {
+                storage.put("table.url", site.tables().url());
+            }
             set(admin, ConfigResource.Type.BROKER, "", storage);
         }
         for (PlanTopic topic : plan.topicsWith(PlanTopic.Feature.QUEUE)) {
@@ -167,6 +170,9 @@ final class Topics {
         if (topic.has(PlanTopic.Feature.TIERING)) {
             settings.putAll(
                     Map.of("remote.storage.enable", "true", "local.retention.ms", "3000", "segment.ms", "5000"));
+        }
+        if (topic.has(PlanTopic.Feature.TABLE)) {
+            settings.put("table.mode", "append");
         }
         if (topic.has(PlanTopic.Feature.COMPACTION) && plan.aging().isScaled()) {
             settings.put(

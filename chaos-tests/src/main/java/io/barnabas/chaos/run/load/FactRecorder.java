@@ -89,6 +89,11 @@ public class FactRecorder {
 
     /** Returns the number of a record, or 0 if nobody has sent this key with this value. */
     long numberOf(ConsumerRecord<String, byte[]> record) {
-        return numbers.getOrDefault(Fingerprint.of(record.key(), record.value()), 0L);
+        return numberOf(record.key(), record.value());
+    }
+
+    /** As {@link #numberOf(ConsumerRecord)}. */
+    public long numberOf(@Nullable String key, byte @Nullable [] value) {
+        return numbers.getOrDefault(Fingerprint.of(key, value), 0L);
     }
 }

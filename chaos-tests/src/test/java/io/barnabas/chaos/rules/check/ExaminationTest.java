@@ -105,6 +105,6 @@ class ExaminationTest {
     void everyPromiseHasAName() {
         assertThat(Promises.all(0, 1_000).stream().map(Checker::promise).distinct())
                 .hasSameSizeAs(Promises.all(0, 1_000));
-        assertThat(List.copyOf(Promises.all(0, 1_000))).hasSize(35);
+        assertThat(List.copyOf(Promises.all(0, 1_000))).hasSize(36);
     }
 }

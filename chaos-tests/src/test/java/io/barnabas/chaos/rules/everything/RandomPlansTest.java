@@ -96,6 +96,30 @@ class RandomPlansTest {
     }
 
     @Test
+    void tieredTopicsWithoutCompactionHaveTablesExceptInAnUpgrade() {
+        for (RandomPlan plan : plans(300)) {
+            assertThat(plan.topicsWith(PlanTopic.Feature.TABLE))
+                    .isEqualTo(plan.topicsWith(PlanTopic.Feature.TIERING).stream()
+                            .filter(topic ->
+                                    !topic.has(PlanTopic.Feature.COMPACTION) && !plan.has(RandomPlan.Feature.UPGRADE))
+                            .toList());
+        }
+    }
+
+    @Test
+    void aTableNeedsATieredTopicAndThisRelease() {
+        List<String> lines = new ArrayList<>(START);
+        lines.add("kill-converters");
+        assertThatThrownBy(() -> PlanText.parse(lines)).hasMessageContaining("a topic with the feature 'table'");
+        lines.set(1, START.getLast() + " features=table");
+        assertThatThrownBy(() -> PlanText.parse(lines)).hasMessageContaining("needs 'tiering'");
+        lines.set(1, START.getLast() + " features=tiering,table");
+        assertThat(PlanText.parse(lines).steps()).hasSize(1);
+        lines.set(0, START.getFirst() + " features=upgrade");
+        assertThatThrownBy(() -> PlanText.parse(lines)).hasMessageContaining("cannot have a table");
+    }
+
+    @Test
     void aReaderIsRevokedOnceAndOnlyInASecureCluster() {
         List<String> lines = new ArrayList<>(START);
         lines.addAll(
