@@ -133,6 +133,8 @@
     <prometheus-metrics.version>1.10.0</prometheus-metrics.version>
     <jackson.version>2.22.4</jackson.version>
     <iceberg.version>1.12.0</iceberg.version>
+    <!-- For .ci/tables: a Spark for which that Iceberg has a runtime. -->
+    <iceberg.spark.version>4.1.1</iceberg.spark.version>
     <!-- The one that Iceberg uses. -->
     <parquet.version>1.17.1</parquet.version>
     <!-- The one that kafka-clients uses. -->
