@@ -52,6 +52,7 @@ def recreate_and_restore():
     numbers("visits-again", [10])
     expect_numbers("visits-again", range(11))
 
+    assert "barnabas table delete visits" in barnabas("topic", "delete", "visits", "--dry-run", status=None)
     admin().delete_topics(["visits"], operation_timeout=60)["visits"].result()
     same(describe("visits")["summary"]["state"], "off", "the state of a deleted topic's table")
     expect_numbers("visits", range(10))

@@ -18,11 +18,13 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.internals.Topic;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -79,7 +81,24 @@ final class TopicDeleteCommand extends ClientCommand implements Runnable {
         boolean hasSchedule = schedules.targetOf(ScheduleNames.nameFor(name)).isPresent();
         return "This deletes topic " + name + " with " + Counts.of(partitions.size(), "partition") + " and "
                 + records(admin, partitions) + ", and the offsets that groups have committed for it."
-                + (hasSchedule || target.isPresent() ? " " + ScheduleNames.WAITING_RECORDS_LOST : "");
+                + (hasSchedule || target.isPresent() ? " " + ScheduleNames.WAITING_RECORDS_LOST : "")
+                + (mayHaveTable(admin, name)
+                        ? " The rows in its table stay until 'barnabas table delete " + name + "'."
+                        : "");
+    }
+
+    /** The permission to delete a topic does not include that to see its settings. */
+    private boolean mayHaveTable(Admin admin, String name) {
+        try {
+            ConfigEntry mode = cluster.config(admin, new ConfigResource(ConfigResource.Type.TOPIC, name))
+                    .get(TopicConfigs.TABLE_MODE.name());
+            return mode != null && mode.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG;
+        } catch (CommandFailedException e) {
+            if (e.isCausedBy(AuthorizationException.class)) {
+                return false;
+            }
+            throw e;
+        }
     }
 
     private boolean isCopy(Admin admin, String name) {
