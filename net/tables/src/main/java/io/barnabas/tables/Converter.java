@@ -20,6 +20,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 /** The program of the converter. It carries out the orders on its standard input, and ends as soon as that closes. */
 public final class Converter implements Node {
     private static final long HEARTBEAT_MS = 1_000;
+    private static final long HEAP_CHECK_MS = 50;
+    private static final long MAX_GARBAGE_BYTES = 64 << 20;
 
     private final PrintStream toNode =
             new PrintStream(new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8);
@@ -36,6 +38,7 @@ public final class Converter implements Node {
         Converter converter = new Converter();
         Thread.ofPlatform().daemon().name("pipe").start(converter::listen);
         Thread.ofPlatform().daemon().name("heartbeat").start(converter::beat);
+        Thread.ofPlatform().daemon().name("garbage").start(Converter::limitGarbage);
         try {
             converter.serve();
         } catch (Throwable e) {
@@ -53,6 +56,25 @@ public final class Converter implements Node {
         } catch (IOException _) {
             // Other systems have no such file.
         }
+    }
+
+    /** The collector would fill the whole heap before it frees old objects, but only the largest records need that much. */
+    private static void limitGarbage() {
+        try {
+            for (long live = 0; ; Thread.sleep(HEAP_CHECK_MS)) {
+                live = Math.min(live, usedHeap());
+                if (usedHeap() > live + MAX_GARBAGE_BYTES) {
+                    System.gc();
+                    live = usedHeap();
+                }
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static long usedHeap() {
+        return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
     }
 
     private void serve() throws IOException {
