@@ -52,8 +52,10 @@ public final class TableBenchmark {
     private static final int PERCENT = Integer.getInteger("percent");
     static final Backlog WARM_UP = new Backlog("warmup", 10_000 * PERCENT);
     static final Backlog MEASURED = new Backlog("measured", 20_000 * PERCENT);
-    private static final Backlog SMALL = new Backlog("small", 3_000 * PERCENT);
-    private static final Backlog LARGE = new Backlog("large", 30_000 * PERCENT);
+
+    /** Even the small backlog fills a data file, which the converter holds in its heap. */
+    private static final Backlog SMALL = new Backlog("small", 10_000 * PERCENT);
+    private static final Backlog LARGE = new Backlog("large", 100_000 * PERCENT);
 
     private static final int RECORDS_PER_SECOND = 50 * PERCENT;
     private static final int ROUNDS = Math.max(1, 3 * PERCENT / 100);
