@@ -5,6 +5,7 @@ import os
 import re
 import subprocess
 import time
+from contextlib import contextmanager
 from pathlib import Path
 
 from confluent_kafka import Producer
@@ -102,6 +103,24 @@ def converters(node):
 def catalog(login=LOGIN):
     auth = {"auth": {"type": "basic", "basic": {"username": login[0], "password": login[1]}}} if login else {}
     return load_catalog("barnabas", uri=CATALOG, **auth, **json.loads(os.environ.get("READER_PROPERTIES", "{}")))
+
+
+@contextmanager
+def connected_to(servers, console):
+    """Makes the functions of this module use another cluster."""
+    def connect(*addresses):
+        global CATALOG
+        os.environ["BARNABAS_BOOTSTRAP"], CATALOG = addresses
+        CLIENT["bootstrap.servers"] = addresses[0]
+        admin.cache_clear()
+        catalog.cache_clear()
+
+    before = CLIENT["bootstrap.servers"], CATALOG
+    connect(servers, console.rstrip("/") + "/iceberg")
+    try:
+        yield
+    finally:
+        connect(*before)
 
 
 def names(login=LOGIN):

@@ -124,6 +124,8 @@ def transactions():
     committed = writer.result()
     verify(topic, len(committed))
     same([(row["_kafka"]["partition"], row["n"]) for row in rows(topic)], committed, f"the rows of {topic}")
+    if node != 1:
+        barnabas("quorum", "bootstrap", "--local", 3, "--dir", WORK / "cluster")
 
 
 def outage():
