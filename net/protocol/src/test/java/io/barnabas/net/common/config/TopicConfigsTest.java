@@ -63,6 +63,8 @@ class TopicConfigsTest {
                         "remote.log.copy.disable=false",
                         "remote.log.delete.on.disable=false",
                         "key.filter.enable=false",
+                        "table.mode=off",
+                        "table.value.subject=",
                         "flush.messages=9223372036854775807",
                         "flush.ms=9223372036854775807",
                         "unclean.leader.election.enable=false",
