@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import io.barnabas.net.broker.connection.testing.KafkaSocket;
 import io.barnabas.net.broker.connection.testing.Requests;
 import io.barnabas.net.broker.connection.testing.ShareRequests;
+import io.barnabas.net.broker.objectstore.StorageUrl;
+import io.barnabas.net.feature.table.shared.TableStore;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.SocketException;
@@ -22,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -132,6 +135,7 @@ class RevocationTest {
         LIVE_VIEW("RecordsPage", "GET /api/v1/records?topic=payroll&from=oldest&follow=1", "salary"),
         RECORDS("RecordsPage", "GET /api/v1/records?topic=payroll&partition=0", "salary"),
         FIND("FindPage", "GET /api/v1/find?topic=payroll&key=anna&keyFormat=text", "salary"),
+        TABLE("CatalogPage", "GET /iceberg/v1/namespaces/topics/tables/payroll", "salary"),
         METRICS("MetricsPage", "GET /metrics", "barnabas_"),
         KAFKA_REQUEST("KafkaPage", "POST /api/v1/kafka/METADATA {'topics':[{'name':'payroll'}]}", "leaderId"),
         REGISTRY("RegistryPage", "GET /subjects/payroll-value/versions/1", "double");
@@ -156,6 +160,25 @@ class RevocationTest {
                 .get();
         asAdmin("POST /schema-registry/subjects/payroll-value/versions {'schema':'\\'double\\''}");
         write("first salary");
+        storeTable(directory.resolve("bucket"), directory.resolve("tables"));
+    }
+
+    /** Stands in for the converter, which is not on this module's class path. */
+    private static void storeTable(Path bucket, Path tables) throws Exception {
+        String setting = "{'name':'%s','configOperation':0,'value':'%s'}";
+        asAdmin("POST /api/v1/kafka/INCREMENTAL_ALTER_CONFIGS {'resources':[{'resourceType':4,'resourceName':'',"
+                + "'configs':[" + setting.formatted("storage.url", bucket) + ","
+                + setting.formatted("table.url", tables) + "]}]}");
+        String storageId;
+        try (Stream<Path> entries = Files.list(bucket)) {
+            storageId = entries.filter(entry -> Files.exists(entry.resolve("cluster.json")))
+                    .map(entry -> entry.getFileName().toString())
+                    .findAny()
+                    .orElseThrow();
+        }
+        TableStore store = TableStore.open(StorageUrl.parse(tables.toUri().toString()), storageId);
+        TableStore.Build build = store.commit(store.unused(TOPIC, 1), "00001-" + new UUID(0, 0));
+        Files.writeString(tables.resolve(build.metadataKey()), "{\"column\": \"salary\"}");
     }
 
     @AfterAll
