@@ -147,7 +147,8 @@ public record OwnershipOrders(ClusterStorage storage) {
     private static boolean keeps(Action action, boolean wasRunning) {
         if (action == Action.TAKE_OVER && !wasRunning) {
             throw AdminException.refused(
-                    "choose what happens to the other cluster's uploads: '--uploads discard' if it is a clone of this one, or '--uploads keep' if this cluster was started from old copies of its disks");
+                    "choose what happens to the other cluster's uploads: '--uploads discard' if it is a clone of this one, or '--uploads keep' if this cluster was started from old copies of its disks."
+                            + " After separate recoveries of the quorum, see docs/operate/recover/rival-histories.md");
         } else if (action == Action.TAKE_OVER_AND_KEEP && wasRunning) {
             throw AdminException.refused(
                     "this cluster was running when it was overtaken, so the other's uploads do not continue its logs. To keep them, first run 'barnabas storage fork' on the other cluster");
