@@ -229,13 +229,16 @@ final class Healing {
         }
     }
 
-    /** Claims the directory in the bucket. The other writer was a clone, or this cluster before most voters lost metadata. */
+    /** Claims the directory in the bucket. The other writer was a clone, a rival side, or this cluster before most voters lost metadata. */
     private void takeOver() throws InterruptedException {
         boolean wasClone =
                 site.bucket().hasClone() && site.disks().withoutMetadata().size() < 2;
         Terminal.Result result = site.terminal().run(TAKE_OVER + " --yes", Terminal.Wait.LONG);
         if (result.exit() != 0 && result.output().contains("--uploads")) {
             site.terminal().run(TAKE_OVER + " --yes --uploads " + (wasClone ? "discard" : "keep"), Terminal.Wait.LONG);
+            if (!wasClone) {
+                site.recoveries().noteKeptUploads();
+            }
         }
     }
 

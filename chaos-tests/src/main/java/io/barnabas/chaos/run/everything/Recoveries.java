@@ -46,6 +46,8 @@ final class Recoveries {
     /** The keys that a recovery promises to keep: those of all survivors, those that are only uploaded, and those of its own history. */
     private Set<String> kept = new HashSet<>();
 
+    private boolean hasKeptUploads;
+
     Recoveries(ChaosCluster cluster, Machines machines, Disks disks, Bucket bucket, Terminal terminal, Ledger ledger) {
         this.bucket = bucket;
         this.cluster = cluster;
@@ -161,10 +163,18 @@ final class Recoveries {
                 .forEach(node -> machines.allowEnd(node, END_OF_EXCLUDED));
     }
 
+    /** Notes a take-over with {@code --uploads keep}, which announces that it sets the survivor's other records at those offsets aside. */
+    void noteKeptUploads() {
+        hasKeptUploads = true;
+    }
+
     /** Notes the loss that a recovery of the quorum has announced. It lasts until all nodes are in one history again. */
     void noteEndOfHistories() {
         if (hasRecovered()) {
             kept.removeAll(deliveriesSetAside());
+            if (hasKeptUploads) {
+                kept.removeAll(disks.keysSetAside(survivor));
+            }
             // After a failover, the survivor's records are not those of the primary.
             boolean hasFailedOver = ledger.excuses.stream().anyMatch(excuse -> excuse.kind() == Excuse.Kind.FAILOVER);
             ledger.excuses.add(new Excuse(
