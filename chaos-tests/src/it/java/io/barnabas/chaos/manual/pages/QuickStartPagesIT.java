@@ -3,6 +3,7 @@ package io.barnabas.chaos.manual.pages;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.chaos.manual.site.Commands;
+import io.barnabas.chaos.manual.site.Job;
 import io.barnabas.chaos.manual.site.Machine;
 import io.barnabas.chaos.manual.site.Site;
 import io.barnabas.chaos.manual.site.SiteExtension;
@@ -58,8 +59,16 @@ class QuickStartPagesIT {
                 .contains("\"total-records\":\"5000\"");
 
         machine.stop();
+        machine.run("mv /opt/barnabas/tables /opt/tables");
         machine.inBackground("./barnabas start");
-        machine.await("barnabas table verify flights");
+        machine.await("barnabas status");
+        machine.run("echo {} | barnabas produce flights");
+        Job verify = machine.inBackground("barnabas table verify flights");
+        Site.await()
+                .untilAsserted(() -> assertThat(verify.output())
+                        .contains("to reach the table: this installation lacks /opt/barnabas/tables"));
+        machine.run("mv /opt/tables /opt/barnabas/tables");
+        assertThat(machine.await("barnabas table verify flights")).contains("Compared 5001 rows");
     }
 
     private static Machine checkout(Site site) {

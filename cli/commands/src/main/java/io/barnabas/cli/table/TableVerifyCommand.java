@@ -15,7 +15,9 @@ import io.barnabas.net.common.text.Controls;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import org.apache.kafka.clients.admin.Admin;
 import picocli.CommandLine.Command;
@@ -69,16 +71,18 @@ final class TableVerifyCommand extends ClientCommand implements Runnable {
         Map<Integer, Long> ends = new HashMap<>();
         long reached = -1;
         long progressNs = System.nanoTime();
-        for (boolean isFirst = true; ; isFirst = false) {
+        Set<String> shownProblems = new HashSet<>();
+        while (true) {
             Description table = client.ask(AdminApis.TABLE_DESCRIBE, name);
             String state = table.summary().state();
+            String problem = table.summary().problem();
             if (state.equals("off")) {
                 output.messages()
                         .println("The table does not follow a topic, so records after its last one are not compared");
                 output.messages().flush();
             }
             if (!state.equals("converting") && !state.equals("waiting")) {
-                return table.summary().problem();
+                return problem;
             }
             boolean isThere = !table.partitions().isEmpty();
             long sum = 0;
@@ -93,14 +97,14 @@ final class TableVerifyCommand extends ClientCommand implements Runnable {
                 reached = sum;
                 progressNs = System.nanoTime();
             } else if (System.nanoTime() - progressNs > WITHOUT_PROGRESS.toNanos()) {
-                String problem = table.summary().problem();
                 if (table.columns().isEmpty()) {
                     throw new CommandFailedException("table " + name + " does not exist yet: " + problem);
                 }
                 return problem.isEmpty() ? "they are not uploaded yet, or a transaction is open" : problem;
             }
-            if (isFirst) {
-                output.messages().println("Waiting for the newest records to reach the table");
+            if (shownProblems.add(problem)) {
+                String cause = problem.isEmpty() ? "" : ": " + Controls.line(problem);
+                output.messages().println("Waiting for the newest records to reach the table" + cause);
                 output.messages().flush();
             }
             Pause.ofMillis(POLL_MS);
