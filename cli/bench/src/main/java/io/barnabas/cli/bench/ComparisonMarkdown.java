@@ -104,8 +104,7 @@ final class ComparisonMarkdown {
                 cell(comparison, row, comparison.candidate(), row.candidate()),
                 row.ratio()
                         .filter(ratio -> isRated)
-                        .map(ratio ->
-                                row.isBetter().orElse(false) ? "**" + Numbers.text(ratio) + "**" : Numbers.text(ratio))
+                        .map(ratio -> marked(row, Numbers.text(ratio)))
                         .orElse(""),
                 row.ratiosByRound()
                         .filter(ratios -> isRated && ratios.values().size() > 1)
@@ -119,6 +118,13 @@ final class ComparisonMarkdown {
                     .orElse(""));
         }
         return cells;
+    }
+
+    private static String marked(Comparison.Row row, String ratio) {
+        if (row.isTie()) {
+            return ratio + " (tie)";
+        }
+        return row.isBetter().orElse(false) ? "**" + ratio + "**" : ratio;
     }
 
     private static String cell(Comparison comparison, Comparison.Row row, String system, Map<Integer, Double> values) {

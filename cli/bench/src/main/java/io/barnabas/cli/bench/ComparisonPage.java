@@ -46,7 +46,11 @@ public final class ComparisonPage {
                     row.ratiosByRound().map(ComparisonPage::spread).orElse("-"));
             cells.put(
                     "",
-                    row.isBetter().map(better -> better ? "better" : "worse").orElse(""));
+                    row.isTie()
+                            ? "tie"
+                            : row.isBetter()
+                                    .map(better -> better ? "better" : "worse")
+                                    .orElse(""));
             rows.add(cells);
         }
         return rows;

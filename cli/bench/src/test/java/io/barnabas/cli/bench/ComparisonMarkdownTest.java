@@ -76,10 +76,10 @@ class ComparisonMarkdownTest {
                         PAGE, new Comparison("Kafka", "Barnabas", Map.of(), runs, List.of()), List.of("barnabas")))
                 .contains(
                         "| Ratio | In single rounds | Floor | Ratio to the floor |",
-                        "| throughput, MB/s | 30.0 (25.0 to 34.0) | 30.0 (25.0 to 34.0) | 1.00 |  | 60.0 | 0.50 |",
+                        "| throughput, MB/s | 30.0 (25.0 to 34.0) | 30.0 (25.0 to 34.0) | 1.00 (tie) |  | 60.0 | 0.50 |",
                         "| `partitions` | created and written, s | 4.00 | not measured |  |  |  |  |",
                         "- In parentheses: the lowest and highest of the 10 s slices",
-                        "- Round 1, Kafka, still cold: `produce` (7 %).")
+                        "- Kafka, still cold: `produce` (7 %).")
                 .doesNotContain("created, s");
     }
 
@@ -101,5 +101,19 @@ class ComparisonMarkdownTest {
         Comparison comparison = new Comparison("Kafka", "Barnabas", Map.of(), runs, List.of());
         assertThat(ComparisonMarkdown.replace(PAGE, comparison, List.of("barnabas")))
                 .contains("| 40.0 | 80.0 | **2.00** | 1.40 to 3.00 |");
+    }
+
+    @Test
+    void aBetterMedianIsATieIfARoundWasLost() {
+        List<Comparison.Run> runs = List.of(
+                run("Kafka", 30, 5),
+                run("Barnabas", 90, 5),
+                new Comparison.Run(2, "Kafka", run("Kafka", 50, 5).measurement()),
+                new Comparison.Run(2, "Barnabas", run("Barnabas", 40, 5).measurement()));
+        Comparison comparison = new Comparison("Kafka", "Barnabas", Map.of(), runs, List.of());
+        assertThat(ComparisonMarkdown.replace(PAGE, comparison, List.of("barnabas")))
+                .contains(" (tie) | 0.80 to 3.00 |")
+                .doesNotContain("**");
+        assertThat(ComparisonPage.rows(comparison).getFirst()).containsEntry("", "tie");
     }
 }

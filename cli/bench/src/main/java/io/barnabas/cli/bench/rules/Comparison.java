@@ -3,9 +3,11 @@ package io.barnabas.cli.bench.rules;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -81,6 +83,14 @@ public record Comparison(
             return ratios.isEmpty() ? Optional.empty() : Optional.of(new Sample(ratios));
         }
 
+        /** Whether the ratios of single rounds lie on both sides of 1, or at it. */
+        public boolean isTie() {
+            return better != Figure.Better.NEITHER
+                    && ratiosByRound()
+                            .filter(ratios -> ratios.lowest() <= 1 && ratios.highest() >= 1)
+                            .isPresent();
+        }
+
         private static Optional<Double> ratio(double below, double above) {
             return below == 0 ? Optional.empty() : Optional.of(above / below);
         }
@@ -145,15 +155,13 @@ public record Comparison(
         return runs.stream().anyMatch(run -> run.system().equals(FLOOR));
     }
 
-    /** Returns what a reader must know about single measurements, such as a warm-up that has reached its limit. */
+    /** Returns what a reader must know about the measurements of any round, such as a warm-up that has reached its limit. */
     public List<String> notes() {
-        Map<String, List<String>> workloadsByNote = new LinkedHashMap<>();
+        Map<String, Set<String>> workloadsByNote = new LinkedHashMap<>();
         for (Run run : runs) {
             for (Measurement.Note note : run.measurement().notes()) {
                 workloadsByNote
-                        .computeIfAbsent(
-                                "Round " + run.round() + ", " + run.system() + ", " + note.text(),
-                                absent -> new ArrayList<>())
+                        .computeIfAbsent(run.system() + ", " + note.text(), absent -> new LinkedHashSet<>())
                         .add("`" + run.measurement().workload() + "`"
                                 + (note.detail().isEmpty() ? "" : " (" + note.detail() + ")"));
             }
