@@ -20,7 +20,7 @@ public final class DamagedMetadataException extends IOException {
         super(
                 damage + ". If other voters of the metadata quorum are running, move " + storage
                         + " elsewhere and restart this node, which then fetches the metadata from them. If there"
-                        + " are no other voters, see docs/operate/recover/old-disk.md",
+                        + " are no other voters, see docs/operate/clones.md",
                 cause);
         this.damage = damage;
     }

@@ -38,7 +38,7 @@ class SingleNodeRecoveryTest {
                 + " storage.backup.interval.ms=1000");
     }
 
-    /** Follows the steps of {@code docs/operate/recover/old-disk.md}. */
+    /** Follows the steps of {@code docs/operate/clones.md}. */
     @Test
     void aCopyContinuesWithItsUploadsAndWithNewProducerIds() throws Exception {
         TopicPartition plain = create("plain", false);

@@ -82,7 +82,7 @@ public record QuorumSurvey(
         }
         return Optional.of("--from-copy is for the only node that has metadata, but the voters are "
                 + new TreeSet<>(voters) + ", and nodes " + holders()
-                + " have metadata. Do not start this copy; see docs/operate/recover/old-disk.md");
+                + " have metadata. Do not start this copy; see docs/operate/clones.md");
     }
 
     private Optional<String> majorityObjection() {

@@ -83,7 +83,7 @@ public record OutdatedLogCheck(LocalLog local, TieredStorage node, int knownEpoc
         String reason = "ends at offset " + local.offsets().logEndOffset() + " in epoch " + knownEpoch
                 + ", but its uploads end at offset " + manifest.endOffset() + " in epoch "
                 + manifest.stamp().leaderEpoch() + ", so its disk may be an old copy"
-                + " (first read docs/operate/recover/old-disk.md), unless a clone had made those uploads";
+                + " (first read docs/operate/clones.md), unless a clone had made those uploads";
         local.fail(reason, new LostDataException(reason));
     }
 }
