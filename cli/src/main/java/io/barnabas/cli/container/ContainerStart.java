@@ -2,6 +2,7 @@ package io.barnabas.cli.container;
 
 import io.barnabas.cli.quorum.Formatting;
 import io.barnabas.cli.shared.CommandFailedException;
+import io.barnabas.cli.shared.Shutdown;
 import io.barnabas.cli.start.NodeStart;
 import io.barnabas.net.common.text.Controls;
 import io.barnabas.net.node.Preloading;
@@ -48,7 +49,7 @@ public final class ContainerStart {
     }
 
     private static void run() {
-        Preloading.begin();
+        Preloading.begin(Shutdown::isUnderWay);
         Map<String, String> variables = System.getenv();
         new ContainerStart(System.out, System.err)
                 .prepare(ContainerSettings.of(variables, new LocalContainer(variables)))

@@ -4,6 +4,7 @@ import io.barnabas.cli.local.HangProofAppender;
 import io.barnabas.cli.local.LocalNode;
 import io.barnabas.cli.quorum.Formatting;
 import io.barnabas.cli.shared.CommandFailedException;
+import io.barnabas.cli.shared.Shutdown;
 import io.barnabas.cli.shared.StandardOutput;
 import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.node.DnsCache;
@@ -45,7 +46,7 @@ public record NodeStart(
     }
 
     void run(PrintWriter out) {
-        Preloading.begin();
+        Preloading.begin(Shutdown::isUnderWay);
         DnsCache.shorten();
         LocalNode.noteStartByHand(config);
         try {

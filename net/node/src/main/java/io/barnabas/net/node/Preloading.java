@@ -2,6 +2,7 @@ package io.barnabas.net.node;
 
 import io.barnabas.metadata.MetadataPreloading;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
@@ -15,13 +16,20 @@ public final class Preloading {
     private Preloading() {}
 
     /** Starts the thread, unless an earlier call has. */
-    public static void begin() {
+    public static void begin(BooleanSupplier isJvmExiting) {
         if (BEGUN.getAndSet(true)) {
             return;
         }
         Thread.ofPlatform().daemon().name("preloading").start(() -> {
-            MetadataPreloading.run();
-            ApiKeys.values();
+            try {
+                MetadataPreloading.run();
+                ApiKeys.values();
+            } catch (RuntimeException | LinkageError e) {
+                // A refused start ends the JVM, which deletes the native library that RocksDB is just unpacking.
+                if (!isJvmExiting.getAsBoolean()) {
+                    throw e;
+                }
+            }
         });
     }
 }
