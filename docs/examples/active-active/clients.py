@@ -32,7 +32,7 @@ def expect(name, servers, last):
     expected = sorted(value for city in CITIES for number in range(last + 1) for value in values(city, number))
     consumer = Consumer({"bootstrap.servers": servers, "group.id": f"active-active-{uuid.uuid4()}", "auto.offset.reset": "earliest",
                          "isolation.level": "read_committed", "topic.metadata.refresh.interval.ms": 1000})
-    consumer.subscribe([r"^(.*\.)?active-active-orders$"])
+    consumer.subscribe([r"^(paris\.|lyon\.)?active-active-orders$"])
     received = []
     deadline = time.monotonic() + TIMEOUT
     while time.monotonic() < deadline:
