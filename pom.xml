@@ -56,7 +56,7 @@
 
   <properties>
     <!-- The version of everything, which stands nowhere else. -->
-    <revision>0.3.0</revision>
+    <revision>0.4.0</revision>
     <!-- The distribution's directory below cli/target; ./barnabas builds beside the one from which nodes may be running. -->
     <distribution>barnabas-${project.version}</distribution>
     <!-- Tests and ./barnabas run from the directory, and need no archive of it. -->
