@@ -1,6 +1,7 @@
 package io.barnabas.cli.access;
 
 import io.barnabas.cli.shared.ClientCommand;
+import io.barnabas.cli.shared.Output;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import picocli.CommandLine.Command;
@@ -54,7 +55,8 @@ final class QuotaSetCommand extends ClientCommand implements Runnable {
                 values.entrySet().stream()
                         .map(limit -> Limits.change(limit.getKey(), limit.getValue()))
                         .toList());
-        values.forEach((limit, value) -> spec.commandLine().getOut().println(payer + ": " + limit + "=" + value));
+        values.forEach((limit, value) ->
+                spec.commandLine().getOut().println(payer + ": " + limit + "=" + Output.shown(value)));
     }
 
     private double value(String limit, String text) {

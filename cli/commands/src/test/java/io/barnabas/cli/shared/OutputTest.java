@@ -47,6 +47,14 @@ class OutputTest {
     }
 
     @Test
+    void aLargeNumberHasNoExponent() {
+        String text = print(
+                "table", (output, out) -> output.rows(out, List.of(row("quota", 10_485_760.0), row("share", 12.5))));
+
+        assertThat(text.lines()).containsExactly("NAME   COUNT", "quota  10485760", "share  12.5");
+    }
+
+    @Test
     void aTableAlignsItsColumnsAndEndsLinesWithoutBlanks() {
         String text = print("table", (output, out) -> output.rows(out, List.of(row("a", 12345), row("longer", 6))));
 
