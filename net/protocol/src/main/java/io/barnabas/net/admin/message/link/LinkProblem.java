@@ -53,5 +53,10 @@ public record LinkProblem(Kind kind, String text, String advice) {
         public boolean isNote() {
             return this == NOT_MIRRORED;
         }
+
+        /** Whether the source responds, and may have newer records of a partition that the link does not fetch. */
+        public boolean stopsFetching() {
+            return this == AUTHORIZATION || this == DIVERGED || this == TOPIC_RECREATED;
+        }
     }
 }

@@ -13,9 +13,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param stateSinceMs when the link entered its state, in milliseconds since 1970
  * @param source the addresses of the source cluster
- * @param lagMs this cluster has all records that the source had committed so long ago; the largest lag of a partition
+ * @param lagMs this cluster has all records that the source had committed so long ago; the largest lag of a partition that the
+ *     source has not deleted
  * @param recordsBehind the offsets that this cluster lacks of those that the source had when it last answered
- * @param contactAgeMs the time since the source last answered a fetch, for the partition for which that is longest ago
+ * @param contactAgeMs the time since the source last answered a fetch, for the fetched partition for which that is longest ago
  * @param ageMs the time since each subject was last synchronized, by its label, such as {@code groups}
  */
 public record LinkStatus(

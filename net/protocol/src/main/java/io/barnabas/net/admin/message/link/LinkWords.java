@@ -39,7 +39,9 @@ public final class LinkWords {
             return (lagMs == null ? "lag unknown" : time(lagMs) + " and an unknown number of records behind") + contact;
         }
         // A source that does not answer, or is not asked, may have taken more records.
-        String counted = (isSilent ? "at least " : "") + Words.count(records, "record") + " behind";
+        boolean isLowerBound = isSilent
+                || link.problems().stream().anyMatch(problem -> problem.kind().stopsFetching());
+        String counted = (isLowerBound ? "at least " : "") + Words.count(records, "record") + " behind";
         return (lagMs == null ? counted + ", lag in seconds unknown" : time(lagMs) + " and " + counted) + contact;
     }
 

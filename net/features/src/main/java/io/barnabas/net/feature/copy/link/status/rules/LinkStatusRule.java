@@ -22,6 +22,7 @@ import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.LongBinaryOperator;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -95,8 +96,11 @@ public final class LinkStatusRule {
         List<LinkStatus.Topic> topics =
                 layout.topics().stream().map(this::topic).toList();
         Map<String, @Nullable Long> ages = isMirroring() ? ages(topics) : Map.of();
+        // A topic that the source has deleted gets no more records, and would hide the lag of the others.
         List<LinkStatus.Partition> partitions =
-                topics.stream().flatMap(topic -> topic.partitions().stream()).toList();
+                partitionsWithout(kind -> kind == LinkProblem.Kind.TOPIC_DELETED, topics);
+        List<LinkStatus.Partition> fetched =
+                partitionsWithout(kind -> kind == LinkProblem.Kind.TOPIC_DELETED || kind.stopsFetching(), topics);
         // Without mirror topics, the link is as current as its last look for topics.
         Long topicsAgeMs = ages.get(label(Subject.TOPICS));
         boolean isEmpty = partitions.isEmpty();
@@ -109,7 +113,7 @@ public final class LinkStatusRule {
                 condition(lagMs, ages),
                 lagMs,
                 isEmpty && lagMs == null ? null : total(partitions, LinkStatus.Partition::recordsBehind, Long::sum),
-                isEmpty ? topicsAgeMs : total(partitions, LinkStatus.Partition::contactAgeMs, Math::max),
+                fetched.isEmpty() ? topicsAgeMs : total(fetched, LinkStatus.Partition::contactAgeMs, Math::max),
                 ages,
                 problems.entrySet().stream()
                         .sorted(Comparator.comparing(entry -> entry.getKey().kind()))
@@ -117,6 +121,25 @@ public final class LinkStatusRule {
                                 entry.getKey().kind(), entry.getKey().text(), advice(entry.getKey()), entry.getValue()))
                         .toList(),
                 topics);
+    }
+
+    /** Returns the partitions whose leaders report no problem of the given kinds. */
+    private List<LinkStatus.Partition> partitionsWithout(
+            Predicate<LinkProblem.Kind> kinds, List<LinkStatus.Topic> topics) {
+        List<LinkStatus.Partition> partitions = new ArrayList<>();
+        for (int i = 0; i < topics.size(); i++) {
+            UUID topicId = layout.topics().get(i).id();
+            List<LinkStatus.Partition> ofTopic = topics.get(i).partitions();
+            for (int number = 0; number < ofTopic.size(); number++) {
+                Led led = leaders.get(new Key(topicId, number));
+                LinkProblem problem =
+                        led == null || !isMirroring() ? null : led.report().problem();
+                if (problem == null || !kinds.test(problem.kind())) {
+                    partitions.add(ofTopic.get(number));
+                }
+            }
+        }
+        return partitions;
     }
 
     /** Advice for a standby, such as to delete a mirror topic, would destroy records after a failover. */

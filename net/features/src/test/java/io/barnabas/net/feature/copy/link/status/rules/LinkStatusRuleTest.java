@@ -187,6 +187,32 @@ class LinkStatusRuleTest {
         });
     }
 
+    private static LinkStatus withStoppedPartition(LinkProblem.Kind kind, PartitionReport other) {
+        LinkProblem problem = new LinkProblem(kind, "The partition is not mirrored.", "");
+        return active(
+                Map.of(1, node(SYNCED, other, new PartitionReport(ORDERS, 1, 3, 50, 50, 393_000, 393_000, problem))));
+    }
+
+    @Test
+    void whatTheSourceHasDeletedIsNotBehind() {
+        LinkStatus status = withStoppedPartition(LinkProblem.Kind.TOPIC_DELETED, report(0, 100, 220, 400));
+
+        assertThat(LinkWords.behind(status)).isEqualTo("0.4 s and 120 records behind");
+        assertThat(status.topics().getFirst().lagMs()).isEqualTo(393_000);
+        assertThat(status.condition()).isEqualTo(Condition.TROUBLED);
+        assertThat(LinkWords.behind(withStoppedPartition(LinkProblem.Kind.TOPIC_DELETED, report(0, 100, 100, 30_000))))
+                .isEqualTo("30 s and at least 0 records behind; the source last responded 30 s ago");
+    }
+
+    @Test
+    void aSourceThatRefusesOnePartitionIsNotSilent() {
+        for (LinkProblem.Kind kind :
+                List.of(LinkProblem.Kind.AUTHORIZATION, LinkProblem.Kind.DIVERGED, LinkProblem.Kind.TOPIC_RECREATED)) {
+            assertThat(LinkWords.behind(withStoppedPartition(kind, report(0, 100, 220, 400))))
+                    .isEqualTo("393 s and at least 120 records behind");
+        }
+    }
+
     @Test
     void aNoteIsNoProblemButOldGroupsAreBehind() {
         PartitionReport[] both = {report(0, 1, 1, 100), report(1, 1, 1, 100)};
