@@ -78,8 +78,10 @@ start_single_node() {
   } >"$work/$1/node.log" 2>&1 &
 }
 
+# clean_up [EXIT_CODE]
+# shellcheck disable=SC2120 # only a script with a trap of its own passes the code
 clean_up() {
-  local status=$? log job errors
+  local status=${1:-$?} log job errors
   if [ "$status" != 0 ]; then
     for log in "$work"/cluster/node-*/node.log "$work"/*/node.log; do
       [ -e "$log" ] || continue
