@@ -6,6 +6,7 @@ import com.google.common.collect.TreeRangeSet;
 import io.barnabas.log.tier.rules.Manifest;
 import io.barnabas.net.admin.message.TableMessages.Comparison;
 import io.barnabas.net.common.text.Words;
+import io.barnabas.net.feature.table.shared.Column;
 import io.barnabas.net.feature.table.shared.TableState;
 import io.barnabas.net.feature.table.shared.TableState.Position;
 import io.barnabas.tables.parquet.RowReader;
@@ -33,7 +34,7 @@ final class Verification {
     private long misplacedRows;
 
     /** @param offsets those that the table covers and the log has */
-    private record Compared(Position position, RangeSet<Long> offsets, RowDigest ofTable) {}
+    private record Compared(Position position, RangeSet<Long> offsets, RowDigest ofTable, RowDigest ofLog) {}
 
     Verification(Job job) {
         this.job = job;
@@ -53,7 +54,7 @@ final class Verification {
             differences.add(state.divergence());
         }
         for (Map.Entry<Integer, Position> partition : state.positions().entrySet()) {
-            partitions.put(partition.getKey(), compared(partition.getKey(), partition.getValue()));
+            partitions.put(partition.getKey(), compared(partition.getKey(), partition.getValue(), state.columns()));
         }
         readTable(table);
         long comparedRows = partitions.values().stream()
@@ -79,7 +80,7 @@ final class Verification {
                 differences.stream().limit(MAX_DIFFERENCES).toList());
     }
 
-    private Compared compared(int partition, Position position) throws IOException {
+    private Compared compared(int partition, Position position, Column columns) throws IOException {
         Manifest manifest = new UploadedLog(job.partition(partition)).manifest();
         if (manifest.endOffset() < position.nextOffset()) {
             differences.add("partition " + partition + " ends at offset " + manifest.endOffset()
@@ -93,7 +94,7 @@ final class Verification {
                 Math.max(position.firstOffset(), Math.max(manifest.startOffset(), manifest.cleanedTo()))));
         offsets.remove(Range.atLeast(position.nextOffset()));
         position.gaps().forEach(gap -> offsets.remove(Range.closedOpen(gap.fromOffset(), gap.toOffset())));
-        return new Compared(position, offsets, new RowDigest());
+        return new Compared(position, offsets, new RowDigest(columns), new RowDigest(columns));
     }
 
     private void readTable(TableVersion table) throws IOException {
@@ -126,7 +127,7 @@ final class Verification {
     }
 
     private void compare(int partition, Compared compared, RecordRows rows) throws IOException {
-        RowDigest ofLog = new RowDigest();
+        RowDigest ofLog = compared.ofLog();
         for (Range<Long> range : compared.offsets().asRanges()) {
             Cursor cursor = new Cursor(Cursor.at(range.lowerEndpoint(), 0), job.nowMs());
             read(partition, cursor, range.upperEndpoint(), record -> ofLog.add(rows.of(partition, record)));
@@ -142,7 +143,8 @@ final class Verification {
             differences.add("partition " + partition + " has rows with other offsets, timestamps, keys or headers");
         } else if (!ofTable.hasSameValues(ofLog)) {
             differences.add("partition " + partition + " has rows with other values than its records now decode to;"
-                    + " a schema or table.value.subject may have changed since their conversion");
+                    + " a schema or table.value.subject may have changed since their conversion. 'barnabas table rebuild "
+                    + job.order().topic().name() + "' converts them again");
         }
     }
 

@@ -266,6 +266,66 @@ class MappingTest {
     }
 
     @Test
+    void aComparisonAcceptsRowsThatTheWidenedColumnWouldTakeNow() throws Exception {
+        send(avro("{'name':'id','type':'int'},{'name':'s','type':'string'}"), "{'id':1,'s':'a'}");
+        sendPlain("{'id':2,'s':'b'}");
+        send(avro("{'name':'id','type':'long'}"), "{'id':3}");
+
+        assertThat(values()).containsExactly("{'id':1,'s':'a'}", "{'s':'b','id_2':2.0}", "{'id':3}");
+    }
+
+    @Test
+    void aComparisonAcceptsRowsThatTheRenamedColumnWouldTakeNow() throws Exception {
+        send(schema(SchemaType.PROTOBUF, "syntax = 'proto3'; message M { string a = 1; }"), "{'a':'first'}");
+        sendPlain("{'c':'plain'}");
+        send(schema(SchemaType.PROTOBUF, "syntax = 'proto3'; message M { string c = 1; }"), "{'c':'renamed'}");
+
+        assertThat(values()).containsExactly("{'a':'first'}", "{'c':'plain'}", "{'a':'renamed'}");
+    }
+
+    @Test
+    void anyOrderOfTypesAndAliasesPassesTheComparison() throws Exception {
+        List<String> names = List.of("a", "b", "c");
+        List<String> types = List.of("int", "long", "float", "double", "string");
+        Seeds.run("orders of schemas", 5, random -> {
+            Rig fresh = new Rig(1);
+            List<byte[]> values = new ArrayList<>();
+            for (int i = 0; i < 12; i++) {
+                int name = random.nextInt(names.size());
+                String type = types.get(random.nextInt(types.size()));
+                String json = "{\"%s\":%s}".formatted(names.get(name), type.equals("string") ? "\"s\"" : i);
+                String schema = "{'type':'record','name':'R','fields':[{'name':'%s','aliases':[%s],'type':'%s'}]}"
+                        .formatted(
+                                names.get(name),
+                                random.nextInt(4) == 0 ? "'" + names.get((name + 1) % 3) + "'" : "",
+                                type);
+                values.add(
+                        random.nextInt(3) == 0
+                                ? Rig.utf8(json)
+                                : fresh.encode(fresh.register(SchemaType.AVRO, schema.replace('\'', '"')), json));
+            }
+            fresh.upload(values.toArray(byte[][]::new));
+            fresh.convert();
+            assertThat(fresh.verify().differences()).isEmpty();
+        });
+    }
+
+    @Test
+    void aComparisonNoticesValuesInOtherFieldsOrRows() throws Exception {
+        List<String> converted = List.of("{'a':1,'b':2,'c':9007199254740993}", "{'a':3,'b':4}");
+        sendPlain(converted.toArray(String[]::new));
+        rig.convert();
+        for (List<String> other : List.of(
+                List.of("{'a':2,'b':1,'c':9007199254740993}", converted.getLast()),
+                List.of("{'a':3,'b':2,'c':9007199254740993}", "{'a':1,'b':4}"),
+                List.of("{'a':1,'b':2,'c':9007199254740995}", converted.getLast()))) {
+            rig.partition(0).change(manifest -> manifest.truncatedTo(0));
+            sendPlain(other.toArray(String[]::new));
+            assertThat(rig.verify().differences()).singleElement().asString().contains("other values");
+        }
+    }
+
+    @Test
     void anyJsonAndAnyDamageOfAPayloadBecomeOneRow() throws Exception {
         Seeds.run("random values", 2, random -> {
             Rig fresh = new Rig(1);

@@ -1,7 +1,9 @@
 package io.barnabas.tables.rules;
 
+import com.google.common.hash.HashFunction;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
+import io.barnabas.net.feature.table.shared.Column;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -9,53 +11,75 @@ import java.util.Map;
 import org.apache.iceberg.StructLike;
 import org.jspecify.annotations.Nullable;
 
-/** A digest of rows in any order. Nulls and empty values do not count, because a file lacks the columns that came after it. */
+/**
+ * A digest of rows in any order. Nulls and empty values do not count, because a file lacks the columns that came after it. Nor
+ * does the choice among the columns that can take a field, or the type in which a number is stored.
+ */
 public final class RowDigest {
+    private static final HashFunction HASH = Hashing.murmur3_128();
+
+    private final Places places;
     private long rows;
     private long records;
     private long values;
 
+    /** @param columns the table's present columns */
+    public RowDigest(Column columns) {
+        this.places = new Places(columns);
+    }
+
     public void add(StructLike row) {
         StructLike kafka = row.get(0, StructLike.class);
-        Hasher ofRecord = Hashing.murmur3_128().newHasher();
+        long record = 0;
         for (int field = 0; field < KafkaColumn.SCHEMA_ID; field++) {
-            put(field, kafka.get(field, Object.class), ofRecord);
+            record += hash(field, kafka.get(field, Object.class), places.at(0).at(field));
         }
-        long record = ofRecord.hash().asLong();
-        Hasher ofValue = Hashing.murmur3_128().newHasher().putLong(record);
-        put(0, kafka.get(KafkaColumn.RAW, Object.class), ofValue);
+        long value =
+                hash(0, kafka.get(KafkaColumn.RAW, Object.class), places.at(0).at(KafkaColumn.RAW));
         for (int column = 1; column < row.size(); column++) {
-            put(column, row.get(column, Object.class), ofValue);
+            value += hash(below(0, places.numberOf(column)), row.get(column, Object.class), places.at(column));
         }
         rows++;
-        records += record;
-        values += ofValue.hash().asLong();
+        // Without the second hash, the sums would not show which row a value belongs to.
+        records += HASH.hashLong(record).asLong();
+        values += HASH.newHasher().putLong(record).putLong(value).hash().asLong();
     }
 
     /** @param path stands for the place of the value within its row */
-    private static void put(long path, @Nullable Object value, Hasher hasher) {
+    private static long hash(long path, @Nullable Object value, Places places) {
+        long sum = 0;
         switch (value) {
             case null -> {}
             case StructLike struct -> {
                 for (int i = 0; i < struct.size(); i++) {
-                    put(below(path, i), struct.get(i, Object.class), hasher);
+                    sum += hash(below(path, places.numberOf(i)), struct.get(i, Object.class), places.at(i));
                 }
             }
             case List<?> list -> {
                 for (int i = 0; i < list.size(); i++) {
-                    put(below(path, i), list.get(i), hasher);
+                    sum += hash(below(path, i), list.get(i), places.at(0));
                 }
             }
-            case Map<?, ?> map ->
-                map.forEach((key, item) -> put(below(path, key.toString().hashCode()), item, hasher));
-            case ByteBuffer bytes ->
-                hasher.putLong(path).putInt(bytes.remaining()).putBytes(bytes.duplicate());
-            case BigDecimal decimal -> hasher.putLong(path).putUnencodedChars(decimal.toPlainString());
-            case Double _, Float _ ->
-                hasher.putLong(path).putLong(Double.doubleToLongBits(((Number) value).doubleValue()));
-            case Number number -> hasher.putLong(path).putLong(number.longValue());
-            default -> hasher.putLong(path).putUnencodedChars(value.toString());
+            case Map<?, ?> map -> {
+                for (Map.Entry<?, ?> entry : map.entrySet()) {
+                    sum += hash(below(path, entry.getKey().toString().hashCode()), entry.getValue(), places.at(1));
+                }
+            }
+            default ->
+                sum = withScalar(HASH.newHasher().putLong(path), value).hash().asLong();
         }
+        return sum;
+    }
+
+    private static Hasher withScalar(Hasher hasher, Object value) {
+        return switch (value) {
+            case ByteBuffer bytes -> hasher.putInt(bytes.remaining()).putBytes(bytes.duplicate());
+            case BigDecimal decimal -> hasher.putUnencodedChars(decimal.toPlainString());
+            // A long needs both: the double tells it from a fraction, and the long from its neighbors above 2^53.
+            case Number number ->
+                hasher.putLong(number.longValue()).putLong(Double.doubleToLongBits(number.doubleValue()));
+            default -> hasher.putUnencodedChars(value.toString());
+        };
     }
 
     private static long below(long path, int index) {
