@@ -71,7 +71,7 @@ final class SourceCluster {
                         ? "no metadata backup"
                         : "last backup "
                                 + Notes.time(cluster.backups().getLast().timeMs()))
-                + cluster.ownerNodes().map(nodes -> ", nodes " + nodes).orElse("");
+                + cluster.ownerNodes().map(nodes -> ", last used from " + nodes).orElse("");
     }
 
     private static Optional<String> choose(

@@ -18,7 +18,6 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,6 +30,7 @@ final class ClaimRenewal {
     private static final Logger LOG = LoggerFactory.getLogger(ClaimRenewal.class);
     private static final long LONGEST_PERIOD_MS = 15_000;
     private static final int MOST_NAMED = 3;
+    private static final String UNKNOWN_ADDRESS = "an unknown address";
 
     private final Ownership ownership;
     private final ObjectStore objects;
@@ -121,7 +121,7 @@ final class ClaimRenewal {
                 UUID.randomUUID().toString(),
                 ownership.nowMs(),
                 periodMs(),
-                nodes(),
+                address(),
                 ownership.image().index(),
                 claim.nextHolds(isStart, mayEnd));
         return claim.renewing(next, objectors);
@@ -136,7 +136,7 @@ final class ClaimRenewal {
             objectors.add(objects.get(key)
                     .flatMap(stored -> OwnershipJson.read(stored.bytes(), OwnerObjection.class))
                     .map(OwnerObjection::nodes)
-                    .orElse("an unknown address"));
+                    .orElse(UNKNOWN_ADDRESS));
         }
         return objectors;
     }
@@ -158,16 +158,13 @@ final class ClaimRenewal {
             objects.replace(
                     key,
                     Optional.empty(),
-                    OwnershipJson.bytes(new OwnerObjection(nodes(), claim.last().renewedMs(), wasRunning)));
+                    OwnershipJson.bytes(
+                            new OwnerObjection(address(), claim.last().renewedMs(), wasRunning)));
         }
     }
 
-    /** A clone still lists the original's other nodes, as fenced. */
-    private String nodes() {
-        return ownership.image().nodes().values().stream()
-                .filter(node -> !node.fenced() || ownership.registration().equals(Optional.of(node)))
-                .limit(MOST_NAMED)
-                .map(NodeInfo::metadataAddress)
-                .collect(Collectors.joining(", "));
+    /** Names only this node, because a clone's metadata lists the original's nodes until their copies have registered. */
+    private String address() {
+        return ownership.registration().map(NodeInfo::metadataAddress).orElse(UNKNOWN_ADDRESS);
     }
 }

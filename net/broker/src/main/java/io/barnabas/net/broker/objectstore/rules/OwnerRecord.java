@@ -9,7 +9,7 @@ import java.util.Objects;
  * @param counter grows with each renewal, whichever cluster makes it
  * @param token random, so that two copies of a cluster never draw the same
  * @param periodMs the time until the next renewal
- * @param nodes the addresses of the owner's nodes, for messages
+ * @param nodes addresses of the owner's nodes, for messages; at least that of the writer
  * @param index the owner's metadata index when it drew the token. Nodes that had registered by then may write
  * @param holds the counters of the starts and take-overs whose writes can still be undone, oldest first. Nothing is deleted
  *     while there are any
