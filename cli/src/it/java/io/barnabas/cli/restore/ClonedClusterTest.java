@@ -58,6 +58,10 @@ class ClonedClusterTest {
             try (OneNode loser = new OneNode(directory.resolve("loser"))) {
                 awaitStatus(original, "deletes nothing");
                 assertThat(loser.run("storage", "take-over", "--yes").err()).contains("is still running");
+                assertThat(original.run("storage", "fork", "--dry-run").out()).contains("probably the original");
+                assertThat(loser.run("storage", "fork", "--dry-run").out())
+                        .contains("copies the uploads")
+                        .doesNotContain("probably the original");
                 succeed(loser.run("storage", "fork", "--yes"));
                 recover(loser);
                 assertThat(loser.read(orders)).isEqualTo(shared);
@@ -69,7 +73,7 @@ class ClonedClusterTest {
                                 .doesNotContain("Another copy"));
             }
             assertThat(original.refusedRestore(bucket, "--cluster", "unknown").err())
-                    .contains(", nodes 127.0.0.1:");
+                    .contains(", last used from 127.0.0.1:");
             succeed(original.restore(bucket, "--topic", "orders", "--as", "again", "--cluster", storageIdOf(original)));
             assertThat(original.read(new TopicPartition("again", 0))).isEqualTo(all);
         }

@@ -13,6 +13,7 @@ import io.barnabas.net.broker.objectstore.rules.StorageClaim;
 import io.barnabas.net.broker.objectstore.rules.StorageClaim.Standing;
 import io.barnabas.net.common.text.Causes;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -84,11 +85,19 @@ public record OwnershipOrders(ClusterStorage storage) {
                     ownership.root().open(), ownership.image().clusterId());
             ownership.commit(claim, claim.forking(claim.undoable(found), forkId, 0));
         }
-        String copy = "This cluster copies the uploads of its topics from " + claim.storageId()
-                + " to a new directory, and uploads nothing until that is done. Earlier backups and deleted topics are not copied.";
-        return claim.forking(claim.undoable(found), "", 0).conflict().seesNewerUploads()
-                ? List.of(copy, CONTINUES_AFTER_UPLOADS)
-                : List.of(copy);
+        List<String> effects = new ArrayList<>();
+        if (claim.state() == State.OWNER && claim.standing(found) != Standing.FOREIGN) {
+            effects.add(
+                    "This cluster OWNS " + claim.storageId()
+                            + ", so it is probably the original. Fork it only if it is the clone. It needs the new directory for as long as it runs.");
+        }
+        effects.add(
+                "This cluster copies the uploads of its topics from " + claim.storageId()
+                        + " to a new directory, and uploads nothing until that is done. Earlier backups and deleted topics are not copied.");
+        if (claim.forking(claim.undoable(found), "", 0).conflict().seesNewerUploads()) {
+            effects.add(CONTINUES_AFTER_UPLOADS);
+        }
+        return effects;
     }
 
     private static List<String> takeOver(

@@ -30,7 +30,7 @@ final class OwnershipFindings {
                                 "Another copy of this cluster, at " + String.join(" and at ", claim.objectors())
                                         + ", claims " + directory
                                         + ". This cluster owns it, but deletes nothing there until you decide.",
-                                "If this cluster is the original, stop the other and run 'barnabas storage take-over'. If it is a clone, run 'barnabas storage fork'"
+                                "If this cluster is the original, stop the other and run 'barnabas storage take-over'. If this cluster is the clone, run 'barnabas storage fork'"
                                         + SEE));
             case OVERTAKEN ->
                 List.of(Finding.of(
@@ -42,7 +42,7 @@ final class OwnershipFindings {
                                         : ", has used " + directory
                                                 + " since this cluster last ran, so these disks may be clones or old copies.")
                                 + " Nothing is uploaded or backed up, and records stay on the disks.",
-                        "If this cluster replaces the other, run 'barnabas storage take-over'. If it is a clone, run 'barnabas storage fork'"
+                        "If this cluster replaces the other, run 'barnabas storage take-over'. If this cluster is the clone, run 'barnabas storage fork'"
                                 + SEE));
             case TAKING, SETTLING -> List.of(unfinished("take-over", directory));
             case FORKING -> List.of(unfinished("fork", directory));
