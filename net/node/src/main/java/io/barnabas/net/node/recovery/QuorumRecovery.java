@@ -154,10 +154,22 @@ public final class QuorumRecovery implements AutoCloseable {
         QuorumSurvey survey = new QuorumSurvey(config.nodeId(), metadata.voters(), metadata.formerVoters(), answers);
         Optional<String> objection = objection(survey);
         if (objection.isPresent()) {
-            throw new IOException(objection.get());
+            throw new IOException(objection.get() + whoKnowsLeader(found));
         }
         requireClearAnswers(answers);
         return survey;
+    }
+
+    /** A copy of a node remembers the original's nodes, whatever its settings say. The address shows whose leader was found. */
+    private static String whoKnowsLeader(SurvivorSearch.Result found) {
+        return found.answers().entrySet().stream()
+                .filter(answer -> answer.getValue() instanceof Answer.Holds holds
+                        && holds.leader().isPresent())
+                .findFirst()
+                .map(answer -> ". Node " + answer.getKey() + " at "
+                        + found.addresses().get(answer.getKey())
+                        + " has reported that leader. To rehearse on a copy, cut the copy off from that address")
+                .orElse("");
     }
 
     private Optional<String> objection(QuorumSurvey survey) {
