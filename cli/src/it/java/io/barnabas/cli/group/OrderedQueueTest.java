@@ -135,6 +135,7 @@ class OrderedQueueTest {
         CLUSTER.succeed("acl add anna read topic:stuck");
         assertThat(http("/api/v1/queue?group=stuck")).contains("\"key\":\"Zoë\"");
         commands.forEach(command -> assertThat(asAnna.apply(command).out()).contains("Zoë"));
+        assertThat(asAnna.apply("group describe stuck").out()).contains("waitingRecords");
     }
 
     @Test

@@ -121,7 +121,9 @@ final class GroupDescribeCommand extends ClientCommand implements Runnable {
         // Programs may know the older text.
         String noMember = output.isJson() ? "- (waits for one)" : "- (waits for a retry or a dead letter)";
         tables.put("underWay", progress.underWay(noMember));
-        if (cluster.groupSetting(admin, group, GroupConfigs.ORDER.name()).equals(Optional.of("key"))) {
+        // The leaders' reports also tell a user who may not read the group's settings.
+        if (progress.isOrdered()
+                || cluster.groupSetting(admin, group, GroupConfigs.ORDER.name()).equals(Optional.of("key"))) {
             fields.put("order", "key");
             fields.put("waitingRecords", progress.waitingRecords());
         }

@@ -66,6 +66,11 @@ final class ShareProgress {
         });
     }
 
+    /** Whether a leader reports that it keeps the order of keys. */
+    boolean isOrdered() {
+        return !keyOrders.isEmpty();
+    }
+
     /** The number of records that wait for earlier ones of their keys, as far as the leaders have read. */
     long waitingRecords() {
         return keyOrders.stream().mapToLong(KeyOrderCondition::waitingRecords).sum();
