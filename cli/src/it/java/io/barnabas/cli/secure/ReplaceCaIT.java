@@ -124,7 +124,9 @@ class ReplaceCaIT {
                         .doesNotContain("CA", "certificate", "internal error"));
 
         cluster.nodes().getLast().kill();
-        isRefused(run("replace-ca", 2, "--finish"), "node 3 does not respond");
+        isRefused(
+                run("replace-ca", 2, "--finish"),
+                "node 3 does not respond, or runs an earlier release; if you cannot wait");
         succeeds(replace(2, "--finish", "--without", "3"));
     }
 

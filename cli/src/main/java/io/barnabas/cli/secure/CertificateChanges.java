@@ -23,6 +23,7 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -290,7 +291,12 @@ public final class CertificateChanges {
 
     private void requireSafe(NodeCertificates planned, Set<Integer> ignored) {
         try {
-            refuse(CertificateQuery.ask(node()).without(ignored).obstacles(planned));
+            ClusterCertificates cluster = CertificateQuery.ask(node()).without(ignored);
+            List<String> obstacles = new ArrayList<>(cluster.obstacles(planned));
+            if (!cluster.silent().isEmpty()) {
+                obstacles.add("if you cannot wait for a node that is down, add --without with its id");
+            }
+            refuse(obstacles);
         } catch (IOException e) {
             if (!ignored.contains(planned.node())) {
                 refuse(List.of("this node cannot be asked about the others (" + Failures.line(e) + ")"));

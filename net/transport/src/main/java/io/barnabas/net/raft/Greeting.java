@@ -94,7 +94,8 @@ final class Greeting extends ChannelInboundHandlerAdapter {
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
         if (cause.getCause() instanceof SSLException tls) {
-            failure = UnansweredException.of("the TLS handshake failed: " + Causes.message(Causes.root(tls)));
+            failure = UnansweredException.of("the TLS handshake failed: " + Causes.message(Causes.root(tls))
+                    + ". If one of the nodes has missed a replacement of the CA, renew its certificate");
         } else if (GarbageException.arrived(cause)) {
             failure = UnansweredException.of("its response cannot be read: " + cause.getMessage());
         } else {

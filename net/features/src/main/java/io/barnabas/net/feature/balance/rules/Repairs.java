@@ -224,7 +224,8 @@ final class Repairs {
                     Kind.BLOCKED,
                     partition,
                     what + ": every other node already has a replica. Add a node with 'barnabas start --join',"
-                            + " or lower the replication factor with 'barnabas topic alter --replication-factor'");
+                            + " or lower the replication factor with 'barnabas topic alter " + partition.topic.name()
+                            + " --replication-factor N'");
         } else {
             obstacles.add(
                     reason,
