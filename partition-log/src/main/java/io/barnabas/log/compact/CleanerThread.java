@@ -199,12 +199,12 @@ public final class CleanerThread implements AutoCloseable {
         long end = time.nowMs();
         cleanings.incrementAndGet();
         LOG.info(
-                "{}: cleaned offsets {} to {} in {} passes and {} ms: kept {} of {} records and {} of {}"
+                "{}: cleaned offsets {} to {} in {} and {} ms: kept {} of {} records and {} of {}"
                         + " bytes, in {} of {} segments",
                 log.name(),
                 plan.fromOffset(),
                 report.cleanedTo(),
-                report.passes(),
+                report.passes() == 1 ? "1 pass" : report.passes() + " passes",
                 end - startMs,
                 report.recordsKept(),
                 report.recordsRead(),

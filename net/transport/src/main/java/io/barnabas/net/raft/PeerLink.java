@@ -206,8 +206,8 @@ final class PeerLink {
             ScheduledFuture<?> timer = loop.schedule(
                     () -> pending.fail(
                             id,
-                            new TimeoutIOException(
-                                    "node " + peer + " did not respond to " + name + " within " + timeout)),
+                            new TimeoutIOException("node " + peer + " did not respond to " + name + " within "
+                                    + timeout.toMillis() + " ms")),
                     timeout.toNanos(),
                     TimeUnit.NANOSECONDS);
             Callbacks.whenComplete(answer, (done, error) -> timer.cancel(false));
