@@ -357,7 +357,10 @@ final class EventLogAppender extends LogAppenderBase {
         long limitMs = config.requestTimeout().toMillis();
         heartbeats.values().removeIf(sent -> sent.elapsedTimeMs() > limitMs);
         if (window.expire(limitMs)) {
-            LOGGER.warn("{}: entries were not acknowledged within {} ms", this, limitMs);
+            LOGGER.warn(
+                    "node {} has not acknowledged entries of the metadata log within {} ms; they are sent again",
+                    getFollowerId(),
+                    limitMs);
         }
         if (getLeaderState().isFollowerBootstrapping(getFollower())
                 && getFollower().getLastRpcResponseTime().elapsedTimeMs() > limitMs) {

@@ -1,5 +1,6 @@
 package io.barnabas.net.broker.objectstore;
 
+import io.barnabas.metadata.rules.image.StoredClaim;
 import io.barnabas.net.common.text.Causes;
 import io.barnabas.tasks.Task;
 import java.io.IOException;
@@ -60,6 +61,7 @@ public final class ClaimTasks {
         private Optional<Ownership> ownership = Optional.empty();
         private Step step = () -> {};
         private long workedNs = System.nanoTime();
+        private boolean hasWarned;
         private volatile Optional<String> failure = Optional.empty();
 
         Job(String name, Function<Ownership, Step> steps) {
@@ -81,11 +83,20 @@ public final class ClaimTasks {
                 step.run();
                 workedNs = System.nanoTime();
                 failure = Optional.empty();
-            } catch (IOException e) {
-                if (failure.isEmpty() && !Thread.currentThread().isInterrupted()) {
-                    LOG.warn("{} failed and will be retried: {}", name, Causes.message(e));
+                if (hasWarned) {
+                    hasWarned = false;
+                    LOG.info("{} works again", name);
                 }
-                failure = Optional.of(Causes.message(e));
+            } catch (IOException e) {
+                String cause = Causes.message(e);
+                // A changed claim only means that another node was faster, for example a new leader.
+                if (!hasWarned
+                        && !cause.equals(StoredClaim.CHANGED)
+                        && !Thread.currentThread().isInterrupted()) {
+                    hasWarned = true;
+                    LOG.warn("{} failed and will be retried: {}", name, cause);
+                }
+                failure = Optional.of(cause);
                 if (System.nanoTime() - workedNs > REPORTED_AFTER.toNanos()) {
                     throw e;
                 }

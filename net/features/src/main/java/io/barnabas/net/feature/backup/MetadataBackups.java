@@ -136,7 +136,7 @@ public final class MetadataBackups implements AutoCloseable {
 
     private void writeIfDue() {
         current().filter(this::takeTurn).ifPresent(now -> {
-            now.writeFailure = attempt("the metadata backup", now.writeFailure, () -> write(now));
+            now.writeFailure = attempt(now, "the metadata backup", now.writeFailure, () -> write(now));
             now.triedMs = ticksMs();
             current();
         });
@@ -187,7 +187,8 @@ public final class MetadataBackups implements AutoCloseable {
                     ? Math.min(intervalMs, RETRY_MS)
                     : Math.min(Math.max(intervalMs, BackupSweeper.retentionMs(quorum.image()) / 4), MAX_SWEEP_PAUSE_MS);
             if (now.sweptMs.isEmpty() || ticksMs() - now.sweptMs.getAsLong() >= pauseMs) {
-                now.sweepFailure = attempt("the purge of the remote storage", now.sweepFailure, now.sweeper::sweep);
+                now.sweepFailure =
+                        attempt(now, "the purge of the remote storage", now.sweepFailure, now.sweeper::sweep);
                 now.sweptMs = OptionalLong.of(ticksMs());
             }
         });
@@ -198,7 +199,7 @@ public final class MetadataBackups implements AutoCloseable {
     }
 
     /** Returns why the work failed, which is logged when the attempt before succeeded. */
-    private Optional<String> attempt(String what, Optional<String> before, Work work) {
+    private Optional<String> attempt(Tenure now, String what, Optional<String> before, Work work) {
         try {
             work.run();
             before.ifPresent(_ -> LOG.info("{} succeeded again", what));
@@ -206,7 +207,8 @@ public final class MetadataBackups implements AutoCloseable {
         } catch (IOException | RuntimeException e) {
             InternalErrors.reportIfUnexpected(what, e);
             String failure = what + " failed: " + Causes.message(e);
-            if (before.isEmpty() && !threads.isShutdown()) {
+            // The end of a tenure interrupts its work, which the next one repeats.
+            if (before.isEmpty() && !threads.isShutdown() && current().equals(Optional.of(now))) {
                 LOG.warn(failure);
                 LOG.debug("cause of the failure", e);
             }
