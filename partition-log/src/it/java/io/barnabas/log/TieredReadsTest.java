@@ -3,6 +3,7 @@ package io.barnabas.log;
 import static io.barnabas.log.TieredPartition.CONFIG;
 import static io.barnabas.log.TieredPartition.until;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.log.PartitionReplica.EpochEnd;
 import io.barnabas.log.PartitionReplica.OffsetQuery;
@@ -151,6 +152,23 @@ class TieredReadsTest {
             partition.awaitTiered();
 
             assertThat(partition.readAll()).isEqualTo(partition.written);
+        }
+    }
+
+    @Test
+    void aSegmentThatIsListedUpToTheMiddleOfABatchIsNotPassedOver() throws Exception {
+        try (TieredPartition partition = new TieredPartition(directory, 1, CONFIG)) {
+            partition.send(Batches.of("a"));
+            partition.send(Batches.of("b", "c", "d"));
+            partition.write(30);
+            partition.awaitTiered();
+            RemoteBatches batches =
+                    new RemoteBatches(partition.stored(), partition.manifest().truncatedTo(3));
+
+            batches.next(Long.MAX_VALUE);
+            assertThat(batches.position()).isOne();
+            assertThatThrownBy(() -> batches.next(Long.MAX_VALUE)).hasMessageContaining("at offsets 1 to 2");
+            assertThat(batches.next(1).hasRemaining()).isFalse();
         }
     }
 

@@ -240,6 +240,11 @@ public record BatchHeader(
         return lastOffset() + 1;
     }
 
+    /** Whether the batch has records, begins below an offset, and includes it. No part of the same log can end there. */
+    public boolean spans(long offset) {
+        return recordCount > 0 && baseOffset < offset && offset < nextOffset();
+    }
+
     /** Whether the batch was copied from another log, as {@link #COPIED} says, and is not in this one yet. */
     public boolean isCopied() {
         return partitionLeaderEpoch == COPIED;

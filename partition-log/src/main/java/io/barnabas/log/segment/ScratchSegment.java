@@ -128,6 +128,21 @@ public final class ScratchSegment implements Closeable {
         }
     }
 
+    /** Whether the batch that holds or follows an offset {@linkplain BatchHeader#spans spans} another offset. */
+    public boolean spans(long offset, long end) throws IOException {
+        retain();
+        try {
+            HeaderCursor cursor = near(offset);
+            BatchHeader header = cursor.next();
+            while (header != null && header.nextOffset() <= offset) {
+                header = cursor.next();
+            }
+            return header != null && header.spans(end);
+        } finally {
+            file.release();
+        }
+    }
+
     /** Whether a slice of this segment has its last batch. */
     public boolean endsWith(LogSlice slice) {
         return slice.position() + slice.sizeInBytes() == size;

@@ -57,8 +57,7 @@ public final class RemoteBatches implements Compactable.Reader {
                 ByteArrayOutputStream bytes =
                         StoredPartition.bufferFor(chunk.get().sizeInBytes());
                 stored.read(segment, chunk.get(), bytes);
-                ByteBuffer batches =
-                        between(ByteBuffer.wrap(bytes.toByteArray()), from, Math.min(upperOffset, segment.toOffset()));
+                ByteBuffer batches = between(ByteBuffer.wrap(bytes.toByteArray()), segment, from, upperOffset);
                 if (batches.hasRemaining()) {
                     aborted = index.abortedWithin(from, nextOffset);
                     return batches;
@@ -75,12 +74,17 @@ public final class RemoteBatches implements Compactable.Reader {
         return last.index();
     }
 
-    private ByteBuffer between(ByteBuffer chunk, long from, long to) throws IOException {
+    private ByteBuffer between(ByteBuffer chunk, RemoteSegment segment, long from, long upperOffset)
+            throws IOException {
+        long to = Math.min(upperOffset, segment.toOffset());
         int start = 0;
         int end = 0;
         while (end < chunk.limit()) {
             BatchHeader header = headerAt(chunk, end);
             if (header.nextOffset() > to) {
+                if (start == end && header.baseOffset() < to && header.spans(segment.toOffset())) {
+                    throw new IOException(segment.foreignBatchProblem(from));
+                }
                 break;
             }
             end += header.sizeInBytes();

@@ -196,6 +196,13 @@ final class RemoteReader {
         }
         try {
             long upper = Math.min(at.segment().toOffset(), at.chunk().nextOffset());
+            if (upper < at.chunk().nextOffset() && at.file().spans(offset, upper)) {
+                // An empty slice would look like a hole that compaction has left, and the consumer would skip it.
+                String reason = at.segment().foreignBatchProblem(offset);
+                failure = Optional.of(reason);
+                failedMs = node.nowMs();
+                return new ReadOutcome.Loading(offsets, reason);
+            }
             LogSlice slice = at.file().slice(offset, upper, maxBytes, atLeastOne);
             if (at.file().endsWith(slice)) {
                 usedUp(at.segment(), at.chunk());

@@ -47,6 +47,12 @@ public record RemoteSegment(
                 expiredMs);
     }
 
+    /** Returns why offsets cannot be read if a batch of the object spans {@link #toOffset}. */
+    public String foreignBatchProblem(long offset) {
+        return "the object " + name + " has records of another copy of this log, such as a clone's, at offsets "
+                + offset + " to " + (toOffset - 1);
+    }
+
     /** See {@link SegmentName#isPlaceholder}. */
     public boolean isPlaceholder() {
         return name.isPlaceholder();
