@@ -54,9 +54,9 @@ public record LinkProblem(Kind kind, String text, String advice) {
             return this == NOT_MIRRORED;
         }
 
-        /** Whether the source responds, and may have newer records of a partition that the link does not fetch. */
+        /** Whether the source responds, but the link fetches no more of a partition, and may lack its last records. */
         public boolean stopsFetching() {
-            return this == AUTHORIZATION || this == DIVERGED || this == TOPIC_RECREATED;
+            return this == AUTHORIZATION || this == DIVERGED || this == TOPIC_RECREATED || this == TOPIC_DELETED;
         }
     }
 }

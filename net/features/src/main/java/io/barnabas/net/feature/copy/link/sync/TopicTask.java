@@ -212,7 +212,7 @@ final class TopicTask {
                     Kind.TOPIC_DELETED,
                     "The source has deleted these topics, and their mirror topics keep the records",
                     topic,
-                    "If the records are not needed, run 'barnabas topic delete TOPIC'.");
+                    "Records that had not been mirrored yet are only in the source's backup. If the records are not needed, run 'barnabas topic delete TOPIC'.");
         } else if (!topic.equals(TopicNames.SCHEMAS)) {
             problems.add(
                     Kind.NOT_MIRRORED,

@@ -56,9 +56,10 @@ public record FailoverRule(
     /** Returns the report of a failover without a drain, of its rehearsal, or of its repetition. */
     public FailoverReport report(Outcome outcome, @Nullable Boolean sourceAnswers, List<String> notes) {
         List<Partition> rows = rows(outcome);
+        Long lagMs = largestLagMs();
         List<String> losses = new ArrayList<>();
         losses.add(missingRecords(rows));
-        losses.add(recentRecords());
+        losses.add(recentRecords(lagMs));
         losses.add("Transactions that span partitions may be incomplete here, because each partition is"
                 + " mirrored independently.");
         problems(false).forEach(losses::add);
@@ -71,7 +72,7 @@ public record FailoverRule(
                 before.source(),
                 outcome,
                 sourceAnswers,
-                before.lagMs(),
+                lagMs,
                 // Without any partition, a link that has never seen its source would seem to lack nothing.
                 rows.stream().anyMatch(row -> row.missingOffsets() == null)
                                 || (rows.isEmpty() && before.lagMs() == null)
@@ -210,8 +211,17 @@ public record FailoverRule(
                 : String.join(" ", sentences);
     }
 
-    private String recentRecords() {
-        Long lagMs = before.lagMs();
+    /** The link's lag leaves out the topics that the source has deleted, but their last records can be missing too. */
+    private @Nullable Long largestLagMs() {
+        Long largest = before.lagMs();
+        for (LinkStatus.Topic topic : before.topics()) {
+            Long lagMs = topic.lagMs();
+            largest = largest == null || lagMs == null ? null : Long.valueOf(Math.max(largest, lagMs));
+        }
+        return largest;
+    }
+
+    private String recentRecords(@Nullable Long lagMs) {
         Long contactMs = before.contactAgeMs();
         return (lagMs == null
                         ? "It is unknown when this cluster last had all records of the source, so records of any age may be missing."

@@ -99,8 +99,7 @@ public final class LinkStatusRule {
         // A topic that the source has deleted gets no more records, and would hide the lag of the others.
         List<LinkStatus.Partition> partitions =
                 partitionsWithout(kind -> kind == LinkProblem.Kind.TOPIC_DELETED, topics);
-        List<LinkStatus.Partition> fetched =
-                partitionsWithout(kind -> kind == LinkProblem.Kind.TOPIC_DELETED || kind.stopsFetching(), topics);
+        List<LinkStatus.Partition> fetched = partitionsWithout(LinkProblem.Kind::stopsFetching, topics);
         // Without mirror topics, the link is as current as its last look for topics.
         Long topicsAgeMs = ages.get(label(Subject.TOPICS));
         boolean isEmpty = partitions.isEmpty();

@@ -39,6 +39,28 @@ class FailoverRuleTest {
     }
 
     @Test
+    void aDeletedTopicThatWasBehindCountsInTheLag() {
+        LinkStatus deleted = status(44_000L, partition(0, 90L, null));
+        LinkStatus status = new LinkStatus(
+                deleted.name(),
+                deleted.state(),
+                0,
+                deleted.source(),
+                deleted.condition(),
+                400L,
+                0L,
+                400L,
+                deleted.ageMs(),
+                List.of(),
+                deleted.topics());
+
+        FailoverReport report = failedOver(status, Map.of(FIRST, 90L), OPEN);
+
+        assertThat(report.lagMs()).isEqualTo(44_000);
+        assertThat(String.join("\n", report.losses())).contains("in the last 44 s");
+    }
+
+    @Test
     void anUnknownFigureIsNeverShownAsNothing() {
         FailoverReport report = failedOver(
                 status(null, partition(0, 90L, null), partition(1, null, 50L)),

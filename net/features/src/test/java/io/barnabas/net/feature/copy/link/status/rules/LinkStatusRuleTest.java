@@ -197,7 +197,7 @@ class LinkStatusRuleTest {
     void whatTheSourceHasDeletedIsNotBehind() {
         LinkStatus status = withStoppedPartition(LinkProblem.Kind.TOPIC_DELETED, report(0, 100, 220, 400));
 
-        assertThat(LinkWords.behind(status)).isEqualTo("0.4 s and 120 records behind");
+        assertThat(LinkWords.behind(status)).isEqualTo("0.4 s and at least 120 records behind");
         assertThat(status.topics().getFirst().lagMs()).isEqualTo(393_000);
         assertThat(status.condition()).isEqualTo(Condition.TROUBLED);
         assertThat(LinkWords.behind(withStoppedPartition(LinkProblem.Kind.TOPIC_DELETED, report(0, 100, 100, 30_000))))
