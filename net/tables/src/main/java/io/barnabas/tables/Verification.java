@@ -142,9 +142,9 @@ final class Verification {
         } else if (!ofTable.hasSameRecords(ofLog)) {
             differences.add("partition " + partition + " has rows with other offsets, timestamps, keys or headers");
         } else if (!ofTable.hasSameValues(ofLog)) {
-            differences.add("partition " + partition + " has rows with other values than its records now decode to;"
-                    + " a schema or table.value.subject may have changed since their conversion. 'barnabas table rebuild "
-                    + job.order().topic().name() + "' converts them again");
+            differences.add(
+                    "partition " + partition + " has rows with other values than its records now decode to;"
+                            + " a schema or table.value.subject may have changed since their conversion, which does not make them wrong");
         }
     }
 
