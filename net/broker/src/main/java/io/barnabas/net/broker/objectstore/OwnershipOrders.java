@@ -92,7 +92,7 @@ public record OwnershipOrders(ClusterStorage storage) {
                             + ", so it is probably the original. Fork it only if it is the clone. It needs the new directory for as long as it runs.");
         }
         effects.add(
-                "This cluster copies the uploads of its topics from " + claim.storageId()
+                "This cluster copies the uploads of its topics from the original's directory " + claim.storageId()
                         + " to a new directory, and uploads nothing until that is done. Earlier backups and deleted topics are not copied.");
         if (claim.forking(claim.undoable(found), "", 0).conflict().seesNewerUploads()) {
             effects.add(CONTINUES_AFTER_UPLOADS);
