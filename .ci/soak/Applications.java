@@ -41,6 +41,7 @@ public class Applications {
 
     private final Map<String, Object> login = new HashMap<>();
     private final Set<String> errors = new ConcurrentSkipListSet<>();
+    private final Map<String, String> places = new ConcurrentHashMap<>();
     private final List<Thread> writers = new ArrayList<>();
     private final List<Thread> readers = new ArrayList<>();
     private final List<Expectation> expectations = new ArrayList<>();
@@ -112,7 +113,10 @@ public class Applications {
         });
         for (String protocol : List.of("classic", "consumer")) {
             Map<String, String> read = expect("orders of the " + protocol + " group", orders);
-            read("orders", protocol, record -> read.put(idOf(record.value()), record.key()));
+            read("orders", protocol, record -> {
+                requireOneCopy(idOf(record.value()), record);
+                read.put(idOf(record.value()), record.key());
+            });
         }
         Map<String, String> counted = expect("counts of Kafka Streams", counts);
         read("counts", "consumer", record -> counted.put(record.key(), record.value()));
@@ -159,7 +163,10 @@ public class Applications {
             }
         });
         Map<String, String> read = expect("payments", committed);
-        read("payments", "consumer", record -> read.put(record.key(), record.value()));
+        read("payments", "consumer", record -> {
+            requireOneCopy(record.key(), record);
+            read.put(record.key(), record.value());
+        });
     }
 
     /** A compacted topic with tombstones. It is read from its beginning when the writer has ended. */
@@ -185,7 +192,9 @@ public class Applications {
             ProducerRecord<String, String> job = new ProducerRecord<>("jobs", "key-" + number % 50, String.valueOf(number));
             send(producer, job, () -> jobs.put(job.value(), job.key()));
         });
-        Map<String, String> done = expect("jobs", jobs);
+        // A rejected job is accepted when the operator has redriven it.
+        Map<String, String> accepted = expect("jobs", jobs);
+        Set<Integer> finished = ConcurrentHashMap.newKeySet();
         Map<String, Object> config = config(Map.of(
                 "group.id", "app-workers",
                 "share.acknowledgement.mode", "explicit",
@@ -197,7 +206,11 @@ public class Applications {
                 consumer.subscribe(List.of("jobs"));
                 while (reading) {
                     for (ConsumerRecord<String, String> job : consumer.poll(POLL)) {
-                        consumer.acknowledge(job, work(job, done));
+                        AcknowledgeType outcome = work(job, finished);
+                        if (outcome == AcknowledgeType.ACCEPT) {
+                            accepted.put(job.value(), job.key());
+                        }
+                        consumer.acknowledge(job, outcome);
                     }
                 }
             }
@@ -206,15 +219,15 @@ public class Applications {
         start(readers, "worker 2", worker);
     }
 
-    private AcknowledgeType work(ConsumerRecord<String, String> job, Map<String, String> done) {
+    private AcknowledgeType work(ConsumerRecord<String, String> job, Set<Integer> finished) {
         int number = Integer.parseInt(job.value());
-        if (number >= 50 && !done.containsKey(String.valueOf(number - 50))) {
+        if (number >= 50 && !finished.contains(number - 50)) {
             errors.add("job " + number + " has overtaken the previous one of its key");
         }
         if (number % 100 == 1 && job.deliveryCount().orElseThrow() == 1) {
             return AcknowledgeType.RELEASE;
         }
-        boolean isNew = done.put(job.value(), job.key()) == null;
+        boolean isNew = finished.add(number);
         return isNew && number % 1000 == 2 ? AcknowledgeType.REJECT : AcknowledgeType.ACCEPT;
     }
 
@@ -232,8 +245,17 @@ public class Applications {
             if (System.currentTimeMillis() < Long.parseLong(record.value())) {
                 errors.add(record.key() + " was delivered early");
             }
+            requireOneCopy(record.key(), record);
             read.put(record.key(), record.value());
         });
+    }
+
+    /** A group may read a record again, but only at the same place. */
+    private void requireOneCopy(String id, ConsumerRecord<String, String> record) {
+        String place = record.topic() + ":" + record.partition() + " at offset " + record.offset();
+        if (!place.equals(places.computeIfAbsent(id, _ -> place))) {
+            errors.add(id + " has a second copy in " + place);
+        }
     }
 
     /** Returns the map that a reader fills, and that must equal the written one in the end. */

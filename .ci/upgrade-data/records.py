@@ -1,7 +1,8 @@
 """Writes records with librdkafka, remembers the acknowledged ones in a file, and compares a cluster with that file.
 
     records.py write FILE STAGE
-    records.py check FILE [TOPIC...]
+    records.py check FILE
+    records.py is-compacted FILE
 
 The client's settings are in CLIENT_SETTINGS, as JSON.
 """
@@ -77,9 +78,9 @@ def latest(rows):
     return [each for each in {each[3]: each for each in sorted(rows)}.values() if each[4] is not None]
 
 
-def check(file, topics):
+def check(file):
     expected = json.loads(file.read_text())
-    for topic in topics or expected:
+    for topic in expected:
         keep = latest if topic == "accounts" else list
         wanted, found = sorted(keep(expected[topic])), sorted(keep(read(topic)))
         differences = [(a[:4], b[:4]) for a, b in zip(wanted, found) if a != b]
@@ -87,8 +88,16 @@ def check(file, topics):
         print(f"   {topic}: {len(found)} records with their offsets and timestamps")
 
 
+def is_compacted(file):
+    """Whether the tombstones of the first stage are gone, with the values before them."""
+    first_stage = {(each[0], each[1]) for each in json.loads(file.read_text())["accounts"][:3000] if each[4] is None}
+    return not first_stage & {(each[0], each[1]) for each in read("accounts")}
+
+
 if __name__ == "__main__":
     if sys.argv[1] == "write":
         write(Path(sys.argv[2]), sys.argv[3])
+    elif sys.argv[1] == "is-compacted":
+        sys.exit(0 if is_compacted(Path(sys.argv[2])) else 1)
     else:
-        check(Path(sys.argv[2]), sys.argv[3:])
+        check(Path(sys.argv[2]))
