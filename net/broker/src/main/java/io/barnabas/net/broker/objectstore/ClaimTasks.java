@@ -1,6 +1,5 @@
 package io.barnabas.net.broker.objectstore;
 
-import io.barnabas.metadata.rules.image.StoredClaim;
 import io.barnabas.net.common.text.Causes;
 import io.barnabas.tasks.Task;
 import java.io.IOException;
@@ -89,9 +88,8 @@ public final class ClaimTasks {
                 }
             } catch (IOException e) {
                 String cause = Causes.message(e);
-                // A changed claim only means that another node was faster, for example a new leader.
                 if (!hasWarned
-                        && !cause.equals(StoredClaim.CHANGED)
+                        && !(e instanceof ClaimChangedException)
                         && !Thread.currentThread().isInterrupted()) {
                     hasWarned = true;
                     LOG.warn("{} failed and will be retried: {}", name, cause);

@@ -5,7 +5,6 @@ import io.barnabas.log.tier.StoredPartition;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.image.ConfigResource;
 import io.barnabas.metadata.rules.image.MetadataImage;
-import io.barnabas.metadata.rules.image.StoredClaim;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.admin.message.OwnershipMessages.State;
 import io.barnabas.net.broker.objectstore.rules.OwnerObjection;
@@ -142,7 +141,7 @@ final class ClaimWork {
     private void requireUnchanged(StorageClaim claim) throws IOException {
         requireLeader();
         if (!ownership.claim().equals(claim)) {
-            throw new IOException(StoredClaim.CHANGED);
+            throw new ClaimChangedException();
         }
     }
 }

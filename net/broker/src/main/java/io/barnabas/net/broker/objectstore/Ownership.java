@@ -3,6 +3,7 @@ package io.barnabas.net.broker.objectstore;
 import io.barnabas.log.store.ObjectStore;
 import io.barnabas.metadata.rules.CommandResult;
 import io.barnabas.metadata.rules.MetadataCommand;
+import io.barnabas.metadata.rules.Refusal;
 import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
@@ -187,7 +188,7 @@ final class Ownership {
         Optional<Long> seed = isOldCopy ? Optional.of(new SecureRandom().nextLong()) : Optional.empty();
         MetadataImage image = image();
         if (!StorageLayout.claim(image).equals(before)) {
-            throw new IOException(StoredClaim.CHANGED);
+            throw new ClaimChangedException();
         } else if (!after.equals(before)) {
             propose(new MetadataCommand.ReplaceStorageClaim(StoredClaim.of(image), OwnershipJson.text(after), seed));
         }
@@ -196,7 +197,10 @@ final class Ownership {
     void propose(MetadataCommand command) throws IOException {
         try {
             if (member.quorum().propose(command).join() instanceof CommandResult.Refused refused) {
-                throw new IOException(refused.message());
+                throw command instanceof MetadataCommand.ReplaceStorageClaim
+                                && refused.reason() == Refusal.INVALID_REQUEST
+                        ? new ClaimChangedException()
+                        : new IOException(refused.message());
             }
         } catch (CompletionException e) {
             throw new IOException("the metadata quorum does not respond: " + Causes.message(e), e);

@@ -1,0 +1,13 @@
+package io.barnabas.net.broker.objectstore;
+
+import io.barnabas.metadata.rules.image.StoredClaim;
+import java.io.IOException;
+
+/** Another node has changed the claim first, for example a new leader of the quorum. */
+final class ClaimChangedException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    ClaimChangedException() {
+        super(StoredClaim.CHANGED);
+    }
+}
