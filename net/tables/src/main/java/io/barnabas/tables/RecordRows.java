@@ -34,7 +34,7 @@ final class RecordRows {
 
     private static final int MAX_SCHEMAS = 256;
     private static final int MAX_ERROR = 500;
-    private static final SchemaQuestion OF_SUBJECT = new SchemaQuestion(null, null);
+    private static final int MAX_VERSIONS = 20;
     private static final ByteBuffer FIRST_MESSAGE = ByteBuffer.allocate(1);
 
     private final Job job;
@@ -75,12 +75,14 @@ final class RecordRows {
             // Protobuf's message indexes follow the id, also into a header.
             return withSchema(record, find(question(inHeader.get())), joined(header, payload));
         }
-        Found named = job.order().topic().valueSubject().isEmpty() ? null : find(OF_SUBJECT);
+        Found named = job.order().topic().valueSubject().isEmpty() ? null : ofSubject(0);
         if (named != null && named.schema() == null) {
             throw new IOException(named.absence());
+        } else if (named != null && named.is(SchemaType.AVRO)) {
+            // Plain Avro can begin like an id, but plain Protobuf and JSON cannot.
+            return plainAvro(record, named, payload);
         }
-        // Plain Avro can begin like an id, but plain Protobuf and JSON cannot.
-        Optional<SchemaId> id = named != null && named.is(SchemaType.AVRO) ? Optional.empty() : SchemaId.read(payload);
+        Optional<SchemaId> id = SchemaId.read(payload);
         if (id.isPresent()) {
             return withSchema(record, find(question(id.get())), payload);
         } else if (named != null) {
@@ -91,10 +93,30 @@ final class RecordRows {
                 : new Value(null, null, true, null);
     }
 
+    /** Avro can be read only with the schema that wrote it, so the newest version that fits all bytes is taken for that. */
+    private Value plainAvro(LogRecord record, Found latest, ByteBuffer payload) throws IOException {
+        Value withLatest = withSchema(record, latest, payload.slice());
+        for (int back = 1; withLatest.error() != null && back < MAX_VERSIONS; back++) {
+            Found earlier = ofSubject(back);
+            if (!earlier.is(SchemaType.AVRO)) {
+                break;
+            }
+            Value value = withSchema(record, earlier, payload.slice());
+            if (value.error() == null) {
+                return value;
+            }
+        }
+        return withLatest;
+    }
+
+    private Found ofSubject(int versionsBack) throws IOException {
+        return find(new SchemaQuestion(null, null, versionsBack));
+    }
+
     private static SchemaQuestion question(SchemaId id) {
         return switch (id) {
-            case SchemaId.Numeric numeric -> new SchemaQuestion(numeric.id(), null);
-            case SchemaId.Guid guid -> new SchemaQuestion(null, guid.guid());
+            case SchemaId.Numeric numeric -> new SchemaQuestion(numeric.id(), null, 0);
+            case SchemaId.Guid guid -> new SchemaQuestion(null, guid.guid(), 0);
         };
     }
 

@@ -154,6 +154,24 @@ class MappingTest {
     }
 
     @Test
+    void plainAvroIsDecodedWithTheNewestVersionThatFits() throws Exception {
+        avro("{'name':'a','type':'int'}");
+        rig.valueSubject = "orders-value";
+        rig.upload(new byte[] {2});
+        rig.convert();
+        avro("{'name':'a','type':'int'}, {'name':'b','type':'int'}, {'name':'c','type':'int'}");
+        avro("{'name':'a','type':'int'}, {'name':'c','type':'int'}");
+        rig.upload(new byte[] {4}, new byte[] {2, 4, 6}, new byte[] {2, 6}, new byte[] {2, 2, 2, 2});
+
+        assertThat(values().subList(0, 4))
+                .containsExactly("{'a':1}", "{'a':2}", "{'a':1,'b':2,'c':3}", "{'a':1,'c':3}");
+        assertThat(rig.rows())
+                .extracting(row -> row.at("/_kafka/schema_id").asInt())
+                .containsExactly(1, 1, 2, 3, 3);
+        assertThat(rig.rows().getLast().at("/_kafka/error").asText()).startsWith("2 bytes are left");
+    }
+
+    @Test
     void aJsonSchemaGivesTypesAndUndeclaredFieldsAreKept() throws Exception {
         int id = schema(SchemaType.JSON, """
                 {'type':'object','properties':{'i':{'type':'integer'},'n':{'type':['number','null']},

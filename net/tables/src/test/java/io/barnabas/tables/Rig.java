@@ -74,8 +74,8 @@ final class Rig implements Node {
 
     @Override
     public Answer ask(ConverterMessages.Report question) {
-        return question instanceof ConverterMessages.SchemaQuestion(Integer id, var _) && refusal.isEmpty()
-                ? new Answer("", schemas.get(id == null ? schemas.size() : id), "no such schema", isStandby)
+        return question instanceof ConverterMessages.SchemaQuestion(Integer id, var _, int back) && refusal.isEmpty()
+                ? new Answer("", schemas.get(id == null ? schemas.size() - back : id), "no such schema", isStandby)
                 : Answer.refused(refusal);
     }
 

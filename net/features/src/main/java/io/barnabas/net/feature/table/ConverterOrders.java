@@ -147,8 +147,9 @@ record ConverterOrders(BrokerView broker, MetadataQuorum quorum, ClusterStorage 
                         .<SchemaId>map(SchemaId.Numeric::new)
                         .or(() -> Optional.ofNullable(question.guid()).map(SchemaId.Guid::new));
                 String named = order.topic().valueSubject();
-                Optional<Resolver.Source> found =
-                        id.isPresent() ? resolver.sourceOf(id.get(), subject()) : resolver.latestSource(subject());
+                Optional<Resolver.Source> found = id.isPresent()
+                        ? resolver.sourceOf(id.get(), subject())
+                        : resolver.recentSource(subject(), question.versionsBack());
                 return new Answer(
                         "",
                         found.orElse(null),

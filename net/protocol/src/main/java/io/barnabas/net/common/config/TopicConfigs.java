@@ -229,7 +229,7 @@ public final class TopicConfigs {
             With 'off', an existing table stays as it is.""");
     public static final Setting<String> TABLE_VALUE_SUBJECT =
             TOPIC.add("table.value.subject", text("a subject of the schema registry", _ -> true), "", """
-                    Subject whose latest schema decodes the values that carry no schema ID, for the topic's table.""");
+                    Subject whose schemas decode the values that carry no schema ID, for the topic's table.""");
 
     static {
         String flush = NO_EFFECT + "the node's log.flush determines when records are synced to disk.";

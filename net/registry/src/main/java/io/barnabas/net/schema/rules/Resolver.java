@@ -91,10 +91,12 @@ public final class Resolver {
         return find(id, subject).stream().findFirst().map(this::source);
     }
 
-    /** The same for the latest version of a subject. */
-    public Optional<Source> latestSource(Subject subject) {
-        return schemas.get(new SubjectVersion(subject, SubjectVersion.LATEST))
-                .filter(found -> !found.deleted())
+    /** The same for the latest version of a subject, or for one some versions before it, which may be soft-deleted. */
+    public Optional<Source> recentSource(Subject subject, int versionsBack) {
+        return schemas.versions(subject).reversed().stream()
+                .dropWhile(RegisteredSchema::deleted)
+                .skip(versionsBack)
+                .findFirst()
                 .map(this::source);
     }
 

@@ -61,9 +61,13 @@ public final class ConverterMessages {
     /** Asks whether the order still holds, and the cluster still owns the remote storage. */
     public record Permission(boolean deletes) implements Report {}
 
-    /** Asks for the schema with an id or a GUID, or without both for the latest one of {@code table.value.subject}. */
+    /**
+     * Asks for the schema with an id or a GUID, or without both for a version of {@code table.value.subject}.
+     *
+     * @param versionsBack 0 for the latest version, 1 for the one before it, and so on
+     */
     public record SchemaQuestion(
-            @Nullable Integer id, @Nullable UUID guid) implements Report {}
+            @Nullable Integer id, @Nullable UUID guid, int versionsBack) implements Report {}
 
     /**
      * The end of an order.
