@@ -10,12 +10,15 @@ import io.barnabas.log.PartitionReplica.OffsetQuery;
 import io.barnabas.log.PartitionReplica.TimestampOffset;
 import io.barnabas.log.rules.LogConfig;
 import io.barnabas.log.rules.TransactionEnd;
+import io.barnabas.log.tier.ForeignWriter;
 import io.barnabas.log.tier.RemoteBatches;
+import io.barnabas.log.tier.rules.RemoteSegment;
 import io.barnabas.seeds.Seeds;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -169,6 +172,40 @@ class TieredReadsTest {
             assertThat(batches.position()).isOne();
             assertThatThrownBy(() -> batches.next(Long.MAX_VALUE)).hasMessageContaining("at offsets 1 to 2");
             assertThat(batches.next(1).hasRemaining()).isFalse();
+        }
+    }
+
+    @Test
+    void aConsumerWaitsAtAClonesBatchThatOverlapsTheNextSegmentUntilItIsTrimmed() throws Exception {
+        try (TieredPartition original = new TieredPartition(directory.resolve("original"), 1, CONFIG);
+                TieredPartition clone = new TieredPartition(directory.resolve("clone"), 1, CONFIG)) {
+            original.write(40);
+            original.awaitTiered();
+            long boundary = original.manifest().live().getFirst().toOffset();
+            clone.send(Batches.of("a"));
+            clone.send(Batches.of(Collections.nCopies((int) boundary + 1, "b").toArray(String[]::new)));
+            clone.write(30);
+            clone.awaitTiered();
+            RemoteSegment ofClone = clone.manifest().live().getFirst();
+            String key = TieredPartition.keyOf(ofClone);
+            original.hosts.stop(1);
+            original.store.objects().put(key, clone.store.objects().get(key));
+            ForeignWriter.write(original.stored(), original.manifest().with(ofClone.within(0, boundary), List.of()));
+            original.hosts.start(1);
+            PartitionReplica leader = original.leader();
+
+            String problem = "such as a clone's, at offsets 1 to " + (boundary - 1);
+            until(() -> assertThat(leader.read(1, 700, true))
+                    .isInstanceOfSatisfying(
+                            ReadOutcome.Loading.class,
+                            loading -> assertThat(loading.reason()).contains(problem)));
+            assertThat(original.status().cause()).isEqualTo(RemoteStatus.Cause.MISSING_SEGMENTS);
+            assertThat(original.status().trouble().orElseThrow())
+                    .contains(problem, "partition trim t:0 --before " + boundary);
+
+            leader.trimTo(boundary).join();
+            assertThat(original.readAll()).isEqualTo(original.written.subList((int) boundary, 40));
+            until(() -> assertThat(original.status().cause()).isNotEqualTo(RemoteStatus.Cause.MISSING_SEGMENTS));
         }
     }
 

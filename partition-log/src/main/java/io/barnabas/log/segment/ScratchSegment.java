@@ -13,6 +13,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Batches in a file without a name, which vanishes when it is closed or the process ends. One thread writes it; after
@@ -92,6 +93,15 @@ public final class ScratchSegment implements Closeable {
         return new HeaderCursor(file, positions[Math.max(0, found >= 0 ? found : -found - 2)], size);
     }
 
+    /** Moves a cursor to the batch that holds or follows an offset, and returns its header; null when there is none. */
+    private static @Nullable BatchHeader advance(HeaderCursor cursor, long offset) throws IOException {
+        BatchHeader header = cursor.next();
+        while (header != null && header.nextOffset() <= offset) {
+            header = cursor.next();
+        }
+        return header;
+    }
+
     private void retain() throws ClosedChannelException {
         if (!file.retain()) {
             throw new ClosedChannelException();
@@ -107,10 +117,7 @@ public final class ScratchSegment implements Closeable {
         retain();
         try {
             HeaderCursor cursor = near(offset);
-            BatchHeader header = cursor.next();
-            while (header != null && header.nextOffset() <= offset) {
-                header = cursor.next();
-            }
+            BatchHeader header = advance(cursor, offset);
             long start = cursor.position();
             long end = start;
             long nextOffset = offset;
@@ -132,11 +139,7 @@ public final class ScratchSegment implements Closeable {
     public boolean spans(long offset, long end) throws IOException {
         retain();
         try {
-            HeaderCursor cursor = near(offset);
-            BatchHeader header = cursor.next();
-            while (header != null && header.nextOffset() <= offset) {
-                header = cursor.next();
-            }
+            BatchHeader header = advance(near(offset), offset);
             return header != null && header.spans(end);
         } finally {
             file.release();

@@ -23,6 +23,7 @@ record ArchiveCondition(
         String directory,
         Optional<Manifest> manifest,
         List<RemoteSegment> damaged,
+        Optional<ObjectChecks.Overlap> overlap,
         Failures failures,
         long lagMs,
         long uploadIntervalMs) {
@@ -117,7 +118,10 @@ record ArchiveCondition(
                                 + (first.fromOffset() < localStart
                                         ? ": replace it with an intact copy. "
                                                 + trimAdvice(Math.min(first.toOffset(), localStart))
-                                        : ", and is uploaded again")));
+                                        : ", and is uploaded again")))
+                .or(() -> overlap.map(found -> found.segment().foreignBatchProblem(found.offset())
+                        + ": move the consumers to offset " + found.segment().toOffset() + ". "
+                        + trimAdvice(found.segment().toOffset())));
     }
 
     private String lost(OffsetRange hole) {

@@ -447,6 +447,7 @@ final class Archiver {
                 stored.directory(),
                 manifest,
                 manifest.map(checks::damagedIn).orElse(List.of()),
+                manifest.flatMap(checks::overlapIn),
                 new ArchiveCondition.Failures(
                         failure,
                         sweeper.failure(),

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
@@ -27,6 +28,10 @@ final class ObjectChecks {
     private final Map<SegmentName, String> damaged = new ConcurrentHashMap<>();
     private volatile boolean hasNewDamage;
     private volatile boolean hasFailedRead;
+    private volatile Optional<Overlap> overlap = Optional.empty();
+
+    /** A segment that cannot be read from an offset on, because its batch there ends in the next segment. */
+    record Overlap(RemoteSegment segment, long offset) {}
 
     ObjectChecks(StoredPartition stored) {
         this.stored = stored;
@@ -97,6 +102,17 @@ final class ObjectChecks {
                                 .filter(segment -> segment.name().equals(name)))
                 .sorted(Comparator.comparingLong(RemoteSegment::fromOffset))
                 .toList();
+    }
+
+    void foundOverlap(Overlap found) {
+        overlap = Optional.of(found);
+    }
+
+    /** Returns the last overlap that a consumer has met, until its segment is trimmed or replaced. */
+    Optional<Overlap> overlapIn(Manifest manifest) {
+        return overlap.filter(found -> manifest.segmentAt(found.segment().toOffset() - 1)
+                .filter(found.segment()::equals)
+                .isPresent());
     }
 
     /** Whether damage was found since the last sweep began. */

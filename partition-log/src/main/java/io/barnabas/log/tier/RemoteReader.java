@@ -201,6 +201,7 @@ final class RemoteReader {
                 String reason = at.segment().foreignBatchProblem(offset);
                 failure = Optional.of(reason);
                 failedMs = node.nowMs();
+                checks.foundOverlap(new ObjectChecks.Overlap(at.segment(), offset));
                 return new ReadOutcome.Loading(offsets, reason);
             }
             LogSlice slice = at.file().slice(offset, upper, maxBytes, atLeastOne);
