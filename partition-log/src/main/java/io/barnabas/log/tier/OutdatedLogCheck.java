@@ -25,8 +25,10 @@ public record OutdatedLogCheck(LocalLog local, TieredStorage node, int knownEpoc
 
     private static final Logger LOG = LoggerFactory.getLogger(OutdatedLogCheck.class);
 
-    /** An outage of the store must not keep the partition offline. */
-    private static final long TIMEOUT_SECONDS = 10;
+    /** An outage of the store must not keep a partition offline, but the wait for the checks of others is no outage. */
+    static SharedTimeout newTimeout() {
+        return new SharedTimeout(CompletableFuture.delayedExecutor(10, TimeUnit.SECONDS));
+    }
 
     /** Stops the replica if its log is outdated. Completes normally in any case, and has no effect after that. */
     public CompletableFuture<Void> run() {
@@ -37,8 +39,8 @@ public record OutdatedLogCheck(LocalLog local, TieredStorage node, int knownEpoc
         if (!tiering.isEnabled() || tiering.needsRepair() || config.isEmpty()) {
             return CompletableFuture.completedFuture(null);
         }
-        return CompletableFuture.supplyAsync(() -> read(config.get(), tiering.directory()), node.downloads())
-                .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+        return node.checkTimeout()
+                .limit(CompletableFuture.supplyAsync(() -> read(config.get(), tiering.directory()), node.downloads()))
                 .thenAccept(found -> found.filter(this::continuesLog).ifPresent(this::stop))
                 .exceptionally(error -> {
                     Throwable cause = error.getCause();

@@ -57,6 +57,7 @@ public final class TieredStorage implements AutoCloseable {
 
     private final ExecutorService uploads = pool("remote-upload", MachineSize.HERE.uploadThreads());
     private final ExecutorService downloads = pool("remote-download", DOWNLOAD_THREADS);
+    private final SharedTimeout checkTimeout = OutdatedLogCheck.newTimeout();
     private final DownloadCache<RemoteIndex> indexes =
             new DownloadCache<>(downloads(), () -> INDEX_CACHE_BYTES, TieredStorage::elapsedMs, index -> {});
     private final DownloadCache<byte[]> shards =
@@ -196,6 +197,10 @@ public final class TieredStorage implements AutoCloseable {
 
     Executor downloads() {
         return task -> guard.around(downloads, directories::hung).execute(task);
+    }
+
+    SharedTimeout checkTimeout() {
+        return checkTimeout;
     }
 
     DownloadCache<RemoteIndex> indexes() {
