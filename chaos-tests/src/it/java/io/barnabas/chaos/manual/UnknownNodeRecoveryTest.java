@@ -47,7 +47,8 @@ class UnknownNodeRecoveryTest {
                     .untilAsserted(() -> assertThat(
                                     operator.type(1, "barnabas quorum recover --config node.properties --dry-run")
                                             .text())
-                            .contains("the metadata quorum has a leader, node 4"));
+                            .contains("the metadata quorum has a leader, node 4")
+                            .containsPattern("Node 4 at [\\w.]+:\\d+ has reported that leader"));
         } finally {
             machines.nodes().stopAll();
         }

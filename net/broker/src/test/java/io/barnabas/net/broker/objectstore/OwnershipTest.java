@@ -128,6 +128,27 @@ class OwnershipTest {
     }
 
     @Test
+    void anObjectionDoesNotNameTheOriginalsNodesThatTheCloneStillLists() throws IOException {
+        Cluster original = founded();
+        Cluster clone = original.copy();
+        clone.quorum.apply(new MetadataCommand.RegisterNode(
+                "c",
+                2,
+                UUID.randomUUID(),
+                List.of(new Endpoint("PLAINTEXT", "original", 1)),
+                "original:2",
+                "original:3",
+                Optional.empty(),
+                new UUID(0, 2)));
+        assertThat(clone.quorum.image().node(2).orElseThrow().fenced()).isFalse();
+        original.tick();
+
+        clone.tick();
+
+        assertThat(original.tick().claim().objectors()).containsExactly("h:2");
+    }
+
+    @Test
     void anOldCopyChangesNothingAndItsObjectionStopsDeletions() throws IOException {
         Cluster original = founded();
         Cluster clone = original.copy();
