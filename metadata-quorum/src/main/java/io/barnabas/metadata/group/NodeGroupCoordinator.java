@@ -30,10 +30,12 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -472,8 +474,8 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
             renew(refused);
         } else {
             LOG.warn(
-                    "group records were not committed; reloading their shards: {}",
-                    String.valueOf(error == null ? result : error));
+                    "changes of groups or transactions were not committed, and their clients will retry: {}",
+                    reasonOf(result, error));
             renew(sent.keySet());
         }
         propose();
@@ -511,12 +513,20 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
                         askForNewEpochs();
                     } else if (!renewing.isEmpty()) {
                         LOG.warn(
-                                "shards {} have no new epoch yet: {}",
-                                renewing.keySet(),
-                                String.valueOf(error == null ? result : error));
+                                "the groups and transactions of {} shards wait for the metadata quorum: {}",
+                                renewing.size(),
+                                reasonOf(result, error));
                         thread.schedule(guarded(this::askForNewEpochs), RETRY_MS, TimeUnit.MILLISECONDS);
                     }
                 }));
+    }
+
+    private static String reasonOf(@Nullable CommandResult result, @Nullable Throwable error) {
+        Throwable cause = error instanceof CompletionException ? error.getCause() : error;
+        if (cause != null) {
+            return Objects.requireNonNullElse(cause.getMessage(), cause.toString());
+        }
+        return result instanceof CommandResult.Refused refused ? refused.message() : String.valueOf(result);
     }
 
     private boolean execute(Runnable task) {

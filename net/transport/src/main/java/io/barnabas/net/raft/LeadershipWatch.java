@@ -101,7 +101,7 @@ final class LeadershipWatch {
         if (!steppingDown.compareAndSet(false, true)) {
             return;
         }
-        LOG.warn("this node steps down as leader of {}: no majority has responded for {} ms", groupId, limitMs);
+        LOG.warn("this node steps down as leader of the metadata quorum: no majority has responded for {} ms", limitMs);
         try {
             threads.execute(() -> {
                 try {

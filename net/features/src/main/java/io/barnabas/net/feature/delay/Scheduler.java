@@ -162,7 +162,7 @@ final class Scheduler {
     private void fail(Exception failure) throws InterruptedException {
         if (isActive()) {
             if (!InternalErrors.reportIfUnexpected("the scheduler of " + name, failure)) {
-                LOG.warn("{}: delivery is paused; rebuilding the index in 5 s", name, failure);
+                LOG.warn("{}: delivery is paused, and resumes from the log in 5 s: {}", name, Causes.message(failure));
             }
             reporter.failed(Causes.message(failure));
         }

@@ -42,8 +42,20 @@ public record MirrorProblem(
     static MirrorProblem of(Errors error) {
         return new MirrorProblem(
                 error.exception() instanceof AuthorizationException ? Kind.NOT_AUTHORIZED : Kind.SOURCE_ERROR,
-                error.message(),
+                reasonOf(error),
                 error.exception());
+    }
+
+    /** Returns Kafka's text for an error code, except for the codes of an election, whose texts are about the protocol. */
+    public static String reasonOf(Errors error) {
+        return switch (error) {
+            case NOT_LEADER_OR_FOLLOWER,
+                    FENCED_LEADER_EPOCH,
+                    UNKNOWN_LEADER_EPOCH,
+                    REPLICA_NOT_AVAILABLE,
+                    OFFSET_NOT_AVAILABLE -> "its leader is changing, or is not available (" + error.name() + ")";
+            default -> error.message();
+        };
     }
 
     /** Whether the copy and its original are different logs, so that waiting does not help. */

@@ -12,6 +12,7 @@ import io.barnabas.net.common.compare.rules.RecordTally;
 import io.barnabas.net.common.kafkaclient.KafkaConnection;
 import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.feature.copy.link.source.SourceClients;
+import io.barnabas.net.feature.copy.mirror.MirrorProblem;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -154,7 +155,7 @@ final class SourceTallies {
                 } else if (error == Errors.OFFSET_OUT_OF_RANGE) {
                     fail(id, "offset " + from + " is not in the log");
                 } else if (error.exception() instanceof RetriableException) {
-                    throw new IOException(error.message());
+                    throw new IOException(id + ": " + MirrorProblem.reasonOf(error));
                 } else {
                     fail(id, error.message());
                 }

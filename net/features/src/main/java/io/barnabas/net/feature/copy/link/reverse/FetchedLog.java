@@ -8,6 +8,7 @@ import io.barnabas.net.broker.recordio.StoredRecord;
 import io.barnabas.net.feature.copy.link.reverse.rules.Log;
 import io.barnabas.net.feature.copy.link.reverse.rules.LogRecord;
 import io.barnabas.net.feature.copy.link.reverse.rules.ReverseMachine;
+import io.barnabas.net.feature.copy.mirror.MirrorProblem;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -149,7 +150,7 @@ record FetchedLog(String cluster, TopicIdPartition partition, RecordMemory memor
 
     private void require(short error) throws IOException {
         if (error != Errors.NONE.code()) {
-            throw failure(Errors.forCode(error).message());
+            throw failure(MirrorProblem.reasonOf(Errors.forCode(error)));
         }
     }
 

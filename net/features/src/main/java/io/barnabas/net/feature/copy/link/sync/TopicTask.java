@@ -212,7 +212,7 @@ final class TopicTask {
                     Kind.TOPIC_DELETED,
                     "The source has deleted these topics, and their mirror topics keep the records",
                     topic,
-                    "Records that had not been mirrored yet are only in the source's backup. If the records are not needed, run 'barnabas topic delete TOPIC'.");
+                    "Records that had not been mirrored yet are lost, unless the source has a backup of them. If the mirrored records are not needed, run 'barnabas topic delete TOPIC'.");
         } else if (!topic.equals(TopicNames.SCHEMAS)) {
             problems.add(
                     Kind.NOT_MIRRORED,
