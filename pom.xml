@@ -79,6 +79,8 @@
     <search.times>1</search.times>
     <!-- How many classes named *Test of a module run at a time. -->
     <test.forks>2</test.forks>
+    <!-- For the classes named *IT, each of which starts several more JVMs. -->
+    <it.forks>2</it.forks>
     <!--
       Tests run little code for long, so the optimizing compiler takes more time than it saves. With the default sizes, loading and
       compiling classes would cause full collections. Verifying classes slows each JVM's start.
@@ -820,8 +822,7 @@
           <configuration>
             <!-- A module with no test in this tier writes no summary, and would fail by that of an earlier build. -->
             <summaryFile>${project.build.directory}/failsafe-reports/summary-${maven.build.timestamp}.xml</summaryFile>
-            <!-- Each of these tests starts several more JVMs. -->
-            <forkCount>2</forkCount>
+            <forkCount>${it.forks}</forkCount>
             <groups>${included.tests}</groups>
             <excludedGroups>${excluded.tests}</excludedGroups>
             <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xmx512m ${test.java} ${test.locale}</argLine>
@@ -1332,6 +1333,8 @@
       <properties>
         <first.tier.only>false</first.tier.only>
         <included.tests>long</included.tests>
+        <!-- Beside another cluster, a chaos run has failovers that no fault explains, and the scaled year falls behind. -->
+        <it.forks>1</it.forks>
         <excluded.tests/>
       </properties>
     </profile>
