@@ -61,7 +61,7 @@ class ChaosCommandIT {
         Run run = runUntil(String.join(",", SCENARIOS), 120, one -> one.faults() > SCENARIOS.size());
 
         assertThat(run.lines().stream().filter(line -> line.startsWith("not tried")))
-                .as("all workloads did their part, and only other scenarios check waits, commands and copies")
+                .as("every promise was tried, except those that only other scenarios check")
                 .satisfiesExactlyInAnyOrder(
                         line -> assertThat(line).contains("a new client is served"),
                         line -> assertThat(line).contains("service resumes"),
@@ -69,6 +69,9 @@ class ChaosCommandIT {
                         line -> assertThat(line).contains("the last copy"),
                         line -> assertThat(line).contains("second meaning"),
                         line -> assertThat(line).contains("is confirmed"),
+                        line -> assertThat(line).contains("an ordered queue"),
+                        line -> assertThat(line).contains("a revoked reader"),
+                        line -> assertThat(line).contains("a table catches up"),
                         line -> assertThat(line).contains("a current standby"),
                         line -> assertThat(line).contains("after a failover"),
                         line -> assertThat(line).contains("lost.TOPIC"),
