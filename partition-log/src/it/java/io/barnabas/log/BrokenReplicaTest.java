@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import io.barnabas.log.PartitionReplica.Acks;
 import io.barnabas.log.rules.LogConfig;
 import io.barnabas.log.segment.DiskFaults;
+import io.barnabas.log.segment.ForwardingFiles;
+import io.barnabas.log.segment.SegmentFiles;
 import io.barnabas.log.upkeep.KeptReplica;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -16,6 +18,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -122,6 +125,42 @@ class BrokenReplicaTest {
                     .contains("cannot read")
                     .contains("00000000000000000000.log")
                     .contains("Input/output error");
+        }
+    }
+
+    @Test
+    void aRepairMarkThatIsWrittenSlowlyDoesNotStopTheRecoveredReplica() throws Exception {
+        DiskFaults disk = new DiskFaults();
+        CompletableFuture<Void> marking = new CompletableFuture<>();
+        CompletableFuture<Void> mayMark = new CompletableFuture<>();
+        SegmentFiles files = new ForwardingFiles(disk) {
+            @Override
+            public FileChannel open(Path file) throws IOException {
+                if (file.endsWith("needs-repair")) {
+                    marking.complete(null);
+                    mayMark.join();
+                }
+                return super.open(file);
+            }
+        };
+        try (LocalHosts hosts = new LocalHosts(directory, 1, FlushMode.SYNC, id -> files)) {
+            UUID group = hosts.create("t", SMALL);
+            append(hosts.leader(group), "a");
+            disk.only(replicaOf(hosts, 1, group).resolve("log").resolve("00000000000000000000.log"));
+            disk.failSyncs(new IOException("Input/output error"));
+            append(hosts.leader(group), "b");
+            marking.get(3, TimeUnit.MINUTES);
+            disk.failSyncs(null);
+
+            // A recovery that does not wait for the mark ends within this time.
+            mayMark.completeOnTimeout(null, 2, TimeUnit.SECONDS);
+            hosts.recover(1, group);
+            mayMark.complete(null);
+            hosts.stop(1);
+
+            assertThat(hosts.start(1).replica(group).orElseThrow().status().failure())
+                    .isEmpty();
+            assertThat(Batches.readAll(hosts.leader(group))).startsWith("0=a");
         }
     }
 

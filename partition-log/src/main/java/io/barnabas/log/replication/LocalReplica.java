@@ -316,6 +316,7 @@ final class LocalReplica implements DelegatingReplica, KeptReplica {
                             closed = true;
                             reads.changed();
                             stopped.ifPresent(running -> close(running.log()));
+                            failures.settleMark();
                         },
                         blocking());
     }

@@ -20,6 +20,7 @@ final class ReplicaFailures {
     private final LocalReplica replica;
     private final ReplicaEnvironment environment;
     private final AtomicReference<@Nullable ReplicaFailure> first = new AtomicReference<>();
+    private boolean isMarkSettled;
 
     ReplicaFailures(LocalReplica replica, ReplicaEnvironment environment) {
         this.replica = replica;
@@ -74,9 +75,22 @@ final class ReplicaFailures {
         replica.stopAfter(failure);
         replica.blocking().execute(() -> environment.directories().suspect(replica.partitionId()));
         if (failure.kind() == ReplicaFailure.Kind.NEEDS_REPAIR) {
-            replica.blocking().execute(() -> markForRepair(failure.reason()));
+            replica.blocking().execute(this::settleMark);
         }
         return true;
+    }
+
+    /**
+     * Writes the {@link RepairMark} if it is due, or waits until another thread has. None is written after the first call, because
+     * the directory of a closed replica may belong to its successor.
+     */
+    synchronized void settleMark() {
+        if (!isMarkSettled) {
+            isMarkSettled = true;
+            failure()
+                    .filter(failure -> failure.kind() == ReplicaFailure.Kind.NEEDS_REPAIR)
+                    .ifPresent(failure -> markForRepair(failure.reason()));
+        }
     }
 
     private void markForRepair(String reason) {
