@@ -145,10 +145,13 @@ class BrokenReplicaTest {
         };
         try (LocalHosts hosts = new LocalHosts(directory, 1, FlushMode.SYNC, id -> files)) {
             UUID group = hosts.create("t", SMALL);
-            append(hosts.leader(group), "a");
+            PartitionReplica leader = hosts.leader(group);
+            append(leader, "a");
             disk.only(replicaOf(hosts, 1, group).resolve("log").resolve("00000000000000000000.log"));
             disk.failSyncs(new IOException("Input/output error"));
-            append(hosts.leader(group), "b");
+            // A checkpoint may meet the fault before this record is acknowledged.
+            AppendOutcome outcome =
+                    leader.append(Batches.of("b"), Acks.MAJORITY).get(60, TimeUnit.SECONDS);
             marking.get(3, TimeUnit.MINUTES);
             disk.failSyncs(null);
 
@@ -160,7 +163,11 @@ class BrokenReplicaTest {
 
             assertThat(hosts.start(1).replica(group).orElseThrow().status().failure())
                     .isEmpty();
-            assertThat(Batches.readAll(hosts.leader(group))).startsWith("0=a");
+            List<String> records = Batches.readAll(hosts.leader(group));
+            assertThat(records).startsWith("0=a");
+            if (outcome instanceof AppendOutcome.Appended) {
+                assertThat(records).containsExactly("0=a", "1=b");
+            }
         }
     }
 
