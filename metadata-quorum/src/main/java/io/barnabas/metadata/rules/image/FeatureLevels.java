@@ -10,7 +10,7 @@ public final class FeatureLevels {
     public static final String NAME = "barnabas.metadata.version";
 
     public static final int OLDEST = 1;
-    public static final int NEWEST = 10;
+    public static final int NEWEST = 11;
 
     private FeatureLevels() {}
 

@@ -105,7 +105,7 @@ class FeaturesAndProducersTest {
     @ParameterizedTest
     @CsvSource({
         "barnabas.metadata.version, 1, NONE, ''",
-        "barnabas.metadata.version, 11, INVALID_UPDATE_VERSION, supports levels 1 to 10",
+        "barnabas.metadata.version, 12, INVALID_UPDATE_VERSION, supports levels 1 to 11",
         "barnabas.metadata.version, 0, INVALID_UPDATE_VERSION, level 0 is not supported",
         "metadata.version, 33, NONE, ''",
         "metadata.version, 25, INVALID_UPDATE_VERSION, cannot be downgraded to 25",
@@ -116,7 +116,7 @@ class FeaturesAndProducersTest {
         "other.version, 1, INVALID_UPDATE_VERSION, is unknown",
     })
     void grantsTheLevelItHasAndNoOther(String feature, int level, Errors error, String message) throws Exception {
-        assertThat(FeatureLevels.NEWEST).isEqualTo(10);
+        assertThat(FeatureLevels.NEWEST).isEqualTo(11);
         UpdateFeaturesHandler handler = new UpdateFeaturesHandler(broker);
         for (int version = 0; version <= 2; version++) {
             UpdateFeaturesResponseData response = caller.call(handler, version, Requests.upgrade(feature, level));
