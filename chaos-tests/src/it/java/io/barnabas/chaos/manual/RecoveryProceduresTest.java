@@ -484,7 +484,7 @@ class RecoveryProceduresTest {
 
         Result recovered =
                 operator.run(operator.awaitFailure(STATUS, "partition recover").advice("partition recover _schemas"));
-        assertThat(recovered.text()).contains("The ids of lost schemas will be reused for new schemas");
+        assertThat(recovered.text()).contains("Records that use a lost schema cannot be decoded");
         register("new");
         for (int node = 1; node <= 3; node++) {
             assertThat(http(node, "/schema-registry/subjects", "").text()).isEqualTo("[\"new\"]");

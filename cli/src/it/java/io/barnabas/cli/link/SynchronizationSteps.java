@@ -226,8 +226,10 @@ record SynchronizationSteps(ClusterFixture source, ClusterFixture standby, Path 
     void cleanUp() {
         source.run("link delete sync-back --yes");
         standby.run("link delete sync --yes");
-        source.run("topic delete _schemas --yes");
-        standby.run("topic delete _schemas --yes");
+        for (ClusterFixture cluster : List.of(source, standby)) {
+            cluster.run("config set topic:_schemas schemas.delete.enable=true");
+            cluster.run("topic delete _schemas --yes");
+        }
     }
 
     /** A link that resumes runs all its tasks at once. */

@@ -17,16 +17,12 @@ import java.util.Optional;
  * {@link StateKind} assigns the steps of this class to the kinds of state.
  */
 public final class HistoryRules {
-    /** No cluster that counts its producer ids from 0 gets this far. */
-    private static final long LOWEST_PRODUCER_ID = 1L << 40;
-
     /** Clients ignore a leader whose epoch is below one that they have seen. */
     private static final int SKIPPED_LEADER_EPOCHS = 10_000;
 
     /** Up to this many more are skipped. Only epochs tell the records of two recoveries apart in a shared bucket. */
     private static final int RANDOM_LEADER_EPOCHS = 1_000_000;
 
-    /** @param id random, positive and below 2^53, so that it is exact as a number in JSON */
     record Beginning(HistoryCause cause, long id, long index) {}
 
     private HistoryRules() {}
@@ -54,8 +50,8 @@ public final class HistoryRules {
         if (!(outcome instanceof Outcome.Changed changed)) {
             return outcome;
         }
-        // Fibonacci hashing to 52 bits. The index keeps a repeated command from returning to the same ids.
-        long id = LOWEST_PRODUCER_ID + (((command.seed() + index) * 0x9E3779B97F4A7C15L) >>> 12);
+        // The index keeps a repeated command from returning to the same ids.
+        long id = HistoryIds.idFrom(command.seed() + index);
         Beginning beginning = new Beginning(command.cause(), id, index);
         MetadataImage next = changed.image();
         for (StateKind kind : StateKind.values()) {

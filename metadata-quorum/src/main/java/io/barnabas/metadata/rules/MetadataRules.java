@@ -54,10 +54,10 @@ public final class MetadataRules {
             case MetadataCommand.ReserveNodeId reserve -> NodeIdRules.reserve(image, reserve);
             case MetadataCommand.PrepareOffsetsTopic prepare -> prepareOffsetsTopic(image, prepare);
             case MetadataCommand.CreateTopic create ->
-                ScheduleTopicRules.afterChange(image, create.name(), createTopic(image, create, index), index);
+                OwnTopicRules.afterChange(image, create.name(), createTopic(image, create, index), index);
             case MetadataCommand.CreatePartitions create ->
                 changeTopic(image, create.topic(), createPartitions(image, create, index), index);
-            case MetadataCommand.DeleteTopic delete -> deleteTopic(image, delete);
+            case MetadataCommand.DeleteTopic delete -> deleteTopic(image, delete, index);
             case MetadataCommand.AlterConfigs alter -> alterConfigs(image, alter, index);
             case MetadataCommand.LeadersElected elected -> leadersElected(image, elected);
             case MetadataCommand.AllocateProducerIds allocate -> allocateProducerIds(image, allocate);
@@ -387,9 +387,9 @@ public final class MetadataRules {
         };
     }
 
-    /** Returns the outcome of a client's change to a topic, by the rules of mirror topics and of schedule topics. */
+    /** Returns the outcome of a client's change to a topic, by the rules of mirror topics and of the cluster's own. */
     private static Outcome changeTopic(MetadataImage image, String topic, Outcome outcome, long index) {
-        return ScheduleTopicRules.afterChange(image, topic, unlessMirrored(image, topic, outcome), index);
+        return OwnTopicRules.afterChange(image, topic, unlessMirrored(image, topic, outcome), index);
     }
 
     /** Returns the outcome of a client's change to a topic, unless only the topic's link may make that change. */
@@ -403,9 +403,9 @@ public final class MetadataRules {
                 : outcome;
     }
 
-    private static Outcome deleteTopic(MetadataImage image, MetadataCommand.DeleteTopic delete) {
+    private static Outcome deleteTopic(MetadataImage image, MetadataCommand.DeleteTopic delete, long index) {
         return image.topic(delete.topicId())
-                .map(topic -> ScheduleTopicRules.delete(image, topic))
+                .map(topic -> OwnTopicRules.delete(image, topic, index))
                 .orElseGet(() -> refuse(Refusal.UNKNOWN_TOPIC, "no topic has the id " + delete.topicId()));
     }
 

@@ -1,5 +1,6 @@
 package io.barnabas.metadata.rules;
 
+import static io.barnabas.metadata.rules.OwnTopicRules.isCopy;
 import static io.barnabas.metadata.rules.image.ScheduleTopics.ENABLE;
 import static io.barnabas.metadata.rules.image.ScheduleTopics.MARK;
 import static io.barnabas.metadata.rules.image.ScheduleTopics.MAX_DELAY;
@@ -82,7 +83,7 @@ public final class ScheduleTopicRules {
                     topic + " is a schedule topic and must have one partition, so that a cancellation finds all records"
                             + " with its key");
         }
-        if (before.map(ScheduleTopicRules::isCopy).orElse(false) || (isCopy(after) && !wasSchedule)) {
+        if (before.map(OwnTopicRules::isCopy).orElse(false) || (isCopy(after) && !wasSchedule)) {
             return Optional.empty();
         }
         if (!wasSchedule) {
@@ -190,10 +191,6 @@ public final class ScheduleTopicRules {
                         .map(without::withTopicDeleted)
                         .orElse(without),
                 new CommandReply.Done());
-    }
-
-    private static boolean isCopy(TopicInfo topic) {
-        return !topic.configs().getOrDefault(Link.FOLLOWS, "").isEmpty();
     }
 
     private static boolean isTiered(TopicInfo topic) {

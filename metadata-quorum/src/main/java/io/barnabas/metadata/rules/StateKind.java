@@ -134,7 +134,8 @@ public enum StateKind {
     SCHEMA_IDS(
             "Schema ids",
             "registryId NOOP",
-            "The next new schema of each context skips a random number of ids, from 1,000 to about a million.",
+            "The next new schema of each context skips a random number of ids, from 1,000 to about a million. A"
+                    + " context without ids begins between 2 and 102 million.",
             "The same.") {
         @Override
         MetadataImage protect(MetadataImage image, Beginning beginning) {

@@ -96,9 +96,8 @@ record OfflinePartition(PartitionHealth health, SurvivorRule survivors, List<Int
         out.println(name() + " continues with the replica on node " + node + ", " + loss
                 + (unknown.isEmpty() ? "." : "; it is unknown which records " + Availability.nodes(unknown) + " had."));
         if (health.topic().equals(SCHEMAS)) {
-            out.println("This partition stores the schema registry. The ids of lost schemas will be reused for"
-                    + " new schemas, and old records would then be read with the wrong schema. Import the"
-                    + " lost schemas with their ids before any others are registered.");
+            out.println("This partition stores the schema registry. Records that use a lost schema cannot be decoded"
+                    + " until you import that schema with its id.");
         }
     }
 

@@ -103,7 +103,10 @@ public final class FeatureLevels {
         /** Leaders obey {@code share.order}, store changes of a large progress, and get a new state epoch when they read it. */
         ORDERED_QUEUES(10, "queues that keep the order of each key"),
         /** Earlier releases do not know the settings of tables, and would let compaction overtake one. */
-        TABLES(10, "topics as Iceberg tables");
+        TABLES(10, "topics as Iceberg tables"),
+
+        /** Commands that would make {@code _schemas} unfit or delete it are refused, and its deletion makes ids skip. */
+        PROTECTED_SCHEMAS(11, "protection of the topic _schemas");
 
         private final int level;
         private final String words;

@@ -31,12 +31,17 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.InvalidRecordException;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -265,15 +270,30 @@ class SchemaRegistryClusterTest {
 
     @Test
     @Order(3)
-    void aTopicThatIsMadeAnewIsReadAnewAndHasToBeCompacted() throws Exception {
-        admin.deleteTopics(List.of("_schemas")).all().get();
-        await().atMost(Duration.ofSeconds(60))
-                .ignoreExceptions()
-                .until(() -> admin.createTopics(List.of(new NewTopic("_schemas", 1, (short) 3)))
-                                .all()
-                                .get()
-                        == null);
+    void theTopicIsDeletedOnlyOnPurposeAndItsIdsAreNotUsedAgain() throws Exception {
+        int last = register(1, "last-value", "Last");
+        ConfigResource topic = new ConfigResource(ConfigResource.Type.TOPIC, "_schemas");
+        for (KafkaFuture<?> accident : List.of(
+                admin.deleteTopics(List.of("_schemas")).all(),
+                admin.createPartitions(Map.of("_schemas", NewPartitions.increaseTo(2)))
+                        .all(),
+                admin.deleteRecords(Map.of(new TopicPartition("_schemas", 0), RecordsToDelete.beforeOffset(1)))
+                        .all(),
+                admin.incrementalAlterConfigs(Map.of(
+                                topic,
+                                List.of(new AlterConfigOp(
+                                        new ConfigEntry("cleanup.policy", "delete"), AlterConfigOp.OpType.APPEND))))
+                        .all())) {
+            assertThatThrownBy(accident::get).hasCauseInstanceOf(PolicyViolationException.class);
+        }
 
+        admin.incrementalAlterConfigs(Map.of(
+                        topic,
+                        List.of(new AlterConfigOp(
+                                new ConfigEntry("schemas.delete.enable", "true"), AlterConfigOp.OpType.SET))))
+                .all()
+                .get();
+        admin.deleteTopics(List.of("_schemas")).all().get();
         for (int node = 1; node <= 3; node++) {
             int port = port(node);
             await().atMost(Duration.ofSeconds(60))
@@ -281,23 +301,10 @@ class SchemaRegistryClusterTest {
                                     CLIENT.send(port, "GET", "/subjects", "").body())
                             .isEmpty());
         }
-        assertThat(CLIENT.register(port(1), "new-value", "New")
-                        .body()
-                        .path("message")
-                        .asText())
-                .contains("barnabas config set topic:_schemas cleanup.policy=compact");
-        admin.incrementalAlterConfigs(Map.of(
-                        new ConfigResource(ConfigResource.Type.TOPIC, "_schemas"),
-                        List.of(new AlterConfigOp(
-                                new ConfigEntry("cleanup.policy", "compact"), AlterConfigOp.OpType.SET))))
-                .all()
-                .get();
-        await().atMost(Duration.ofSeconds(60))
-                .until(() -> CLIENT.register(port(1), "new-value", "New")
-                                .body()
-                                .path("id")
-                                .asInt()
-                        == 1);
+
+        int first = register(1, "new-value", "New");
+        assertThat(first).isGreaterThan(last);
+        assertThat(register(2, "newer-value", "Newer")).isEqualTo(first + 1);
     }
 
     @Test

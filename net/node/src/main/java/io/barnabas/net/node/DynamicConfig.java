@@ -10,6 +10,7 @@ import io.barnabas.metadata.rules.image.DeletionHold;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.PartitionIds;
 import io.barnabas.metadata.rules.image.PartitionInfo;
+import io.barnabas.metadata.rules.image.SchemasTopic;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.broker.objectstore.ClusterStorage;
 import io.barnabas.net.broker.objectstore.StorageLayout;
@@ -53,7 +54,7 @@ final class DynamicConfig {
      * keep some from before its own limit was lowered.
      */
     LogConfig log(TopicInfo topic) {
-        LogConfig asked = TopicConfigs.resolve(topic.configs(), settings);
+        LogConfig asked = TopicConfigs.resolve(SchemasTopic.overridesInForce(topic), settings);
         int largest = TopicConfigs.largestBatch(TopicConfigs.MESSAGE_MAX_BYTES.in(file));
         Follows follows = Follows.of(topic.configs());
         // A restore chooses the limit of its topic itself.

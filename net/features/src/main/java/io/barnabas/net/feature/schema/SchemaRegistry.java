@@ -6,8 +6,10 @@ import io.barnabas.metadata.StateBudget;
 import io.barnabas.metadata.rules.MetadataFootprint.Growth;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.image.Link;
+import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.ScheduleTopics;
+import io.barnabas.metadata.rules.image.SchemasTopic;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.metadata.rules.image.TopicNames;
 import io.barnabas.metadata.rules.limit.StateLimit;
@@ -266,7 +268,7 @@ public final class SchemaRegistry {
         writing.lockInterruptibly();
         try {
             TopicView.Snapshot<RegistryImage> before =
-                    history() == 0 ? skipIdsAfterFailover(view.catchUp()) : view.catchUp();
+                    broker.image().history().registryId() == 0 ? skipIdsAfterFailover(view.catchUp()) : view.catchUp();
             RegistryApi.Response response =
                     before.equals(read) && history == history() ? decided : decide(before.state(), request);
             budget.report(StateLimit.SCHEMAS, before.state().bytes());
@@ -304,8 +306,14 @@ public final class SchemaRegistry {
         return read;
     }
 
+    /** Only the leader's value counts, since it decides each change again. */
     private long history() {
-        return broker.image().history().registryId();
+        MetadataImage image = broker.image();
+        long start = image.topic(TOPIC.name())
+                .flatMap(topic -> broker.replica(topic.id(), 0))
+                .map(replica -> replica.offsets().logStartOffset())
+                .orElse(0L);
+        return SchemasTopic.history(image, start);
     }
 
     private void append(TopicView.Snapshot<RegistryImage> before, List<RegistryApi.Change> changes)

@@ -10,6 +10,7 @@ import static io.barnabas.net.common.config.ValueType.text;
 
 import io.barnabas.log.rules.LogConfig;
 import io.barnabas.metadata.rules.image.ScheduleTopics;
+import io.barnabas.metadata.rules.image.SchemasTopic;
 import io.barnabas.net.common.text.Spelling;
 import java.time.Duration;
 import java.util.HashMap;
@@ -176,6 +177,10 @@ public final class TopicConfigs {
             Maximum delay with which a record can be scheduled.""");
     public static final Setting<Boolean> DELAY_SCHEDULE = TOPIC.add(ScheduleTopics.MARK, bool(), false, """
             Whether this is the schedule topic of another topic. The cluster sets it.""");
+
+    public static final Setting<Boolean> SCHEMAS_DELETE_ENABLE =
+            TOPIC.add(SchemasTopic.DELETE_ENABLE, bool(), false, """
+            Whether the topic _schemas can be deleted, with all schemas. It has no effect on other topics.""");
 
     public static final Setting<Boolean> KEY_SCHEMA_VALIDATION = schemaValidation("key");
     public static final Setting<String> KEY_SUBJECT_STRATEGY = subjectStrategy("key");

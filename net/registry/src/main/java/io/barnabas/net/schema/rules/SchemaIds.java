@@ -133,7 +133,10 @@ public final class SchemaIds {
             return highest + 1;
         }
         draft.put(key, Json.object().put("history", history));
-        int skipped = MARGIN + Math.floorMod(draft.history(), SPREAD);
+        // Without a single id, nothing shows how many are lost. They counted from 1, or from a skip of the usual size.
+        int skipped = highest == 0
+                ? 2 * SPREAD + Math.floorMod(draft.history(), 100 * SPREAD)
+                : MARGIN + Math.floorMod(draft.history(), SPREAD);
         return highest + Math.min(skipped, (Integer.MAX_VALUE - highest) / 2) + 1;
     }
 

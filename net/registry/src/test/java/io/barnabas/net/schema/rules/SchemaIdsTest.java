@@ -63,7 +63,7 @@ class SchemaIdsTest {
         assertThat(idOf(source, "known", "int")).isEqualTo(1);
         assertThat(idOf(source, "b", "long")).isEqualTo(1_502);
         assertThat(idOf(rival, "b", "float")).isEqualTo(1_001_001);
-        assertThat(idOf(source, ":.lost:a", "int")).isEqualTo(1_501);
+        assertThat(idOf(source, ":.lost:a", "int")).isEqualTo(2_000_501);
 
         source.send("DELETE /subjects/b");
         source.send("DELETE /subjects/b?permanent=true");

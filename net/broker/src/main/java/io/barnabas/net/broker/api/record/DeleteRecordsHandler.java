@@ -5,11 +5,11 @@ import io.barnabas.log.RemoteStatus;
 import io.barnabas.log.TrimOutcome;
 import io.barnabas.metadata.rules.CommandResult;
 import io.barnabas.metadata.rules.MetadataCommand;
+import io.barnabas.metadata.rules.OwnTopicRules;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.image.ConfigResource;
 import io.barnabas.metadata.rules.image.GivenUpOffsets;
 import io.barnabas.metadata.rules.image.MirrorGap;
-import io.barnabas.metadata.rules.image.ScheduleTopics;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.KafkaErrors;
@@ -18,7 +18,6 @@ import io.barnabas.net.broker.api.Partitions;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
 import io.barnabas.net.broker.security.access.Access;
-import io.barnabas.net.common.config.Follows;
 import io.barnabas.net.common.config.TopicConfigs;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -102,7 +101,7 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
             case Partitions.Lookup.Led led
             when !keepsByAge(led.topic())
                     || isMirrored(led.topic(), answer.partitionIndex(), offset)
-                    || holdsWaitingRecords(led.topic()) -> {
+                    || OwnTopicRules.forbidsTrim(led.topic()) -> {
                 fill(answer, Errors.POLICY_VIOLATION, UNKNOWN_OFFSET);
                 yield CompletableFuture.completedFuture(null);
             }
@@ -167,11 +166,6 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
                                 && offset >= 0
                                 && offset <= gap.to()))
                 .isPresent();
-    }
-
-    /** Only its leader knows which records of a schedule topic are still needed. A copy is trimmed as its original is. */
-    private static boolean holdsWaitingRecords(TopicInfo topic) {
-        return ScheduleTopics.isSchedule(topic) && !Follows.of(topic.configs()).isSet();
     }
 
     /** Whether the topic deletes old records. A log that is only compacted keeps the newest record of each key for good. */

@@ -138,6 +138,8 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
                 .filter(name -> name != null
                         && TopicNames.validationError(name).isEmpty()
                         && broker.image().topic(name).isEmpty())
+                // The defaults do not suit it, and the registry creates it.
+                .filter(name -> !name.equals(TopicNames.SCHEMAS))
                 .distinct()
                 .filter(name -> context.access().quietly().allowsTopic(Operation.DESCRIBE, name))
                 .toList();

@@ -243,6 +243,14 @@ class MetadataHandlerTest {
     }
 
     @Test
+    void leavesTheTopicOfSchemasToTheRegistry() throws Exception {
+        assertThat(only(caller.call(handler, NEWEST, named(NEWEST, true, "_schemas")))
+                        .errorCode())
+                .isEqualTo(Errors.UNKNOWN_TOPIC_OR_PARTITION.code());
+        assertThat(cluster.image().topics()).isEmpty();
+    }
+
+    @Test
     void saysWhyATopicCannotBeCreated() throws Exception {
         ControlledCluster small = new ControlledCluster(1, Map.of("default.replication.factor", "3"));
         assertThat(only(caller.call(new MetadataHandler(small), NEWEST, named(NEWEST, true, "fresh")))

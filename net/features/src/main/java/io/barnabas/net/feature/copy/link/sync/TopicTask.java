@@ -109,7 +109,8 @@ final class TopicTask {
                             + owner.map(other -> "the schemas of link '" + other.name() + "'")
                                     .orElse("its own schemas")
                             + ". The schema ids in mirrored records refer to different schemas here, or to no schema.",
-                    "If this cluster's schemas are not needed, run 'barnabas topic delete _schemas'."));
+                    "If this cluster's schemas and the records that use them are not needed, run 'barnabas config set"
+                            + " topic:_schemas schemas.delete.enable=true' and 'barnabas topic delete _schemas'."));
         } else if (owner.isPresent()) {
             problems.add(
                     Kind.TOPIC_CONFLICT,

@@ -1,5 +1,6 @@
 package io.barnabas.net.feature.copy.mirror.rules;
 
+import io.barnabas.metadata.rules.image.SchemasTopic;
 import io.barnabas.net.common.compare.rules.Description;
 import java.util.HashMap;
 import java.util.List;
@@ -21,9 +22,11 @@ import java.util.TreeMap;
 public record CopySettings(SortedMap<String, Value> wanted, SortedMap<String, Ignored> ignored) {
 
     private static final String MIN_ISR = "min.insync.replicas";
-    private static final String FOLLOWS = "follows";
     private static final String TIERED = "remote.storage.enable";
     private static final String INTERNAL_SEGMENT_BYTES = "internal.segment.bytes";
+
+    /** The settings that a copy neither takes from its original nor gives up. */
+    private static final Set<String> OF_THE_COPY = Set.of("follows", SchemasTopic.DELETE_ENABLE);
 
     /** Kafka before 3.6 has one limit for timestamps in the past and in the future. */
     private static final String OLD_TIMESTAMP_LIMIT = "message.timestamp.difference.max.ms";
@@ -72,7 +75,7 @@ public record CopySettings(SortedMap<String, Value> wanted, SortedMap<String, Ig
      */
     public static CopySettings of(Map<String, Value> original, Map<String, Value> copy, int replicas) {
         Map<String, Value> values = new HashMap<>(original);
-        values.remove(FOLLOWS);
+        values.keySet().removeAll(OF_THE_COPY);
         Optional.ofNullable(values.remove(OLD_TIMESTAMP_LIMIT))
                 .ifPresent(limit -> TIMESTAMP_LIMITS.forEach(key -> values.merge(key, limit, CopySettings::limit)));
         CopySettings settings = new CopySettings(new TreeMap<>(), new TreeMap<>());
@@ -136,7 +139,7 @@ public record CopySettings(SortedMap<String, Value> wanted, SortedMap<String, Ig
             Value value = wanted.get(key);
             if (value != null && (!value.means(present) || (value.isOwn() && !present.isOwn()))) {
                 changes.put(key, Optional.of(value.text()));
-            } else if (value == null && present.isOwn() && !key.equals(FOLLOWS) && !THROTTLES.contains(key)) {
+            } else if (value == null && present.isOwn() && !OF_THE_COPY.contains(key) && !THROTTLES.contains(key)) {
                 changes.put(key, Optional.empty());
             }
         });

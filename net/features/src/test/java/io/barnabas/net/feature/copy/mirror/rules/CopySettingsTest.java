@@ -35,6 +35,14 @@ class CopySettingsTest {
         return CopySettings.of(original, copy, 3).changes(copy);
     }
 
+    @Test
+    void eachClusterDecidesItselfWhetherItsSchemasCanBeDeleted() {
+        assertThat(changes(Map.of("schemas.delete.enable", own("true")))).isEmpty();
+
+        copy.put("schemas.delete.enable", own("true"));
+        assertThat(changes(Map.of("schemas.delete.enable", inherited("false")))).isEmpty();
+    }
+
     @ParameterizedTest
     @CsvSource({
         "retention.ms, -1",
