@@ -4,6 +4,7 @@ import static io.barnabas.log.TieredPartition.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.log.PartitionReplica.Acks;
+import io.barnabas.log.replication.rules.LedPartition;
 import io.barnabas.log.replication.rules.ReplicaId;
 import io.barnabas.log.rules.LogConfig;
 import io.barnabas.log.rules.SpaceStage;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.barnabas.log.PartitionReplica.Acks;
+import io.barnabas.log.replication.rules.LedPartition;
 import io.barnabas.log.replication.rules.ReplicaId;
 import io.barnabas.log.rules.LogConfig;
 import io.barnabas.log.segment.OffsetFile;

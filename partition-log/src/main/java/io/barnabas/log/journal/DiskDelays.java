@@ -1,6 +1,7 @@
 package io.barnabas.log.journal;
 
 import io.barnabas.log.FlushMode;
+import io.barnabas.log.replication.rules.StallRule;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -8,7 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * Detects a slow or hung disk by sampling what waits for it. Time is counted in samples, so that writes read no clock, and a
  * pause of the process is not blamed on the disk.
  */
-public final class DiskDelays {
+public final class DiskDelays implements StallRule.Disk {
 
     public static final long SAMPLE_MS = 500;
 
@@ -106,6 +107,7 @@ public final class DiskDelays {
     }
 
     /** Whether the disk hangs, or has held up writes for six of the last ten seconds. */
+    @Override
     public boolean isStalled() {
         return isStalled;
     }
@@ -116,6 +118,7 @@ public final class DiskDelays {
     }
 
     /** Whether the disk hangs so that it takes no records. With {@code log.flush=async}, a hung fsync alone does not cause that. */
+    @Override
     public boolean isUnwritable() {
         return isUnwritable;
     }
@@ -126,6 +129,7 @@ public final class DiskDelays {
     }
 
     /** Whether the disk is not slow, and has had no long sync for ten seconds. */
+    @Override
     public boolean isResponsive() {
         return !isSlow && samples - longSyncAt >= WINDOW;
     }

@@ -3,11 +3,11 @@ package io.barnabas.log.replication;
 import io.barnabas.log.AppendOutcome;
 import io.barnabas.log.AppendRefusal;
 import io.barnabas.log.CommitStatus;
-import io.barnabas.log.LedPartition;
 import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.TrimOutcome;
 import io.barnabas.log.replication.rules.CommitWatch;
 import io.barnabas.log.replication.rules.Event;
+import io.barnabas.log.replication.rules.LedPartition;
 import io.barnabas.log.replication.rules.ReplicaId;
 import io.barnabas.log.replication.rules.ReplicaState;
 import io.barnabas.log.replication.rules.ReplicaState.Leading;
@@ -44,7 +44,7 @@ final class LeaderRole {
     private final ReplicaEnvironment environment;
     private final ReplicaLog log;
     private final CommitWatch commits = new CommitWatch();
-    private final CommitWatch catchUp = new CommitWatch();
+
     private final TransactionGate gate;
     private final ProducerGate evictions;
     /** The current leadership; null while there is none. */
@@ -135,23 +135,6 @@ final class LeaderRole {
             term.watermarkSent();
             driver.handle(new Event.SendWatermark());
         }
-    }
-
-    /**
-     * Returns for how long records have waited without any commit, or this leader has waited to serve clients. Unless a route has
-     * failed, that wait begins again whenever a follower catches up a little.
-     */
-    long waitedNs(long nowNs) {
-        LeaderTerm term = currentTerm;
-        if (term == null) {
-            return 0;
-        }
-        if (!awaitsFollowers(term)) {
-            return commits.waitedNs(term.epoch(), driver.state().highWatermark(), log.endOffset(), nowNs);
-        }
-        return hasFailedRoute()
-                ? nowNs - term.electedNs()
-                : catchUp.waitedNs(term.epoch(), StallRule.followerProgress(driver.state()), Long.MAX_VALUE, nowNs);
     }
 
     private boolean awaitsFollowers(LeaderTerm term) {

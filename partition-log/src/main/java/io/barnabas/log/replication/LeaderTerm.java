@@ -2,11 +2,11 @@ package io.barnabas.log.replication;
 
 import io.barnabas.log.AppendOutcome;
 import io.barnabas.log.AppendRefusal;
-import io.barnabas.log.LedPartition;
 import io.barnabas.log.PartitionReplica.Acks;
 import io.barnabas.log.TrimOutcome;
 import io.barnabas.log.metrics.LatencyHistogram;
-import io.barnabas.log.replication.rules.Members;
+import io.barnabas.log.replication.rules.LeaderView;
+import io.barnabas.log.replication.rules.LedPartition;
 import io.barnabas.log.replication.rules.ReplicaId;
 import io.barnabas.log.replication.rules.ReplicaState;
 import java.util.ArrayList;
@@ -18,7 +18,6 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -28,10 +27,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class LeaderTerm {
 
-    private static final long MAX_LAG_NS = TimeUnit.MILLISECONDS.toNanos(200);
-
     private final int epoch;
-    private final long electedNs = System.nanoTime();
+
     private final LatencyHistogram replication;
     private final PriorityQueue<Answer> answers = new PriorityQueue<>(Comparator.comparingLong(Answer::above));
     private final PriorityQueue<Answer> leaderOnly = new PriorityQueue<>(Comparator.comparingLong(Answer::above));
@@ -40,11 +37,9 @@ final class LeaderTerm {
     /** The generation of members whose change may end; -1 when there is none. */
     private volatile long changeCanEnd = -1;
 
-    /** The high watermark when {@link #view} last noted it, and the one that it had noted before; guarded by this. */
-    private long watermarkThen;
+    /** Guarded by this. */
+    private final LeaderView view;
 
-    private long watermarkBefore;
-    private long watermarkThenNs;
     private volatile boolean serving;
     /** Whether {@link #answers} has any; for other threads. */
     private volatile boolean isWaitedFor;
@@ -68,16 +63,11 @@ final class LeaderTerm {
     LeaderTerm(int epoch, long endOffset, LatencyHistogram replication) {
         this.replication = replication;
         this.epoch = epoch;
-        this.watermarkThen = endOffset;
-        this.watermarkBefore = endOffset;
+        this.view = new LeaderView(endOffset);
     }
 
     int epoch() {
         return epoch;
-    }
-
-    long electedNs() {
-        return electedNs;
     }
 
     /** Whether the leader is known to have all that earlier leaders committed, so that it serves clients. */
@@ -216,38 +206,10 @@ final class LeaderTerm {
         changeCanEnd = generation;
     }
 
-    /**
-     * The partition as this leader sees it. A follower that lacks what was committed a while ago does not keep up. May be
-     * called by any thread.
-     */
+    /** The partition as this leader sees it. May be called by any thread. */
     synchronized LedPartition view(
             ReplicaState state, Map<ReplicaId, Long> synced, IntPredicate isAlive, ReplicaSpace space, long nowNs) {
-        if (nowNs - watermarkThenNs > MAX_LAG_NS) {
-            watermarkBefore = watermarkThen;
-            watermarkThen = state.highWatermark();
-            watermarkThenNs = nowNs;
-        }
-        Map<Integer, LedPartition.Follower> followers = new HashMap<>();
-        Members members = state.stored().members();
-        for (ReplicaId member : members.all()) {
-            if (member.node() != state.self().node()) {
-                long stored = synced.getOrDefault(member, -1L);
-                boolean keepsUp =
-                        stored >= watermarkBefore && !space.countsAsBehind(member.node(), members.isVoter(member));
-                boolean lacksRoom = space.isFull(member.node())
-                        && !space.isFull(state.self().node());
-                followers.merge(
-                        member.node(),
-                        new LedPartition.Follower(
-                                isAlive.test(member.node()),
-                                keepsUp,
-                                lacksRoom,
-                                stored,
-                                state.log().syncedOffset()),
-                        (one, other) -> one.keepsUp() ? one : other);
-            }
-        }
-        return new LedPartition(epoch, members.generation(), changeCanEnd == members.generation(), followers);
+        return view.of(state, synced, changeCanEnd, isAlive, space, nowNs);
     }
 
     /** Ends the leadership, as this replica stops or another one leads: refuses all that still waits. */

@@ -2,7 +2,6 @@ package io.barnabas.log.replication;
 
 import io.barnabas.log.AppendRefusal;
 import io.barnabas.log.FlushMode;
-import io.barnabas.log.LedPartition;
 import io.barnabas.log.PartitionSpec;
 import io.barnabas.log.TrimOutcome;
 import io.barnabas.log.compact.CleanableLog;
@@ -10,6 +9,7 @@ import io.barnabas.log.directory.PartitionProperties;
 import io.barnabas.log.directory.VolumeSpace;
 import io.barnabas.log.replication.rules.Event;
 import io.barnabas.log.replication.rules.LeaderHistory;
+import io.barnabas.log.replication.rules.LedPartition;
 import io.barnabas.log.replication.rules.ReplicaId;
 import io.barnabas.log.rules.LogConfig;
 import io.barnabas.log.segment.SegmentLog;

@@ -2,7 +2,6 @@ package io.barnabas.log.replication;
 
 import io.barnabas.log.ComparableReplica;
 import io.barnabas.log.DynamicHostConfig;
-import io.barnabas.log.LedPartition;
 import io.barnabas.log.LogRemains;
 import io.barnabas.log.NetworkCondition;
 import io.barnabas.log.PartitionReplica;
@@ -12,6 +11,7 @@ import io.barnabas.log.directory.LogDirectoryStatus;
 import io.barnabas.log.directory.ReplicaMoveStatus;
 import io.barnabas.log.directory.SetAsideStore;
 import io.barnabas.log.metrics.LogMetrics;
+import io.barnabas.log.replication.rules.LedPartition;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;

@@ -76,7 +76,7 @@ final class ReplicaDriver {
         this.removals = new ReplicaRemovals(this, replica, environment.isAlive());
         this.stall = new ReplicaStall(this, replica, environment);
         this.electionTimer = new ElectionTimer(this, replica, environment, ticker.electionClock());
-        this.inbox = new ReplicaInbox(this, replica, electionTimer);
+        this.inbox = new ReplicaInbox(this, replica, electionTimer.rule());
         this.leader = new LeaderRole(this, replica, environment, log);
         due.forEach(effect -> steps.add(new QueuedStep.Apply(effect, Payload.NOTHING)));
     }
@@ -161,7 +161,10 @@ final class ReplicaDriver {
                     ticker.committed();
                 }
             }
-            case Effect.Elected(int epoch) -> leader.elected(epoch);
+            case Effect.Elected(int epoch) -> {
+                electionTimer.rule().elected(System.nanoTime());
+                leader.elected(epoch);
+            }
             case Effect.Ready ready -> {
                 if (leader.serve()) {
                     publishState();
@@ -266,7 +269,7 @@ final class ReplicaDriver {
 
     /** Notes that the log is durable between two offsets, after a number of truncations. */
     void flushed(long startOffset, long endOffset, int truncations) {
-        electionTimer.diskMoves();
+        electionTimer.rule().diskMoves();
         updateStableOffset();
         long start = state.log().startOffset();
         handle(new Event.Flushed(startOffset, endOffset, truncations));
@@ -406,7 +409,7 @@ final class ReplicaDriver {
             isTickDue = true;
             ticker.add(this);
             long nowNs = System.nanoTime();
-            electionTimer.wasIdle(nowNs);
+            electionTimer.rule().wasIdle(nowNs);
             leader.wasIdle(nowNs);
         }
     }
@@ -478,7 +481,7 @@ final class ReplicaDriver {
         int epoch = state.stored().currentEpoch();
         boolean settled = state.isSettled();
         if (settled) {
-            electionTimer.reset();
+            electionTimer.rule().reset();
             if (!(state.role() instanceof Leading)) {
                 inbox.forgetLastLeader();
             }

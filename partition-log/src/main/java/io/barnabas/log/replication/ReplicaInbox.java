@@ -2,6 +2,7 @@ package io.barnabas.log.replication;
 
 import io.barnabas.log.ReplicaStatus;
 import io.barnabas.log.metrics.FailoverCause;
+import io.barnabas.log.replication.rules.ElectionRule;
 import io.barnabas.log.replication.rules.Event;
 import io.barnabas.log.replication.rules.Message;
 import io.barnabas.log.replication.rules.ReplicaId;
@@ -24,7 +25,7 @@ final class ReplicaInbox {
 
     private final ReplicaDriver driver;
     private final LocalReplica replica;
-    private final ElectionTimer electionTimer;
+    private final ElectionRule elections;
 
     /** The loss of the last leader; null when another one has served since, or announced itself. */
     private FailoverLog.@Nullable Loss loss;
@@ -35,10 +36,10 @@ final class ReplicaInbox {
     /** The high watermark that the leader has told this follower. */
     private volatile long leaderWatermark = UNKNOWN;
 
-    ReplicaInbox(ReplicaDriver driver, LocalReplica replica, ElectionTimer electionTimer) {
+    ReplicaInbox(ReplicaDriver driver, LocalReplica replica, ElectionRule elections) {
         this.driver = driver;
         this.replica = replica;
-        this.electionTimer = electionTimer;
+        this.elections = elections;
     }
 
     /**
@@ -79,7 +80,7 @@ final class ReplicaInbox {
             leaderWatermark = follower.history().isPresent() ? told.highWatermark() : UNKNOWN;
             driver.publishState();
         }
-        electionTimer.messageReceived(from, message);
+        elections.messageReceived(from, message);
         if (message instanceof Message.Synced synced) {
             driver.leader().completePending();
             driver.removals().received(from, synced);

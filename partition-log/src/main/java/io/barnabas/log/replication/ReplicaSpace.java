@@ -5,6 +5,7 @@ import io.barnabas.log.AppendRefusal;
 import io.barnabas.log.TopicSize;
 import io.barnabas.log.directory.LogDirectory;
 import io.barnabas.log.directory.VolumeSpace;
+import io.barnabas.log.replication.rules.LeaderView;
 import io.barnabas.log.replication.rules.Message;
 import io.barnabas.log.replication.rules.ReplicaId;
 import io.barnabas.log.replication.rules.ReplicaState;
@@ -20,7 +21,7 @@ import java.util.Optional;
  * Keeps one replica's batches out of the reserve of its own disk, and as the leader out of those of its followers. Called on
  * the replica's {@link Lane}, unless a method says otherwise.
  */
-final class ReplicaSpace {
+final class ReplicaSpace implements LeaderView.Space {
 
     private final LocalReplica replica;
     private final ReplicaEnvironment environment;
@@ -44,7 +45,8 @@ final class ReplicaSpace {
     }
 
     /** Whether the replica on a node, this one included, is on a full disk. May be called by any thread. */
-    boolean isFull(int node) {
+    @Override
+    public boolean isFull(int node) {
         return node == environment.nodeId()
                 ? volume().stage().isFull()
                 : noticeOf(node).isPresent();
@@ -115,7 +117,8 @@ final class ReplicaSpace {
      * Whether a follower counts as behind although it has all records. A full one stays out of the ISR, and leaves it if it
      * holds up producers. May be called by any thread.
      */
-    boolean countsAsBehind(int node, boolean isVoter) {
+    @Override
+    public boolean countsAsBehind(int node, boolean isVoter) {
         return (isHeldUp || !isVoter) && isFull(node);
     }
 

@@ -32,8 +32,7 @@ final class ReplicaStall {
     /** Acts on a new sample of the replica's disk. */
     void update(DiskDelays disk) {
         boolean wasSuspended = isSuspended;
-        isSuspended = (wasSuspended ? !disk.isResponsive() : disk.isStalled())
-                && StallRule.othersTakeOver(driver.state(), disk.isUnwritable(), environment.hasResponsiveDisks());
+        isSuspended = StallRule.isSuspended(driver.state(), wasSuspended, disk, environment.hasResponsiveDisks());
         if (isSuspended && !wasSuspended) {
             driver.state().leader().ifPresent(leader -> driver.handle(new Event.Disconnected(leader)));
             driver.handle(new Event.LeaderLost());

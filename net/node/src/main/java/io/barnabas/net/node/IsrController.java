@@ -1,7 +1,7 @@
 package io.barnabas.net.node;
 
-import io.barnabas.log.LedPartition;
 import io.barnabas.log.replication.PartitionHost;
+import io.barnabas.log.replication.rules.LedPartition;
 import io.barnabas.metadata.MetadataDisk;
 import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.rules.MetadataCommand;
@@ -12,12 +12,11 @@ import io.barnabas.metadata.rules.image.Move;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.broker.network.rules.NetworkState;
-import io.barnabas.net.broker.network.rules.RouteTable;
 import io.barnabas.net.node.rules.ElectionsFirst;
 import io.barnabas.net.node.rules.IsrChange;
+import io.barnabas.net.node.rules.IsrRule;
 import io.barnabas.net.node.rules.IsrSchedule;
 import io.barnabas.net.node.rules.LeaderReturns;
-import io.barnabas.net.node.rules.PreferredLeaderRule;
 import io.barnabas.net.node.settings.NodeConfig.LeaderBalance;
 import io.barnabas.tasks.Callbacks;
 import io.barnabas.tasks.Task;
@@ -34,7 +33,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -46,7 +44,7 @@ import org.slf4j.LoggerFactory;
  * decisions are in the metadata only, so that the next leader goes on with them. It checks the partitions that the {@link
  * IsrSchedule} names, and those with work left over. All state belongs to the thread of its task.
  */
-final class IsrController {
+final class IsrController implements IsrRule.Node {
 
     private static final Logger LOG = LoggerFactory.getLogger(IsrController.class);
 
@@ -66,6 +64,7 @@ final class IsrController {
     private final Supplier<NetworkState> network;
     private final LongSupplier clockNs;
     private final IsrSchedule schedule;
+    private final IsrRule rule;
     private final ElectionsFirst electionsFirst = new ElectionsFirst();
     private final Set<UUID> transferring = ConcurrentHashMap.newKeySet();
     private final Set<UUID> renewing = new HashSet<>();
@@ -106,6 +105,7 @@ final class IsrController {
                 ? Optional.of(new LeaderReturns(nodeId, balance.interval(), nowNs))
                 : Optional.empty();
         this.schedule = new IsrSchedule(nodeId, lagTime.toNanos(), nowNs);
+        this.rule = new IsrRule(nodeId, this, schedule);
     }
 
     Task task() {
@@ -193,7 +193,7 @@ final class IsrController {
             return Optional.empty();
         }
         PartitionInfo partition = found.get();
-        return switch (nextStep(image, id, partition, balanceNow, now)) {
+        return switch (rule.next(image, id, partition, balanceNow, now)) {
             case IsrChange.Rest rest -> Optional.empty();
             case IsrChange.TransferLeadership(int node) -> {
                 if (transferring.size() < MOST_TRANSFERS_AT_ONCE) {
@@ -220,63 +220,35 @@ final class IsrController {
         };
     }
 
-    private IsrChange nextStep(MetadataImage image, UUID id, PartitionInfo partition, boolean balanceNow, long now) {
-        // A fenced node's image may lack its own election, and its proposals may never be committed.
-        if (network.get().isFenced()) {
-            Optional<IsrChange> transfer = host.led(id).flatMap(led -> handOver(image, partition, led, false));
-            if (transfer.isPresent()) {
-                return transfer.get();
-            }
-        }
-        if (quorum.disk() == MetadataDisk.LEFT_BEHIND) {
-            // This node would not learn of the change, so a replica that went on alone would never lead.
-            schedule.notLed(id);
-            return new IsrChange.Rest();
-        }
-        // Each of two members has all acknowledged records, and neither can go on while it waits for the other.
-        boolean isPair = Math.max(
-                        partition.members().current().size(),
-                        partition.members().next().size())
-                == 2;
-        Optional<LedPartition> own = partition.leader() == nodeId ? host.led(id) : Optional.empty();
-        if (own.isEmpty()) {
-            schedule.notLed(id);
-            // Only a pair or a joint configuration can be stuck without a leader, and neither waits for a fenced node.
-            return IsrChange.mayBeStuck(partition.members()) && (hasFailed(id) || host.isSuspended(id))
-                    ? IsrChange.giveWay(image, partition, nodeId)
-                    : IsrChange.alone(
-                            partition, nodeId, node -> !image.isLive(node) || isSeveredPartner(partition, node));
-        }
-        IntPredicate isGone = node -> isPair && !image.isLive(node);
-        IsrChange step = IsrChange.of(
-                partition, nodeId, own.get(), image::isLive, isGone.or(schedule.lagging(id, own.get(), now)));
-        if (electionsFirst.isPostponing() && step.onlyRemovesFrom(partition.members())) {
-            postponed.add(id);
-            step = new IsrChange.Rest();
-        }
-        return step instanceof IsrChange.Rest
-                ? handOver(image, partition, own.get(), balanceNow).orElse(step)
-                : step;
+    @Override
+    public Optional<LedPartition> led(UUID id) {
+        return host.led(id);
     }
 
-    private Optional<IsrChange> handOver(
-            MetadataImage image, PartitionInfo partition, LedPartition led, boolean balance) {
-        return PreferredLeaderRule.handOver(image, partition, nodeId, led, balance, network.get())
-                .map(IsrChange.TransferLeadership::new);
-    }
-
-    /** Whether the other of two members is behind a failed route, while this node and the learners are a majority of the replicas. */
-    private boolean isSeveredPartner(PartitionInfo partition, int node) {
-        RouteTable routes = network.get().routes();
-        return partition.members().next().isEmpty()
-                && routes.isSevered(node)
-                && routes.replicatesToMajority(partition.replicas());
-    }
-
-    private boolean hasFailed(UUID id) {
+    @Override
+    public boolean isStopped(UUID id) {
         return host.replica(id)
-                .filter(replica -> replica.status().failure().isPresent())
-                .isPresent();
+                        .filter(replica -> replica.status().failure().isPresent())
+                        .isPresent()
+                || host.isSuspended(id);
+    }
+
+    @Override
+    public boolean isLeftBehind() {
+        return quorum.disk() == MetadataDisk.LEFT_BEHIND;
+    }
+
+    @Override
+    public NetworkState network() {
+        return network.get();
+    }
+
+    @Override
+    public boolean postponesRemoval(UUID id) {
+        if (electionsFirst.isPostponing()) {
+            postponed.add(id);
+        }
+        return electionsFirst.isPostponing();
     }
 
     private void transfer(TopicInfo topic, PartitionInfo partition, UUID id, int node) {

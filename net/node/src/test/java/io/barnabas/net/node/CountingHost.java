@@ -1,8 +1,8 @@
 package io.barnabas.net.node;
 
-import io.barnabas.log.LedPartition;
 import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.PartitionSpec;
+import io.barnabas.log.replication.rules.LedPartition;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.image.Endpoint;
 import io.barnabas.metadata.rules.image.PartitionMembers;

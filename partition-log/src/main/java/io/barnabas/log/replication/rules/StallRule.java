@@ -94,6 +94,21 @@ public final class StallRule {
         return (isStalled || !state.stored().members().isMajority(isReached)) && canCommit(state, maySucceed);
     }
 
+    /** The delays of a replica's disk. */
+    public interface Disk {
+        boolean isStalled();
+
+        boolean isUnwritable();
+
+        boolean isResponsive();
+    }
+
+    /** Whether a replica takes no part in its partition: from when its disk stalls until it is responsive, if {@link #othersTakeOver}. */
+    public static boolean isSuspended(ReplicaState state, boolean wasSuspended, Disk disk, IntPredicate works) {
+        return (wasSuspended ? !disk.isResponsive() : disk.isStalled())
+                && othersTakeOver(state, disk.isUnwritable(), works);
+    }
+
     /**
      * Whether the other members can continue without a replica whose disk has stalled. One of a pair can, as soon as the metadata
      * has made it the only member. A change of members does not matter, because it can be taken back.

@@ -7,7 +7,7 @@ import java.util.SplittableRandom;
 import java.util.function.Predicate;
 
 /**
- * A model of one replica's {@code ElectionTimer} and {@code ElectionBackoff}, in rounds of 50 ms. Replicas are preferred in
+ * A model of one replica's {@link ElectionRule}, in rounds of 50 ms. Replicas are preferred in
  * the order of their numbers.
  */
 final class TimerModel {

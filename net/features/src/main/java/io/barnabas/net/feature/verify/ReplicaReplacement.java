@@ -1,7 +1,7 @@
 package io.barnabas.net.feature.verify;
 
-import io.barnabas.log.LedPartition;
 import io.barnabas.log.replication.PartitionHost;
+import io.barnabas.log.replication.rules.LedPartition;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.PartitionInfo;

@@ -1,6 +1,6 @@
 package io.barnabas.net.node.rules;
 
-import io.barnabas.log.LedPartition;
+import io.barnabas.log.replication.rules.LedPartition;
 import io.barnabas.metadata.rules.MetadataCommand.MembersChange.Kind;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.PartitionInfo;

@@ -2,8 +2,8 @@ package io.barnabas.net.node.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.log.LedPartition;
-import io.barnabas.log.LedPartition.Follower;
+import io.barnabas.log.replication.rules.LedPartition;
+import io.barnabas.log.replication.rules.LedPartition.Follower;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.MetadataCommand.MembersChange;
 import io.barnabas.metadata.rules.MetadataCommand.MembersChange.Kind;

@@ -1,7 +1,7 @@
 package io.barnabas.net.broker.api.topic;
 
-import io.barnabas.log.LedPartition;
 import io.barnabas.log.PartitionReplica;
+import io.barnabas.log.replication.rules.LedPartition;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.OffsetsTopic;
 import io.barnabas.metadata.rules.image.PartitionInfo;

@@ -1,7 +1,6 @@
 package io.barnabas.net.broker.connection.testing;
 
 import io.barnabas.log.DynamicHostConfig;
-import io.barnabas.log.LedPartition;
 import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.PartitionSpec;
 import io.barnabas.log.directory.LogDirectoryStatus;
@@ -9,6 +8,7 @@ import io.barnabas.log.directory.ReplicaMoveStatus;
 import io.barnabas.log.directory.SetAsideStore;
 import io.barnabas.log.metrics.LogMetrics;
 import io.barnabas.log.replication.PartitionHost;
+import io.barnabas.log.replication.rules.LedPartition;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;

@@ -3,7 +3,7 @@ package io.barnabas.net.feature.balance.rules;
 import static io.barnabas.net.feature.balance.rules.ModelCluster.GB;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.log.LedPartition;
+import io.barnabas.log.replication.rules.LedPartition;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.MetadataCommand.MembersChange;
 import io.barnabas.metadata.rules.image.Move;

@@ -1,8 +1,10 @@
-package io.barnabas.log.replication;
+package io.barnabas.log.replication.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.seeds.Seeds;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -11,7 +13,8 @@ class ElectionBackoffTest {
     private static final long TIMEOUT = TimeUnit.SECONDS.toNanos(1);
     private static final List<Integer> PREFERENCE = List.of(1, 2, 3);
 
-    private final ElectionBackoff first = new ElectionBackoff(1);
+    private final SplittableRandom random = new SplittableRandom(Seeds.draw());
+    private final ElectionBackoff first = new ElectionBackoff(1, random::nextLong);
 
     private boolean isDue(long nowNs) {
         return first.isDue(nowNs, TIMEOUT, PREFERENCE, node -> true);
@@ -20,7 +23,7 @@ class ElectionBackoffTest {
     @Test
     void theFirstInTheOrderOfPreferenceStandsAtOnce() {
         assertThat(isDue(1)).isTrue();
-        assertThat(new ElectionBackoff(2).isDue(1, TIMEOUT, PREFERENCE, node -> true))
+        assertThat(new ElectionBackoff(2, random::nextLong).isDue(1, TIMEOUT, PREFERENCE, node -> true))
                 .isFalse();
     }
 
@@ -45,8 +48,8 @@ class ElectionBackoffTest {
 
     @Test
     void replicasThatHearTheSameShorterCandidateStandOneAfterTheOther() {
-        ElectionBackoff second = new ElectionBackoff(2);
-        ElectionBackoff third = new ElectionBackoff(3);
+        ElectionBackoff second = new ElectionBackoff(2, random::nextLong);
+        ElectionBackoff third = new ElectionBackoff(3, random::nextLong);
         for (ElectionBackoff replica : List.of(second, third)) {
             replica.electionStarted(1);
             replica.hurry(1);

@@ -1,4 +1,4 @@
-package io.barnabas.log;
+package io.barnabas.log.replication.rules;
 
 import java.util.Map;
 import java.util.Set;

@@ -1,9 +1,8 @@
-package io.barnabas.log.replication;
+package io.barnabas.log.replication.rules;
 
 import java.util.List;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.function.IntPredicate;
+import java.util.function.LongUnaryOperator;
 
 /**
  * Decides when a replica without a leader becomes a candidate. The first node in the order of preference does so at once,
@@ -14,8 +13,8 @@ import java.util.function.IntPredicate;
  */
 final class ElectionBackoff {
 
-    private static final long TURN_NS = TimeUnit.MILLISECONDS.toNanos(100);
-    private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(150);
+    private static final long TURN_NS = 100_000_000L;
+    private static final long PAUSE_NS = 150_000_000L;
 
     /** The first elections often fail for another reason: the other follower has not missed the leader yet. */
     private static final int ELECTIONS_AT_FIRST_PAUSE = 2;
@@ -25,6 +24,7 @@ final class ElectionBackoff {
     private static final int NO_NODE = -1;
 
     private final int node;
+    private final LongUnaryOperator randomBelow;
     /** The elections in which this replica was a candidate or voted since it last knew a leader. */
     private int elections;
 
@@ -34,8 +34,10 @@ final class ElectionBackoff {
     /** The node of a candidate that cannot get this replica's vote, since the last call of {@link #isDue}. */
     private int candidateBehind = NO_NODE;
 
-    ElectionBackoff(int node) {
+    /** @param randomBelow draws a number from zero to below its argument */
+    ElectionBackoff(int node, LongUnaryOperator randomBelow) {
         this.node = node;
+        this.randomBelow = randomBelow;
     }
 
     /** Whether the leader has not announced itself again for too long. To be called while its announcement is awaited. */
@@ -67,8 +69,8 @@ final class ElectionBackoff {
         return PAUSE_NS << Math.clamp(elections - ELECTIONS_AT_FIRST_PAUSE, 0, MOST_DOUBLINGS);
     }
 
-    private static long randomPause(long leastNs) {
-        return leastNs + ThreadLocalRandom.current().nextLong(leastNs);
+    private long randomPause(long leastNs) {
+        return leastNs + randomBelow.applyAsLong(leastNs);
     }
 
     /**
