@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import org.apache.kafka.clients.admin.Admin;
@@ -67,11 +66,11 @@ final class Execution {
         return Map.of();
     }
 
-    static Map<Integer, List<Change>> byFactor(List<Change> changes, ToIntFunction<Action.Replicate> factor) {
+    static Map<Integer, List<Change>> byFactor(List<Change> changes) {
         Map<Integer, List<Change>> groups = new TreeMap<>();
         for (Change change : changes) {
             if (change.action() instanceof Action.Replicate replicate) {
-                groups.computeIfAbsent(factor.applyAsInt(replicate), _ -> new ArrayList<>())
+                groups.computeIfAbsent(replicate.factor(), _ -> new ArrayList<>())
                         .add(change);
             }
         }
@@ -83,7 +82,7 @@ final class Execution {
     }
 
     private Map<Resource, String> replicate(List<Change> changes) {
-        byFactor(changes, Action.Replicate::factor).forEach((factor, ofFactor) -> {
+        byFactor(changes).forEach((factor, ofFactor) -> {
             ReplicationChange change =
                     new ReplicationChange(clients.cluster(), clients.admin(), topics(ofFactor), factor, sharesRacks);
             change.begin(messages);

@@ -181,7 +181,7 @@ final class Preflight {
     }
 
     private void checkReplicas(List<Change> changes) {
-        Execution.byFactor(changes, Action.Replicate::possibleNow).forEach((factor, ofFactor) -> {
+        Execution.byFactor(changes).forEach((factor, ofFactor) -> {
             try {
                 new ReplicationChange(cluster, admin, Execution.topics(ofFactor), factor, sharesRacks).validate();
             } catch (CommandFailedException e) {

@@ -4,12 +4,16 @@ import io.barnabas.cli.config.TypedValue;
 import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Counts;
+import io.barnabas.net.common.config.RequiredCopies;
+import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.CreateTopicsResult;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -58,20 +62,28 @@ final class TopicCreateCommand extends ClientCommand implements Runnable {
         try (Admin admin = cluster.admin()) {
             CreateTopicsResult created = admin.createTopics(List.of(topic));
             cluster.get(created.all());
-            spec.commandLine().getOut().println("Created topic " + name + shape(created));
+            report(created);
         }
     }
 
-    /** The cluster tells the numbers only to users who may read the topic's settings. */
-    private String shape(CreateTopicsResult created) {
+    private void report(CreateTopicsResult created) {
+        PrintWriter out = spec.commandLine().getOut();
         try {
-            return ": " + Counts.of(cluster.get(created.numPartitions(name)), "partition") + ", replication factor "
-                    + cluster.get(created.replicationFactor(name));
+            int replicas = cluster.get(created.replicationFactor(name));
+            ConfigEntry minInsync = cluster.get(created.config(name)).get(TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG);
+            out.println(
+                    "Created topic " + name + ": " + Counts.of(cluster.get(created.numPartitions(name)), "partition")
+                            + ", replication factor " + replicas);
+            Optional.ofNullable(minInsync)
+                    .flatMap(entry ->
+                            RequiredCopies.note(Integer.parseInt(entry.value().strip()), replicas))
+                    .ifPresent(note -> out.println("Note: " + note));
         } catch (CommandFailedException e) {
-            if (e.isCausedBy(TopicAuthorizationException.class)) {
-                return "";
+            if (!e.isCausedBy(TopicAuthorizationException.class)) {
+                throw e;
             }
-            throw e;
+            // The cluster tells the numbers only to users who may read the topic's settings.
+            out.println("Created topic " + name);
         }
     }
 }

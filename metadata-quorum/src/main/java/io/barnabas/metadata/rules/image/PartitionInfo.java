@@ -81,7 +81,13 @@ public record PartitionInfo(
      * adds counts only when it has been copied and votes. One that is down, or is being replaced, always counts.
      */
     public int minInsyncReplicas(int configured) {
-        return Math.min(configured, reassignment.map(this::countedReplicas).orElse(replicas.size()));
+        return minInsyncReplicas(
+                configured, reassignment.map(this::countedReplicas).orElse(replicas.size()));
+    }
+
+    /** Caps the setting by a replication factor. No combination of the two is invalid. */
+    public static int minInsyncReplicas(int configured, int replicationFactor) {
+        return Math.min(configured, replicationFactor);
     }
 
     private int countedReplicas(Reassignment change) {

@@ -18,8 +18,7 @@ public sealed interface Action {
 
     record AddPartitions(int total) implements Action {}
 
-    /** @param possibleNow the nearest factor that the present {@code min.insync.replicas} allows, which an earlier stage lowers */
-    record Replicate(int factor, int possibleNow) implements Action {}
+    record Replicate(int factor) implements Action {}
 
     /** Sets a setting or a quota; removes it when the value is empty. */
     record Setting(String key, Optional<String> value) implements Action {}

@@ -11,7 +11,7 @@ public enum Stage {
     SCHEMAS,
     NEW_TOPICS,
     PARTITIONS,
-    /** Before a higher {@code min.insync.replicas}. */
+    /** Before a higher {@code min.insync.replicas}, which would need all of the fewer replicas meanwhile. */
     MORE_REPLICAS,
     SETTINGS,
     /** After topics have got the settings of their own that protect them. */

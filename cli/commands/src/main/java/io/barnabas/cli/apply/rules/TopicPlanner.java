@@ -3,6 +3,7 @@ package io.barnabas.cli.apply.rules;
 import io.barnabas.cli.apply.rules.Configuration.Layout;
 import io.barnabas.net.common.config.DynamicKeys;
 import io.barnabas.net.common.config.NodeKeys;
+import io.barnabas.net.common.config.RequiredCopies;
 import io.barnabas.net.common.config.ScheduleNames;
 import io.barnabas.net.common.config.Setting;
 import io.barnabas.net.common.config.TopicConfigs;
@@ -23,8 +24,6 @@ final class TopicPlanner {
 
     static final String PARTITIONS = "partitions";
     static final String REPLICATION_FACTOR = "replication-factor";
-
-    private static final String MIN_ISR = "min.insync.replicas";
 
     private final Configuration wanted;
     private final ClusterState cluster;
@@ -140,7 +139,8 @@ final class TopicPlanner {
     private void create(Resource topic, Layout layout) {
         List<String> numbers = new ArrayList<>();
         layout.partitions().ifPresent(count -> numbers.add(Words.count(count, "partition")));
-        layout.replicationFactor().ifPresent(factor -> numbers.add("replication factor " + factor));
+        layout.replicationFactor()
+                .ifPresent(factor -> numbers.add("replication factor " + factor + pauseNote(topic, factor)));
         draft.add(new Change(
                 Stage.NEW_TOPICS,
                 topic,
@@ -152,6 +152,17 @@ final class TopicPlanner {
         List<Change> settings = PlanDraft.settingChanges(Stage.NEW_TOPICS, topic, wanted, present);
         settings.forEach(draft::add);
         checkAgainstNewDefaults(topic, changed(Map.of(), settings, TopicConfigs.all()), defaultsBetween);
+    }
+
+    private String pauseNote(Resource topic, int factor) {
+        String required = InheritedSettings.valueOf(
+                TopicConfigs.MIN_INSYNC_REPLICAS.name(), wanted.settingsOf(topic), defaultsAfter);
+        // The cluster refuses a value that is not a number.
+        return required.matches("\\d{1,9}")
+                ? RequiredCopies.note(Integer.parseInt(required), factor)
+                        .map(note -> " (" + note + ")")
+                        .orElse("")
+                : "";
     }
 
     /** Names a default replication factor that this file sets, since the cluster would validate the topic with the old one. */
@@ -204,9 +215,9 @@ final class TopicPlanner {
         int replicas = old.replicationFactor().orElseThrow();
         layout.replicationFactor().ifPresent(factor -> {
             if (factor < replicas) {
-                reduceReplicas(topic, replicas, factor, ownAfter);
+                reduceReplicas(topic, replicas, factor);
             } else if (factor > replicas || cluster.unevenTopics().contains(topic.name())) {
-                Action action = new Action.Replicate(factor, factor);
+                Action action = new Action.Replicate(factor);
                 draft.add(number(Stage.MORE_REPLICAS, topic, REPLICATION_FACTOR, replicas, factor, action));
             }
         });
@@ -231,18 +242,8 @@ final class TopicPlanner {
         return Stage.INHERITED_SETTINGS;
     }
 
-    private void reduceReplicas(Resource topic, int replicas, int factor, Map<String, String> ownAfter) {
-        int needed = Integer.parseInt(InheritedSettings.valueOf(MIN_ISR, ownAfter, defaultsAfter));
-        if (factor < needed) {
-            draft.refuse(
-                    topic,
-                    REPLICATION_FACTOR,
-                    "with " + MIN_ISR + "=" + needed + ", producers could not write to "
-                            + Words.count(factor, "replica"));
-            return;
-        }
-        int neededNow = Integer.parseInt(InheritedSettings.valueOf(MIN_ISR, present.settingsOf(topic), defaultsBefore));
-        Action action = new Action.Replicate(factor, Math.clamp(neededNow, factor, replicas));
+    private void reduceReplicas(Resource topic, int replicas, int factor) {
+        Action action = new Action.Replicate(factor);
         draft.add(number(Stage.FEWER_REPLICAS, topic, REPLICATION_FACTOR, replicas, factor, action)
                 .losing(List.of("This deletes " + (replicas - factor) + " of the " + replicas + " replicas of " + topic
                         + ", so its records survive fewer failures.")));

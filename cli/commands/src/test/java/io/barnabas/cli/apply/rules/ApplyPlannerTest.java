@@ -200,8 +200,18 @@ class ApplyPlannerTest {
                         "~ topic b: min.insync.replicas: 1 -> 2",
                         "~ topic a: replication-factor: 3 -> 1");
         assertThat(losses(plan)).hasSize(2).allMatch(loss -> loss.contains("topic a"));
-        assertThat(mistake(cluster.plan("topics:\n  a:\n    replication-factor: 1\n", false)))
-                .startsWith("3: topic a: with min.insync.replicas=2");
+        assertThat(lines(cluster.plan("topics: {a: {replication-factor: 1, settings: {min.insync.replicas: 2}}}", false)
+                        .changes()))
+                .containsExactly("~ topic a: replication-factor: 3 -> 1");
+    }
+
+    @Test
+    void aNewTopicThatNeedsAllItsReplicasSaysSo() {
+        String file = "topics: {a: {replication-factor: 2, settings: {min.insync.replicas: %d}}}";
+        FakeCluster cluster = FakeCluster.with("topics: {}");
+
+        assertThat(lines(cluster.plan(file.formatted(2), false).changes())).anyMatch(line -> line.contains("pause"));
+        assertThat(lines(cluster.plan(file.formatted(1), false).changes())).noneMatch(line -> line.contains("pause"));
     }
 
     @Test

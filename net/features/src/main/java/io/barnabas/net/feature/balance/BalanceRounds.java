@@ -14,7 +14,6 @@ import io.barnabas.net.admin.message.balance.BalanceReport.Obstacle.Kind;
 import io.barnabas.net.admin.message.balance.BalanceRequest;
 import io.barnabas.net.admin.message.balance.NodeLoad;
 import io.barnabas.net.broker.PeerAccess;
-import io.barnabas.net.common.config.TopicConfigs;
 import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.common.text.Words;
 import io.barnabas.net.feature.balance.rules.BalanceInput;
@@ -194,13 +193,8 @@ final class BalanceRounds {
 
     /** Checks an order, records it unless it is a dry run, and returns the plan for it. */
     BalanceReport order(BalanceRequest request) throws RefusedOrderException, ExecutionException, InterruptedException {
-        Map<String, String> defaults = broker.nodeSettings().inForce();
         Set<Integer> voters = voters();
-        Orders.Accepted accepted = new Orders(
-                        survey(),
-                        voters,
-                        topic -> TopicConfigs.resolve(topic.configs(), defaults).minInsyncReplicas())
-                .check(request);
+        Orders.Accepted accepted = new Orders(survey(), voters).check(request);
         if (!request.dryRun()) {
             LOG.info("{}", request);
             for (MetadataCommand command : accepted.commands()) {

@@ -49,7 +49,7 @@ public final class DeadLetterTopic {
             changes.put(tiering.name(), "true");
         }
         Setting<Integer> minInsync = TopicConfigs.MIN_INSYNC_REPLICAS;
-        int wanted = Math.min(replicas, minInsync.in(source, node));
+        int wanted = RequiredCopies.of(minInsync.in(source, node), replicas);
         if (wanted > minInsync.in(own, node)) {
             changes.put(minInsync.name(), Integer.toString(wanted));
         }

@@ -12,7 +12,6 @@ import io.barnabas.metadata.rules.image.NodeOverrides;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.admin.message.balance.BalanceReport.Obstacle.Kind;
 import io.barnabas.net.admin.message.balance.BalanceRequest;
-import io.barnabas.net.common.text.Words;
 import io.barnabas.net.feature.balance.rules.BalancePlan.Obstacle;
 import java.util.HashMap;
 import java.util.List;
@@ -20,7 +19,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.ToIntFunction;
 
 /**
  * Checks an operator's order, and turns it into metadata commands. An order is planned on the image that it would lead to,
@@ -48,13 +46,11 @@ public final class Orders {
     private final BalanceInput input;
     private final MetadataImage image;
     private final Set<Integer> voters;
-    private final ToIntFunction<TopicInfo> minInsyncReplicas;
 
-    public Orders(BalanceInput input, Set<Integer> voters, ToIntFunction<TopicInfo> minInsyncReplicas) {
+    public Orders(BalanceInput input, Set<Integer> voters) {
         this.input = input;
         this.image = input.image();
         this.voters = voters;
-        this.minInsyncReplicas = minInsyncReplicas;
     }
 
     public Accepted check(BalanceRequest order) throws RefusedOrderException {
@@ -138,7 +134,6 @@ public final class Orders {
             TopicInfo topic = image.topic(name)
                     .orElseThrow(() -> new RefusedOrderException(
                             "there is no topic '" + name + "'; 'barnabas topic list' shows the topics"));
-            requireEnoughForProducers(topic, factor);
             grows |= topic.partitions().stream()
                     .anyMatch(partition -> partition.wanted().size() < factor);
             factors.put(topic.id(), factor);
@@ -149,20 +144,9 @@ public final class Orders {
         List<MetadataCommand> command = List.of(new MetadataCommand.SetReplicationFactors(factors));
         // Factors that were asked for earlier may wait for nodes, which is no reason to refuse these.
         MetadataImage alone = image.withBalance(image.balance().withReplicationFactors(Map.of()));
-        Accepted tried = new Orders(input.with(alone, false), voters, minInsyncReplicas).rehearse(command);
+        Accepted tried = new Orders(input.with(alone, false), voters).rehearse(command);
         requireNoBlock(tried.plan(), Reason.REPLICATION_FACTOR);
         return tried;
-    }
-
-    private void requireEnoughForProducers(TopicInfo topic, int factor) throws RefusedOrderException {
-        int least = minInsyncReplicas.applyAsInt(topic);
-        boolean shrinks = topic.partitions().stream()
-                .anyMatch(partition -> partition.wanted().size() > factor);
-        if (shrinks && factor < least) {
-            throw new RefusedOrderException("topic '" + topic.name() + "' has min.insync.replicas=" + least
-                    + ", so producers could not write to it with only " + Words.count(factor, "replica")
-                    + "; lower that setting first");
-        }
     }
 
     private void requireNodes(int factor, boolean sharesRacks) throws RefusedOrderException {

@@ -180,10 +180,7 @@ public final class CopiedTopics {
             } else {
                 TopicDescription topic = requireNonNull(present.get(name));
                 Config config = theirs.get(name);
-                CopySettings settings = CopySettings.of(
-                        config == null ? Map.of() : values(config),
-                        own,
-                        topic.partitions().getFirst().replicas().size());
+                CopySettings settings = CopySettings.of(config == null ? Map.of() : values(config), own);
                 copies.put(name, new Copy(original, topic, origin.get(), settings));
                 if (config != null) {
                     checkRetention(name, settings, own);

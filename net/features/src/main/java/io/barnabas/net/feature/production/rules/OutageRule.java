@@ -2,6 +2,7 @@ package io.barnabas.net.feature.production.rules;
 
 import io.barnabas.net.admin.message.NodeSetup;
 import io.barnabas.net.admin.message.ProductionReport.Objection;
+import io.barnabas.net.common.config.RequiredCopies;
 import io.barnabas.net.feature.production.rules.ProductionRule.Cluster;
 import io.barnabas.net.feature.production.rules.ProductionRule.Node;
 import io.barnabas.net.feature.production.rules.ProductionRule.Topic;
@@ -31,7 +32,7 @@ final class OutageRule {
 
         /** The ISR shrinks to this size when replicas fail one after another. */
         int fewestDisks() {
-            return Math.min(replicas.size(), minInsync.getMin());
+            return RequiredCopies.of(minInsync.getMin(), replicas.size());
         }
 
         boolean losesMajorityWithout(long lost) {
@@ -39,7 +40,8 @@ final class OutageRule {
         }
 
         boolean stopsWithout(long lost) {
-            return losesMajorityWithout(lost) || replicas.size() - lost < minInsync.getMax();
+            return losesMajorityWithout(lost)
+                    || replicas.size() - lost < RequiredCopies.of(minInsync.getMax(), replicas.size());
         }
     }
 

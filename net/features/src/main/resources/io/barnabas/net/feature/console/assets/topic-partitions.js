@@ -3,7 +3,7 @@ import { html } from './vendor/preact-htm.js'
 import { kafka, requireDone } from './api.js'
 import { Answer, Command, count, Field, number, operands, Silent, Table, useAnswer } from './parts.js'
 import { TopicStorage } from './storage.js'
-import { confirmOnTopic, describeSettings, describeTopic, durabilityOf } from './topic-state.js'
+import { confirmOnTopic, describeTopic, durabilityOf } from './topic-state.js'
 import { size, usage, usageColumns } from './traffic.js'
 
 const PAGE = 100
@@ -27,20 +27,18 @@ async function move(topic, { partitionIndex, replicaNodes }, held, text) {
   const replicas = text.split(',').map(nodeId)
   if (replicas.join() === replicaNodes.join()) return false
   if (new Set(replicas).size < replicas.length) throw new Error('A node can hold only one replica of a partition.')
-  const [{ brokers }, settings] = await Promise.all([kafka('DESCRIBE_CLUSTER', { includeFencedBrokers: true }), describeSettings(topic).catch(() => [])])
+  const { brokers } = await kafka('DESCRIBE_CLUSTER', { includeFencedBrokers: true })
   const unknown = replicas.find(id => !brokers.some(node => node.brokerId === id))
   if (unknown !== undefined) throw new Error(`There is no node ${unknown}.`)
   const added = replicas.filter(id => !replicaNodes.includes(id))
   const removed = replicaNodes.filter(id => !replicas.includes(id))
   const isFewer = replicas.length < replicaNodes.length
-  const least = Number(settings.find(one => one.name === 'min.insync.replicas')?.value)
   return confirmOnTopic(topic, {
     title: isFewer ? `Reduce ${topic}:${partitionIndex} from ${replicaNodes.length} to ${count(replicas.length, 'replica')}?`
       : `Move ${topic}:${partitionIndex} to ${nodeList(replicas)}?`,
     loses: html`${added.length > 0 && html`<p>The partition (${size(held?.bytes)}) will be copied to ${nodeList(added)} first.</p>`}
       ${removed.length > 0 && html`<p>The ${removed.length > 1 ? 'replicas' : 'replica'} on ${nodeList(removed)} (${size(held?.bytes)}) will be deleted.</p>`}
-      <p>${isFewer ? durabilityOf(replicas.length) : `No records are lost. Node ${replicas[0]} is the preferred leader.`}</p>
-      ${replicas.length < least && html`<p>The topic has min.insync.replicas=${least}, so producers with acks=all could not write to it.</p>`}`,
+      <p>${isFewer ? durabilityOf(replicas.length) : `No records are lost. Node ${replicas[0]} is the preferred leader.`}</p>`,
     words: ['partition', 'move', ...operands(`${topic}:${partitionIndex}`), '--to', replicas.join(',')],
     label: isFewer ? 'Reduce the replicas' : 'Move',
     run: () => kafka('ALTER_PARTITION_REASSIGNMENTS', { timeoutMs: 30000, topics: [{ name: topic, partitions: [{ partitionIndex, replicas }] }] })

@@ -83,6 +83,6 @@ export async function readersOf(topic, cuts) {
 /** Says which failures acknowledged records survive with a number of replicas. */
 export function durabilityOf(replicas) {
   if (replicas === 1) return 'With 1 replica, the loss of one disk loses the records, and a partition is offline whenever its node is down.'
-  if (replicas === 2) return 'With 2 replicas, records are on a single disk whenever one of the two nodes is down.'
+  if (replicas === 2) return 'With 2 replicas, writes with acks=all pause while one of them is down. With min.insync.replicas=1, they continue on a single disk.'
   return `With ${replicas} replicas, acknowledged records survive the loss of ${count(Math.floor(replicas / 2), 'disk')} at the same time.`
 }

@@ -12,6 +12,7 @@ import { Manage } from './topic-actions.js'
 import { TopicGroups } from './topic-groups.js'
 import { Partitions } from './topic-partitions.js'
 import { Settings } from './topic-settings.js'
+import { durabilityOf } from './topic-state.js'
 import { TopicTable } from './topic-table.js'
 import { size, TopicTraffic, usage, usageColumns } from './traffic.js'
 
@@ -74,7 +75,8 @@ function Create({ most, close }) {
     await kafka('CREATE_TOPICS', { timeoutMs: 30000, topics: [{ name, numPartitions: Number(partitions), replicationFactor: Number(replicas), configs }] }).then(requireDone)
     location.hash = `#/topics/${encodeURIComponent(name)}`
   }
-  return html`<${Form} label="Create" submit=${create} close=${close} help="Retention takes a time such as 7 days or 12h, or the word forever."
+  return html`<${Form} label="Create" submit=${create} close=${close}
+    help=${`Retention takes a time such as 7 days or 12h, or the word forever.${Number(replicas) === 2 ? ` ${durabilityOf(2)}` : ''}`}
     words=${['topic', 'create', ...operands(name || 'NAME'), '--partitions', partitions, '--replication-factor', replicas, ...settings.flatMap(pair => ['--config', pair.join('=')])]}>
     <${Field} label="Name" required ...${field('name')} />
     <${Field} label="Partitions" type="number" min="1" required ...${field('partitions')} />

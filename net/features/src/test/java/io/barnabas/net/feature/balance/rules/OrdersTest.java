@@ -20,7 +20,7 @@ class OrdersTest {
     private Set<Integer> voters = Set.of(1);
 
     private Orders.Accepted check(BalanceRequest order) throws RefusedOrderException {
-        return new Orders(cluster.input(), voters, topic -> topic.name().equals("strict") ? 2 : 1).check(order);
+        return new Orders(cluster.input(), voters).check(order);
     }
 
     private void isRefused(BalanceRequest order, String reason) {
@@ -42,14 +42,14 @@ class OrdersTest {
         cluster.node(1, Optional.of("a"), 100 * GB).topic("large", 2, 1, () -> new Figures(30 * GB, 0, 0));
         cluster.topic("small", 2, 1, () -> new Figures(GB, 0, 0));
         cluster.node(2, Optional.of("a"), 100 * GB).node(3, Optional.of("b"), 50 * GB);
-        cluster.topic("strict", 1, 2, () -> Figures.NONE);
+        cluster.topic("pair", 1, 2, () -> Figures.NONE);
 
         isRefused(factor("small", 0, false), "at least 1");
         isRefused(factor("smal", 2, false), "no topic 'smal'");
         isRefused(factor("small", 4, true), "the cluster has 3");
         isRefused(factor("small", 3, false), "--share-racks");
         isRefused(factor("large", 3, true), "no other node has enough disk space");
-        isRefused(factor("strict", 1, false), "min.insync.replicas=2");
+        assertThat(check(factor("pair", 1, false)).commands()).hasSize(1);
         assertThat(check(factor("small", 3, true)).plan().bytes()).isEqualTo(4 * GB);
 
         cluster.kill(3);

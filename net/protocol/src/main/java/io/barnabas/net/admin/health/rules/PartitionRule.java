@@ -7,6 +7,7 @@ import static io.barnabas.net.admin.health.rules.ReplicaHealth.State.STOPPED;
 import static io.barnabas.net.admin.health.rules.ReplicaHealth.State.WORKING;
 
 import io.barnabas.net.admin.health.rules.NodeReport.Leadership;
+import io.barnabas.net.common.config.RequiredCopies;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -138,7 +139,7 @@ final class PartitionRule {
         }
         int required = leader.state().required() > 0
                 ? leader.state().required()
-                : Math.max(majority, Math.min(topic.minInsyncReplicas(), replicas.size()));
+                : Math.max(majority, RequiredCopies.of(topic.minInsyncReplicas(), replicas.size()));
         long confirmed = count(replica -> replica.state() == WORKING && isReached(replica));
         if (confirmed < required) {
             boolean dependsOnSilent = count(replica -> replica.state() == SILENT) > 0

@@ -209,8 +209,7 @@ record DrainComparison(
                             new Origin(clusterId, Optional.of(remembered).filter(id -> !id.isEmpty())),
                             CopySettings.of(
                                     CopiedTopics.values(requireNonNull(settings.get(mirror.name()))),
-                                    copy.settings(mirror.name()),
-                                    mirror.partitions().getFirst().wanted().size())));
+                                    copy.settings(mirror.name()))));
         }
         return topics;
     }

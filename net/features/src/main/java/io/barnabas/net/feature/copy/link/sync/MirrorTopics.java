@@ -205,7 +205,7 @@ final class MirrorTopics implements TopicDestination {
         Map<String, String> overrides = new HashMap<>();
         applyAccepted(
                 name,
-                CopySettings.of(original.settings().orElseGet(() -> keepingAllRecords(name)), defaults, replicas)
+                CopySettings.of(original.settings().orElseGet(() -> keepingAllRecords(name)), defaults)
                         .changes(defaults),
                 overrides);
         MetadataCommand.CreateTopic create = new MetadataCommand.CreateTopic(

@@ -10,7 +10,6 @@ import io.barnabas.metadata.rules.image.TopicNames;
 import io.barnabas.net.admin.message.link.LinkProblem;
 import io.barnabas.net.admin.message.link.LinkProblem.Kind;
 import io.barnabas.net.common.compare.ClusterException;
-import io.barnabas.net.common.config.TopicConfigs;
 import io.barnabas.net.feature.copy.mirror.CopiedTopics;
 import io.barnabas.net.feature.copy.mirror.TopicFinding;
 import java.util.HashSet;
@@ -19,7 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
@@ -223,28 +221,10 @@ final class TopicTask {
         }
     }
 
-    private void reportSettings(Map<String, CopiedTopics.Copy> copies, Problems problems) {
-        Map<String, String> node = standby.broker().nodeSettings().inForce();
-        String minIsr = TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG;
-        standby.mirrors().forEach((name, topic) -> {
-            int replicas = topic.partitions().getFirst().wanted().size();
-            int needed = TopicConfigs.MIN_INSYNC_REPLICAS.in(topic.configs(), node);
-            if (needed > replicas) {
-                problems.add(
-                        Kind.WRITE_FAILED,
-                        "These mirror topics have a replication factor of " + replicas + ", which is below their "
-                                + minIsr + "=" + needed,
-                        name,
-                        "Give them more replicas, or lower this cluster's default of " + minIsr + ".");
-            }
-            Optional.ofNullable(copies.get(name))
-                    .ifPresent(copy -> copy.settings().ignored().forEach((key, ignored) -> {
-                        // A lower value of the source is left out only because this cluster's default is safer.
-                        if (!key.equals(minIsr)
-                                || Long.parseLong(ignored.value().strip()) > replicas) {
-                            reportLeftOut(name, key + "=" + ignored.value(), ignored.reason(), problems);
-                        }
-                    }));
-        });
+    private static void reportSettings(Map<String, CopiedTopics.Copy> copies, Problems problems) {
+        copies.forEach((name, copy) -> copy.settings()
+                .ignored()
+                .forEach((key, ignored) ->
+                        reportLeftOut(name, key + "=" + ignored.value(), ignored.reason(), problems)));
     }
 }

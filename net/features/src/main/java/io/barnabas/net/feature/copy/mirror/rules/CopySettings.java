@@ -71,19 +71,18 @@ public record CopySettings(SortedMap<String, Value> wanted, SortedMap<String, Ig
      * Decides about each setting of the original.
      *
      * @param copy all settings of the copy, which show the keys that this cluster has
-     * @param replicas the replication factor of the copy
      */
-    public static CopySettings of(Map<String, Value> original, Map<String, Value> copy, int replicas) {
+    public static CopySettings of(Map<String, Value> original, Map<String, Value> copy) {
         Map<String, Value> values = new HashMap<>(original);
         values.keySet().removeAll(OF_THE_COPY);
         Optional.ofNullable(values.remove(OLD_TIMESTAMP_LIMIT))
                 .ifPresent(limit -> TIMESTAMP_LIMITS.forEach(key -> values.merge(key, limit, CopySettings::limit)));
         CopySettings settings = new CopySettings(new TreeMap<>(), new TreeMap<>());
         values.forEach((key, value) -> {
-            if (!value.isOwn() && (!copy.containsKey(key) || isOfTheCluster(key))) {
+            if (!value.isOwn() && (!copy.containsKey(key) || isOfTheCluster(key) || weakensDefault(key, value, copy))) {
                 return;
             }
-            reasonToIgnore(key, value, copy, replicas)
+            reasonToIgnore(key, copy)
                     .ifPresentOrElse(
                             reason -> settings.ignored.put(key, new Ignored(value.text(), reason)),
                             () -> settings.wanted.put(key, value));
@@ -110,24 +109,24 @@ public record CopySettings(SortedMap<String, Value> wanted, SortedMap<String, Ig
         return THROTTLES.contains(key) || OF_THE_CLUSTER.stream().anyMatch(key::startsWith);
     }
 
-    private static Optional<String> reasonToIgnore(String key, Value value, Map<String, Value> copy, int replicas) {
+    /** Whether a default of the other cluster would require fewer copies than the default of this one. */
+    private static boolean weakensDefault(String key, Value value, Map<String, Value> copy) {
         Value present = copy.get(key);
-        if (present == null) {
+        return key.equals(MIN_ISR)
+                && present != null
+                && !present.isOwn()
+                && value.text().strip().matches("\\d{1,9}")
+                && Integer.parseInt(value.text().strip())
+                        < Integer.parseInt(present.text().strip());
+    }
+
+    private static Optional<String> reasonToIgnore(String key, Map<String, Value> copy) {
+        if (!copy.containsKey(key)) {
             return Optional.of(
                     key.equals(INTERNAL_SEGMENT_BYTES) ? "it is meant for tests" : "this cluster has no such setting");
         }
         if (THROTTLES.contains(key)) {
             return Optional.of("it refers to brokers of the other cluster");
-        }
-        if (key.equals(MIN_ISR) && value.text().strip().matches("\\d{1,9}")) {
-            int count = Integer.parseInt(value.text().strip());
-            if (count > replicas) {
-                return Optional.of("the copy's replication factor is " + replicas);
-            }
-            int inherited = Integer.parseInt(present.text().strip());
-            if (!value.isOwn() && !present.isOwn() && count < inherited && inherited <= replicas) {
-                return Optional.of("the default of this cluster is safer");
-            }
         }
         return Optional.empty();
     }

@@ -32,7 +32,7 @@ class CopySettingsTest {
     }
 
     private Map<String, Optional<String>> changes(Map<String, Value> original) {
-        return CopySettings.of(original, copy, 3).changes(copy);
+        return CopySettings.of(original, copy).changes(copy);
     }
 
     @Test
@@ -56,7 +56,7 @@ class CopySettingsTest {
         "message.timestamp.after.max.ms, 9223372036854775807",
         "compression.type, zstd",
         "segment.ms, 1000",
-        "min.insync.replicas, 2"
+        "min.insync.replicas, 3"
     })
     void aDefaultOfTheOtherBrokersIsSetForTheCopy(String key, String value) {
         assertThat(changes(Map.of(key, inherited(value)))).isEqualTo(Map.of(key, Optional.of(value)));
@@ -99,15 +99,12 @@ class CopySettingsTest {
                         "follows", own("a third cluster"),
                         "message.format.version", own("2.8"),
                         "message.downconversion.enable", inherited("true"),
-                        "leader.replication.throttled.replicas", own("0:7"),
-                        "min.insync.replicas", inherited("2")),
-                copy,
-                1);
+                        "leader.replication.throttled.replicas", own("0:7")),
+                copy);
 
         assertThat(settings.changes(copy)).isEmpty();
         assertThat(settings.ignored())
-                .containsOnlyKeys(
-                        "message.format.version", "leader.replication.throttled.replicas", "min.insync.replicas");
+                .containsOnlyKeys("message.format.version", "leader.replication.throttled.replicas");
     }
 
     @Test
@@ -115,6 +112,9 @@ class CopySettingsTest {
         copy.put("min.insync.replicas", inherited("2"));
 
         assertThat(changes(Map.of("min.insync.replicas", inherited("1")))).isEmpty();
+        assertThat(CopySettings.of(Map.of("min.insync.replicas", inherited("1")), copy)
+                        .ignored())
+                .isEmpty();
         assertThat(changes(Map.of("min.insync.replicas", own("1")))).hasSize(1);
     }
 
