@@ -1,0 +1,66 @@
+package io.barnabas.net.node.simulation;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** Watches what leaders acknowledge, and throws a {@link Violation} as soon as an acknowledged record is not safe. */
+final class Guarantees {
+
+    private final SimulatedCluster cluster;
+    private final int copies;
+
+    /** The acknowledged records, by offset. */
+    private final List<Integer> acknowledged = new ArrayList<>();
+
+    /** The newest epoch in which a record was acknowledged. */
+    private int newestEpoch;
+
+    /** @param copies the number of disks that must have a record when it is acknowledged */
+    Guarantees(SimulatedCluster cluster, int copies) {
+        this.cluster = cluster;
+        this.copies = copies;
+    }
+
+    /** The number of the newest acknowledged record, or -1. */
+    int newest() {
+        return acknowledged.isEmpty() ? -1 : acknowledged.getLast();
+    }
+
+    void committed(Machine leader, int epoch, List<Integer> log, int highWatermark) {
+        int common = Math.min(highWatermark, acknowledged.size());
+        if (common > 0 && !log.get(common - 1).equals(acknowledged.get(common - 1))) {
+            throw new Violation(
+                    Violation.Kind.LOSS, "node " + leader.id + " commits another record at offset " + (common - 1));
+        }
+        for (int offset = acknowledged.size(); offset < highWatermark; offset++) {
+            acknowledged.add(log.get(offset));
+            newestEpoch = Math.max(newestEpoch, epoch);
+            int held = 0;
+            for (Disk disk : cluster.disksEverUsed) {
+                held += has(disk.records, offset) ? 1 : 0;
+            }
+            if (held < copies) {
+                throw new Violation(Violation.Kind.TOO_FEW_COPIES, "offset " + offset + " is on " + held + " disks");
+            }
+        }
+    }
+
+    private boolean has(List<Integer> log, int offset) {
+        return offset < log.size() && log.get(offset).equals(acknowledged.get(offset));
+    }
+
+    /** A leader of an older epoch may still become ready, but can commit nothing. */
+    void beginsToServe(Machine leader, int epoch, List<Integer> log) {
+        if (epoch >= newestEpoch && !acknowledged.isEmpty() && !has(log, acknowledged.size() - 1)) {
+            throw new Violation(
+                    Violation.Kind.LOSS,
+                    "node " + leader.id + " leads with " + log.size() + " of " + acknowledged.size() + " records");
+        }
+    }
+
+    void truncates(Machine follower, List<Integer> log, int endOffset) {
+        if (endOffset < acknowledged.size() && has(log, endOffset)) {
+            throw new Violation(Violation.Kind.LOSS, "node " + follower.id + " truncates offset " + endOffset);
+        }
+    }
+}
