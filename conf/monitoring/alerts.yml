@@ -217,6 +217,13 @@ groups:
         annotations:
           summary: Retention and compaction are suspended after a recovery, so disk usage grows
           description: "Check the settings, then run 'barnabas quorum confirm-settings'. See docs/operate/recover/majority-lost.md."
+      - alert: NodeSettingsDiffer
+        expr: sum(barnabas_health_findings{kind="settings_differ"}) > 0
+        for: 1h
+        labels: { severity: warning }
+        annotations:
+          summary: A node has other retention or durability settings than the cluster, or has not reported them
+          description: "'barnabas status' names the node and the setting. See docs/operate/change-settings.md."
       - alert: TwoClustersClaimTheRemoteStorage
         expr: sum(barnabas_health_findings{kind=~"storage_overtaken|storage_objection"}) > 0
         labels: { severity: warning }

@@ -6,7 +6,7 @@
 {{- $service := print $name "." .Release.Namespace -}}
 {{- $hosts := list $name $service (print $service ".svc") (include "barnabas.service" .) -}}
 {{ include "barnabas.quorumVoters" (list . $count) }}
-default.replication.factor={{ min $count 3 }}
+default.replication.factor.auto=true
 log.dirs=/var/lib/barnabas/data
 listener.security.protocol.map=INTERNAL:{{ $protocol }},EXTERNAL:{{ $protocol }}
 insecure.listeners={{ not .Values.security.enabled }}

@@ -98,7 +98,7 @@ class GroupFailoverTest {
                                     id,
                                     new UUID(0, id),
                                     () -> SETTINGS,
-                                    TransactionSettings.DEFAULT,
+                                    () -> TransactionSettings.DEFAULT,
                                     () -> System.currentTimeMillis() + jumpMs,
                                     () -> true,
                                     () -> isTrusted,

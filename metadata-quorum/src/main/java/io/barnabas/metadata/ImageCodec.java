@@ -11,6 +11,7 @@ import io.barnabas.metadata.rules.codec.NewerReleaseException;
 import io.barnabas.metadata.rules.codec.RecordCodec;
 import io.barnabas.metadata.rules.codec.Tag;
 import io.barnabas.metadata.rules.image.BalanceState;
+import io.barnabas.metadata.rules.image.ClusterDefaults;
 import io.barnabas.metadata.rules.image.ConfigResource;
 import io.barnabas.metadata.rules.image.Coordinator;
 import io.barnabas.metadata.rules.image.CoordinatorPlacement;
@@ -71,7 +72,8 @@ final class ImageCodec {
             @Tag(20) int highestRetiredNodeId,
             @Tag(21) List<Link> links,
             @Tag(22) List<UUID> deletedTopics,
-            @Tag(120) Optional<HistoryIds> history) {}
+            @Tag(120) Optional<HistoryIds> history,
+            @Tag(140) Optional<ClusterDefaults> defaults) {}
 
     /** The stored form of a {@link BalanceState}. */
     record Balance(
@@ -140,7 +142,8 @@ final class ImageCodec {
                 image.highestRetiredNodeId(),
                 List.copyOf(image.links().all()),
                 image.deletedTopics().ids(),
-                Optional.of(image.history()).filter(history -> !history.equals(HistoryIds.FIRST))));
+                Optional.of(image.history()).filter(history -> !history.equals(HistoryIds.FIRST)),
+                Optional.of(image.defaults()).filter(ClusterDefaults::isStored)));
     }
 
     static byte[] encode(Snapshot snapshot) {
@@ -173,6 +176,7 @@ final class ImageCodec {
                 .withHighestRetiredNodeId(snapshot.highestRetiredNodeId())
                 .withDeletedTopics(new DeletedTopics(snapshot.deletedTopics()))
                 .withHistory(snapshot.history().orElse(HistoryIds.FIRST))
+                .withDefaults(snapshot.defaults().orElse(ClusterDefaults.NONE))
                 .withLinks(Links.of(snapshot.links()))
                 .withBalance(snapshot.balance().map(Balance::state).orElse(BalanceState.NONE));
     }

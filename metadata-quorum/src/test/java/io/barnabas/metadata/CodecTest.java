@@ -102,6 +102,7 @@ class CodecTest {
                 0,
                 List.of(),
                 List.of(),
+                Optional.empty(),
                 Optional.empty()));
         MetadataImage decoded = ImageCodec.decode(old);
         assertThat(decoded.nodes()).isEqualTo(image.nodes());

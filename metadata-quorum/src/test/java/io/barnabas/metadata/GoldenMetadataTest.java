@@ -27,6 +27,7 @@ import io.barnabas.metadata.rules.group.streams.StreamsClient;
 import io.barnabas.metadata.rules.group.streams.TaskRole;
 import io.barnabas.metadata.rules.group.streams.Topology;
 import io.barnabas.metadata.rules.image.BalanceState;
+import io.barnabas.metadata.rules.image.ClusterDefaults;
 import io.barnabas.metadata.rules.image.ConfigResource;
 import io.barnabas.metadata.rules.image.Coordinator;
 import io.barnabas.metadata.rules.image.CoordinatorPlacement;
@@ -44,6 +45,7 @@ import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.PartitionMembers;
 import io.barnabas.metadata.rules.image.RemovedRecords;
 import io.barnabas.metadata.rules.image.ReplicaName;
+import io.barnabas.metadata.rules.image.StoredDefault;
 import io.barnabas.metadata.rules.image.StoredProblem;
 import io.barnabas.metadata.rules.image.TieredLogState;
 import io.barnabas.metadata.rules.image.TopicInfo;
@@ -60,6 +62,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.pcollections.HashTreePMap;
@@ -344,6 +347,7 @@ class GoldenMetadataTest {
             commands.put(
                     "BeginHistory." + cause.getClass().getSimpleName(), new MetadataCommand.BeginHistory(-7, cause));
         }
+        commands.put("ReportDefaults", new MetadataCommand.ReportDefaults(1, 7, nodeFile(), List.of(1, 2)));
         commands.put("InitCluster.AtLevel", new MetadataCommand.InitClusterAtLevel("cluster", 2));
         commands.put(
                 "RecoverPartition.CanHaveFailed", new MetadataCommand.RecoverPartition(ID, 1, 2, Map.of(3, 7L), true));
@@ -377,6 +381,13 @@ class GoldenMetadataTest {
                 Move.State.UNDER_WAY,
                 5,
                 0);
+    }
+
+    /** With every setting, which has its number there. */
+    private static ClusterDefaults.NodeFile nodeFile() {
+        return new ClusterDefaults.NodeFile(
+                Arrays.stream(StoredDefault.values()).collect(Collectors.toMap(setting -> setting, StoredDefault::key)),
+                Set.of(StoredDefault.RETENTION_MS));
     }
 
     private static BalanceState balance() {
@@ -479,6 +490,13 @@ class GoldenMetadataTest {
         MetadataImage continued = image().withFeatureLevel(9).withHistory(new HistoryIds(5, 6));
         samples.add(
                 new GoldenBytes.Sample("Image.History", continued, ImageCodec.encode(continued), ImageCodec::decode));
+        MetadataImage agreed = image().withFeatureLevel(11)
+                .withDefaults(new ClusterDefaults(
+                        Map.of(StoredDefault.FLUSH, "sync"),
+                        Map.of(1, new ClusterDefaults.NodeFile(Map.of(StoredDefault.FLUSH, "async"), Set.of())),
+                        Set.of(2),
+                        Set.of(ID)));
+        samples.add(new GoldenBytes.Sample("Image.Defaults", agreed, ImageCodec.encode(agreed), ImageCodec::decode));
         MetadataImage linked = image().withFeatureLevel(8).withLink(LINK);
         samples.add(new GoldenBytes.Sample("Image.Link", linked, ImageCodec.encode(linked), ImageCodec::decode));
         MetadataImage truncated = image().withFeatureLevel(8)

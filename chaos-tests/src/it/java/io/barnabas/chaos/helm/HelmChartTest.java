@@ -103,7 +103,7 @@ class HelmChartTest {
                 .satisfies(term ->
                         assertThat(term.getLabelSelector().getMatchLabels()).isEqualTo(labels));
         assertThat(plain.settings())
-                .containsEntry("default.replication.factor", "3")
+                .containsEntry("default.replication.factor.auto", "true")
                 .containsEntry(
                         "quorum.voters",
                         "0@b-barnabas-0.N:9192,1@b-barnabas-1.N:9192,2@b-barnabas-2.N:9192".replace("N", NODES));
@@ -307,7 +307,6 @@ class HelmChartTest {
 
         assertThat(release.settings())
                 .containsEntry("quorum.voters", "0@b-barnabas-0." + NODES + ":9192")
-                .containsEntry("default.replication.factor", "1")
                 .containsEntry("insecure.listeners", "true");
         assertThat(release.all(Secret.class)).isEmpty();
         assertThat(release.pod()

@@ -50,7 +50,6 @@ class NodeJoinTest {
             assertThat(second.id()).isEqualTo(2);
             assertThat(second.config().broker().explicit())
                     .containsEntry("log.retention.hours", "-1")
-                    .containsEntry("default.replication.factor.auto", "true")
                     .doesNotContainKeys("broker.rack", "delegation.token.secret.key");
             assertThat(second.addresses()).doesNotHaveDuplicates().doesNotContainAnyElementsOf(first.addresses());
             assertThat(warnings).singleElement().asString().contains("delegation.token.secret.key");
@@ -135,7 +134,7 @@ class NodeJoinTest {
     }
 
     private LocalNode found(boolean secure, String settings) throws IOException {
-        LocalNode first = LocalCluster.createGrowing(scratch.resolve("a"), 1, ports.first(), secure, Site.LOOPBACK)
+        LocalNode first = LocalCluster.create(scratch.resolve("a"), 1, ports.first(), secure, Site.LOOPBACK)
                 .node(1);
         Files.writeString(first.settings(), settings, StandardOpenOption.APPEND);
         return first;

@@ -75,17 +75,11 @@ public record LocalCluster(Path directory, List<LocalNode> nodes) {
 
     /** Writes settings for {@code count} nodes with client ports {@code firstPort} and up, and formats their data. */
     public static LocalCluster create(Path directory, int count, int firstPort, boolean secure) {
-        return create(directory, count, firstPort, secure, Site.LOOPBACK, fixedFactor(count));
+        return create(directory, count, firstPort, secure, Site.LOOPBACK);
     }
 
-    /** Creates a cluster whose default replication factor follows the number of its nodes. */
-    public static LocalCluster createGrowing(Path directory, int count, int firstPort, boolean secure, Site site) {
-        return create(
-                directory, count, firstPort, secure, site, NodeKeys.DEFAULT_REPLICATION_FACTOR_AUTO.name() + "=true\n");
-    }
-
-    private static LocalCluster create(
-            Path directory, int count, int firstPort, boolean secure, Site site, String factor) {
+    /** Creates a cluster whose nodes listen at a site. */
+    public static LocalCluster create(Path directory, int count, int firstPort, boolean secure, Site site) {
         int from = NodePorts.preferredRaftPort(firstPort, count);
         int raftPort = FreePorts.run(site.host(), from, 2 * count)
                 .orElseThrow(() -> new CommandFailedException("found no free ports for Raft at or above " + from));
@@ -102,8 +96,7 @@ public record LocalCluster(Path directory, List<LocalNode> nodes) {
                 Files.writeString(
                         home.resolve(LocalNode.SETTINGS),
                         "# A node of a local cluster, written by 'barnabas start' or 'barnabas quorum bootstrap'.\n"
-                                + NodePorts.of(id - 1, firstPort, raftPort).settings(id, voters, site)
-                                + factor);
+                                + NodePorts.of(id - 1, firstPort, raftPort).settings(id, voters, site));
                 DataDirectory.format(home.resolve("data"), new DataDirectory.Identity(clusterId, id));
                 nodes.add(LocalNode.of(home));
             }
@@ -194,7 +187,7 @@ public record LocalCluster(Path directory, List<LocalNode> nodes) {
     }
 
     /**
-     * Returns the settings that every node of a cluster has.
+     * Returns the settings that every node of a cluster has, in a form that suits all releases.
      *
      * @param count the number of nodes
      * @param voters as in {@code quorum.voters}
@@ -204,7 +197,8 @@ public record LocalCluster(Path directory, List<LocalNode> nodes) {
      */
     public static String settings(
             int id, int count, String voters, String clients, String metadata, String partitions) {
-        return identity(id, voters, clients, metadata, partitions) + fixedFactor(count);
+        return identity(id, voters, clients, metadata, partitions) + NodeKeys.DEFAULT_REPLICATION_FACTOR.name() + "="
+                + Math.min(3, count) + "\n";
     }
 
     static String identity(int id, String voters, String clients, String metadata, String partitions) {
@@ -216,10 +210,6 @@ public record LocalCluster(Path directory, List<LocalNode> nodes) {
                 partition.raft.listener=%s
                 log.dirs=data
                 """.formatted(id, clients, voters, metadata, partitions);
-    }
-
-    private static String fixedFactor(int count) {
-        return NodeKeys.DEFAULT_REPLICATION_FACTOR.name() + "=" + Math.min(3, count) + "\n";
     }
 
     /** Returns more settings as lines of a node's file. */

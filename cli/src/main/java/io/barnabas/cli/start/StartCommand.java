@@ -219,7 +219,7 @@ public final class StartCommand implements Runnable {
                     + " --join");
         }
         OrphanedNodes.check(directory, site, first, count, this::warn);
-        return LocalCluster.createGrowing(directory, count, first, secure, site);
+        return LocalCluster.create(directory, count, first, secure, site);
     }
 
     private LocalCluster reopen(LocalCluster cluster) {

@@ -50,7 +50,7 @@ class SiteTest {
 
     @Test
     void stoppedNodesGetAnotherHostAndRack() {
-        LocalCluster before = LocalCluster.createGrowing(directory, 2, 20_400, false, Site.LOOPBACK);
+        LocalCluster before = LocalCluster.create(directory, 2, 20_400, false, Site.LOOPBACK);
         assertThatThrownBy(() -> Relocation.to(new Site("192.0.2.1", Optional.empty(), false), before))
                 .hasMessageContaining("--insecure");
 

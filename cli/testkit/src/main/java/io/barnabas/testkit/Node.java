@@ -96,7 +96,6 @@ final class Node {
             nodes.add(new Node(id, directory.resolve("node-" + id), launcher, clusterId, firstPort, ports.reserve()));
         }
         Properties common = new Properties();
-        common.put("default.replication.factor", Integer.toString(Math.min(3, nodes.size())));
         // A test should not wait three seconds for further members of its group.
         common.put("group.initial.rebalance.delay.ms", "0");
         common.put("group.streams.initial.rebalance.delay.ms", "0");

@@ -136,7 +136,7 @@ final class BenchQuorum implements AutoCloseable {
                                 id,
                                 incarnation,
                                 () -> GroupSettings.DEFAULT,
-                                TransactionSettings.DEFAULT,
+                                () -> TransactionSettings.DEFAULT,
                                 System::currentTimeMillis,
                                 () -> true,
                                 () -> true,

@@ -16,7 +16,7 @@ import java.util.function.Supplier;
  * @param incarnation the incarnation with which the node's process registers; the process does not coordinate shards
  *     given to another one
  * @param settings settings of the groups, which may change
- * @param transactions settings of the transactions
+ * @param transactionSettings settings of the transactions, which may change
  * @param clockMs the cluster's time, in ms since 1970; when it jumps, the shards are loaded again
  * @param isTimeKnown whether that time can be compared with stored timestamps
  * @param trusted whether the metadata quorum has heard from this node within its session timeout; when it has not,
@@ -27,7 +27,7 @@ public record GroupCoordinatorConfig(
         int nodeId,
         UUID incarnation,
         Supplier<GroupSettings> settings,
-        TransactionSettings transactions,
+        Supplier<TransactionSettings> transactionSettings,
         LongSupplier clockMs,
         BooleanSupplier isTimeKnown,
         BooleanSupplier trusted,

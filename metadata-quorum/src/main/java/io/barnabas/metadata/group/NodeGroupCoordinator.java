@@ -369,7 +369,7 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
         shards.put(shard.number(), shard);
         GroupMachine groups = new GroupMachine(config.settings(), records, UUID::randomUUID);
         TransactionMachine transactions =
-                new TransactionMachine(config.transactions(), producerIds::poll, producerIds::isCurrent);
+                new TransactionMachine(config.transactionSettings(), producerIds::poll, producerIds::isCurrent);
         Thread.ofVirtual().name("group-shard-" + shard.number()).start(() -> {
             loading.acquireUninterruptibly();
             try {

@@ -5,6 +5,7 @@ import io.barnabas.metadata.rules.access.DelegationToken;
 import io.barnabas.metadata.rules.access.QuotaEntity;
 import io.barnabas.metadata.rules.codec.Tag;
 import io.barnabas.metadata.rules.group.GroupRecord;
+import io.barnabas.metadata.rules.image.ClusterDefaults;
 import io.barnabas.metadata.rules.image.ConfigResource;
 import io.barnabas.metadata.rules.image.Coordinator;
 import io.barnabas.metadata.rules.image.Endpoint;
@@ -125,6 +126,19 @@ public sealed interface MetadataCommand {
      */
     @Tag(15)
     record NodeCaughtUp(@Tag(1) int nodeId, @Tag(2) long epoch) implements MetadataCommand {}
+
+    /**
+     * Reports a node's file to the {@link ClusterDefaults}. Refused when the epoch is stale. Needs {@link
+     * FeatureLevels.Feature#STORED_DEFAULTS}.
+     *
+     * @param voters the voters of the quorum, some of which have not registered yet in a new cluster
+     */
+    @Tag(140)
+    record ReportDefaults(
+            @Tag(1) int nodeId,
+            @Tag(2) long epoch,
+            @Tag(3) ClusterDefaults.NodeFile file,
+            @Tag(4) List<Integer> voters) implements MetadataCommand {}
 
     /** Forgets a node that is gone for good. Refused while a partition names it as replica. */
     @Tag(6)

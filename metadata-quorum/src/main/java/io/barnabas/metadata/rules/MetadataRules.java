@@ -50,6 +50,8 @@ public final class MetadataRules {
             case MetadataCommand.UnfenceNode unfence ->
                 setFenced(image, unfence.nodeId(), unfence.epoch(), false, index);
             case MetadataCommand.NodeCaughtUp caughtUp -> caughtUp(image, caughtUp);
+            case MetadataCommand.ReportDefaults report ->
+                ofKnown(image, report.nodeId(), report.epoch(), _ -> DefaultsRules.report(image, report, index));
             case MetadataCommand.UnregisterNode unregister -> unregisterNode(image, unregister, index);
             case MetadataCommand.ReserveNodeId reserve -> NodeIdRules.reserve(image, reserve);
             case MetadataCommand.PrepareOffsetsTopic prepare -> prepareOffsetsTopic(image, prepare);
@@ -86,7 +88,9 @@ public final class MetadataRules {
         return switch (outcome) {
             // Group records come by the hundred a second, and must not wake the subscribers to the image.
             case Outcome.Changed changed when changed.reply() instanceof CommandReply.GroupRecordsAppended -> changed;
-            case Outcome.Changed changed -> new Outcome.Changed(changed.image().withIndex(index), changed.reply());
+            case Outcome.Changed changed ->
+                new Outcome.Changed(
+                        RelaxedPairs.afterCommand(image, changed.image(), index).withIndex(index), changed.reply());
             case Outcome.Refused refused -> refused;
         };
     }
@@ -200,7 +204,8 @@ public final class MetadataRules {
                 }
             }
         }
-        MetadataImage without = NodeIdRules.retire(image, id).withoutNode(id);
+        MetadataImage without =
+                DefaultsRules.unregistered(NodeIdRules.retire(image, id).withoutNode(id), id);
         return done(placeShards(DecommissionRules.unregistered(without, node.get()), index));
     }
 
@@ -416,14 +421,15 @@ public final class MetadataRules {
                         .map(topic -> changeTopic(
                                 image,
                                 name,
-                                done(image.withTopic(topic.withConfigs(alter.set(), alter.unset()))),
+                                done(RelaxedPairs.altered(image, topic, alter)
+                                        .withTopic(topic.withConfigs(alter.set(), alter.unset()))),
                                 index))
                         .orElseGet(() -> refuse(Refusal.UNKNOWN_TOPIC, "topic '" + name + "' does not exist"));
             case ConfigResource.Group group -> done(alterOtherConfigs(image, alter));
-            case ConfigResource.Node node -> done(alterOtherConfigs(image, alter));
             case ConfigResource.ClientMetrics subscription -> done(alterOtherConfigs(image, alter));
             case ConfigResource.Recovery _, ConfigResource.Storage _ -> done(alterOtherConfigs(image, alter));
-            case ConfigResource.AllNodes all -> done(alterOtherConfigs(image, alter));
+            case ConfigResource.Node _, ConfigResource.AllNodes _ ->
+                done(DefaultsRules.reconsider(alterOtherConfigs(image, alter)));
         };
     }
 

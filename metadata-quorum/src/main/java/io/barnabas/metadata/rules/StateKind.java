@@ -57,7 +57,7 @@ public enum StateKind {
 
     SETTINGS(
             "Settings and quotas",
-            "configs quotas",
+            "configs defaults quotas",
             "Earlier values are back. Nothing is deleted automatically until you confirm them.",
             "The last copied values apply.") {
         @Override

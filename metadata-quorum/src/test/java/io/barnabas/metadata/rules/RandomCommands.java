@@ -6,6 +6,7 @@ import io.barnabas.metadata.rules.access.DelegationToken;
 import io.barnabas.metadata.rules.access.QuotaEntity;
 import io.barnabas.metadata.rules.access.RandomAccessRules;
 import io.barnabas.metadata.rules.group.RandomRecords;
+import io.barnabas.metadata.rules.image.ClusterDefaults;
 import io.barnabas.metadata.rules.image.ConfigResource;
 import io.barnabas.metadata.rules.image.Endpoint;
 import io.barnabas.metadata.rules.image.FeatureLevels;
@@ -17,12 +18,14 @@ import io.barnabas.metadata.rules.image.PartitionIds;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.ReplicaName;
 import io.barnabas.metadata.rules.image.StoredClaim;
+import io.barnabas.metadata.rules.image.StoredDefault;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -42,7 +45,7 @@ public final class RandomCommands {
 
     /** The next command; {@code image} lends it ids, names and epochs that exist. */
     public MetadataCommand next(MetadataImage image) {
-        return switch (random.nextInt(42)) {
+        return switch (random.nextInt(43)) {
             case 0 ->
                 new MetadataCommand.InitClusterAtLevel(
                         random.nextInt(4) == 0 ? text() : CLUSTER, random.nextInt(1, FeatureLevels.NEWEST + 1));
@@ -127,6 +130,13 @@ public final class RandomCommands {
                         ? new MetadataCommand.EndBalanceRun(random.nextInt(2))
                         : new MetadataCommand.BeginHistory(random.nextLong(), new HistoryCause.Restore());
             case 39, 40, 41 -> new RandomLinkCommands(random).next(image);
+            case 42 ->
+                new MetadataCommand.ReportDefaults(
+                        node(),
+                        epoch(image),
+                        new ClusterDefaults.NodeFile(
+                                Map.of(StoredDefault.MIN_INSYNC_REPLICAS, Integer.toString(node())), Set.of()),
+                        List.of(node()));
             case 26 ->
                 new MetadataCommand.ChangeQuotas(List.of(new MetadataCommand.QuotaChange(
                         new QuotaEntity(Map.of("user", maybe(text()), "client-id", maybe(text()))),

@@ -8,7 +8,8 @@ import java.util.UUID;
 
 /**
  * Decides when nothing may be deleted automatically. After a recovery the settings may be older than the operator's last
- * changes, so the whole cluster waits for a confirmation. During a reverse, the link's topics have records that are not saved
+ * changes, so the whole cluster waits for a confirmation. It also waits for the nodes that the {@link
+ * ClusterDefaults} await, since they may keep more. During a reverse, the link's topics have records that are not saved
  * yet. So has a topic with a {@link LetterHold}. Deletions that a client requests are never held.
  */
 public final class DeletionHold {
@@ -27,6 +28,11 @@ public final class DeletionHold {
 
     /** Whether the hold covers all topics, the committed offsets and the backups. */
     public static boolean coversCluster(MetadataImage image) {
+        return isUnconfirmed(image) || !image.defaults().awaited().isEmpty();
+    }
+
+    /** Whether the operator has yet to confirm the settings after a recovery. */
+    public static boolean isUnconfirmed(MetadataImage image) {
         return RecoveryState.of(image).values().containsKey(UNCONFIRMED);
     }
 

@@ -106,7 +106,10 @@ public final class FeatureLevels {
         TABLES(10, "topics as Iceberg tables"),
 
         /** Commands that would make {@code _schemas} unfit or delete it are refused, and its deletion makes ids skip. */
-        PROTECTED_SCHEMAS(11, "protection of the topic _schemas");
+        PROTECTED_SCHEMAS(11, "protection of the topic _schemas"),
+
+        /** The metadata has the {@link ClusterDefaults}, and with them new defaults for replicas begin. */
+        STORED_DEFAULTS(11, "two copies by default, and retention settings that no single node can change");
 
         private final int level;
         private final String words;

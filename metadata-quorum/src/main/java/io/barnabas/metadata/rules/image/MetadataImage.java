@@ -37,6 +37,7 @@ import org.pcollections.TreePMap;
  * @param links the links by which this cluster mirrors others
  * @param deletedTopics the topics that were deleted last
  * @param history the ids of the present history
+ * @param defaults the defaults that delete or weaken, on which the nodes have agreed
  */
 public record MetadataImage(
         long index,
@@ -54,7 +55,8 @@ public record MetadataImage(
         int highestRetiredNodeId,
         Links links,
         DeletedTopics deletedTopics,
-        HistoryIds history) {
+        HistoryIds history,
+        ClusterDefaults defaults) {
 
     /** Creates an image without users, access rules and quotas, and with the metric names that follow from its topics. */
     public MetadataImage(
@@ -83,7 +85,8 @@ public record MetadataImage(
                 0,
                 Links.NONE,
                 DeletedTopics.NONE,
-                HistoryIds.FIRST);
+                HistoryIds.FIRST,
+                ClusterDefaults.NONE);
     }
 
     private static PSortedMap<String, String> inMetrics(Collection<String> topics) {
@@ -281,6 +284,10 @@ public record MetadataImage(
         return with(copy -> copy.history = next);
     }
 
+    public MetadataImage withDefaults(ClusterDefaults next) {
+        return with(copy -> copy.defaults = next);
+    }
+
     public MetadataImage withLinks(Links next) {
         return with(copy -> copy.links = next);
     }
@@ -313,6 +320,7 @@ public record MetadataImage(
         Links links = links();
         DeletedTopics deletedTopics = deletedTopics();
         HistoryIds history = history();
+        ClusterDefaults defaults = defaults();
 
         MetadataImage toImage() {
             return new MetadataImage(
@@ -331,7 +339,8 @@ public record MetadataImage(
                     highestRetiredNodeId,
                     links,
                     deletedTopics,
-                    history);
+                    history,
+                    defaults);
         }
     }
 }

@@ -42,7 +42,7 @@ public final class TransactionMachine {
     /** The heap for a transactional id, without its characters. */
     private static final long ID_BYTES = 480;
 
-    private final TransactionSettings settings;
+    private final Supplier<TransactionSettings> settings;
     private final Supplier<OptionalLong> producerIds;
     private final LongPredicate isCurrent;
     private final Map<String, Transaction> byId = new HashMap<>();
@@ -65,7 +65,7 @@ public final class TransactionMachine {
      * @param isCurrent whether a producer id belongs to the present history; partitions may know later epochs of any other
      */
     public TransactionMachine(
-            TransactionSettings settings, Supplier<OptionalLong> producerIds, LongPredicate isCurrent) {
+            Supplier<TransactionSettings> settings, Supplier<OptionalLong> producerIds, LongPredicate isCurrent) {
         this.settings = settings;
         this.producerIds = producerIds;
         this.isCurrent = isCurrent;
@@ -211,12 +211,12 @@ public final class TransactionMachine {
 
     private void initProducerId(
             TransactionRequest.Begin begin, Optional<Transaction> known, long ticket, TransactionStep.Builder out) {
-        if (begin.timeoutMs() <= 0 || begin.timeoutMs() > settings.maxTimeoutMs()) {
+        if (begin.timeoutMs() <= 0 || begin.timeoutMs() > settings.get().maxTimeoutMs()) {
             out.fail(
                     ticket,
                     GroupError.INVALID_TRANSACTION_TIMEOUT,
                     "transaction.timeout.ms is " + begin.timeoutMs() + "; transaction.max.timeout.ms allows 1 to "
-                            + settings.maxTimeoutMs());
+                            + settings.get().maxTimeoutMs());
         } else if (known.isEmpty()) {
             OptionalLong id = producerIds.get();
             if (id.isEmpty()) {
@@ -522,7 +522,10 @@ public final class TransactionMachine {
         while (!byTime.isEmpty() && byTime.first().atMs() <= nowMs) {
             Transaction transaction = byTime.first().transaction();
             boolean isOngoing = transaction.phase() == TransactionPhase.ONGOING;
-            long certainMs = loadedMs + (isOngoing ? transaction.state().timeoutMs() : settings.idExpirationMs());
+            long certainMs = loadedMs
+                    + (isOngoing
+                            ? transaction.state().timeoutMs()
+                            : settings.get().idExpirationMs());
             if (transaction.phase().isEnding()) {
                 refuseLate(transaction, out);
             } else if (!isTimeKnown && nowMs < certainMs) {
@@ -567,7 +570,8 @@ public final class TransactionMachine {
                 transaction.waiting().isEmpty()
                         ? Long.MAX_VALUE
                         : transaction.waiting().getFirst().sinceMs() + TIMEOUT_MS;
-            case EMPTY, COMPLETE_COMMIT, COMPLETE_ABORT -> state.changedMs() + settings.idExpirationMs();
+            case EMPTY, COMPLETE_COMMIT, COMPLETE_ABORT ->
+                state.changedMs() + settings.get().idExpirationMs();
         };
         setDeadline(transaction, atMs, false);
     }

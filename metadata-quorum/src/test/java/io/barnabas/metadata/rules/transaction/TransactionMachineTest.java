@@ -31,7 +31,7 @@ class TransactionMachineTest {
 
     private TransactionMachine empty() {
         return new TransactionMachine(
-                new TransactionSettings(60_000, 1_000_000),
+                () -> new TransactionSettings(60_000, 1_000_000),
                 () -> OptionalLong.of(nextId++),
                 id -> id >= firstCurrentId);
     }

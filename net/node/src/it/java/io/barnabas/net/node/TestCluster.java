@@ -149,6 +149,15 @@ public final class TestCluster implements AutoCloseable {
         Files.write(settings(id), lines, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     }
 
+    /** Removes a setting of a node, from its next start on. */
+    public void remove(int id, String key) throws IOException {
+        Files.write(
+                settings(id),
+                Files.readAllLines(settings(id)).stream()
+                        .filter(line -> !line.startsWith(key + "="))
+                        .toList());
+    }
+
     public void changeAll(Map<String, String> changed) throws IOException {
         for (int id = 1; id <= count; id++) {
             change(id, changed);

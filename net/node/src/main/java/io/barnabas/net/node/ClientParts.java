@@ -8,6 +8,7 @@ import io.barnabas.metadata.group.GroupCoordinatorConfig;
 import io.barnabas.metadata.group.NodeGroupCoordinator;
 import io.barnabas.metadata.rules.group.GroupSettings;
 import io.barnabas.metadata.rules.image.ScheduleTopics;
+import io.barnabas.metadata.rules.transaction.TransactionSettings;
 import io.barnabas.net.ConnectionLimit;
 import io.barnabas.net.PeerRpc;
 import io.barnabas.net.broker.TopicTraffic;
@@ -28,6 +29,7 @@ import io.barnabas.net.broker.transaction.LedPartitions;
 import io.barnabas.net.broker.transaction.MarkerWriter;
 import io.barnabas.net.common.config.GroupConfigs;
 import io.barnabas.net.common.config.LostTopic;
+import io.barnabas.net.common.config.NodeKeys;
 import io.barnabas.net.feature.production.ProductionFeature;
 import io.barnabas.net.feature.table.TableFeature;
 import io.barnabas.net.node.data.FileNeeds;
@@ -107,13 +109,16 @@ final class ClientParts {
             throws NodeStartException {
         AtomicReference<GroupSettings> inForce = new AtomicReference<>(config.groups());
         settings.add(changed -> inForce.set(new GroupSettingsReader(changed).read()));
+        AtomicReference<TransactionSettings> transactions = new AtomicReference<>(config.transactions());
+        settings.add(changed -> transactions.set(new TransactionSettings(
+                config.transactions().maxTimeoutMs(), NodeKeys.TRANSACTIONAL_ID_EXPIRATION_MS.in(changed))));
         GroupCoordinator groups = NodeGroupCoordinator.open(
                 quorum,
                 new GroupCoordinatorConfig(
                         config.nodeId(),
                         context.incarnation(),
                         inForce::get,
-                        config.transactions(),
+                        transactions::get,
                         context.clock()::nowMs,
                         context.clock()::isKnown,
                         cluster::isHeard,

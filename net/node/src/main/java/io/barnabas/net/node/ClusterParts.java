@@ -1,5 +1,6 @@
 package io.barnabas.net.node;
 
+import io.barnabas.log.FlushMode;
 import io.barnabas.log.journal.JournalConfig;
 import io.barnabas.log.replication.PartitionHost;
 import io.barnabas.log.replication.PartitionHostConfig;
@@ -152,7 +153,8 @@ final class ClusterParts {
         return running == null ? NetworkState.UNKNOWN : running.state();
     }
 
-    PartitionHost openPartitions(DataDirectories directories, MetadataQuorum quorum, ReplicaLinks links)
+    PartitionHost openPartitions(
+            DataDirectories directories, MetadataQuorum quorum, ReplicaLinks links, FlushMode flush)
             throws IOException, NodeStartException {
         ClusterStorage.Member member =
                 new ClusterStorage.Member(quorum, config.nodeId(), context.incarnation(), context.clock()::nowMs);
@@ -167,8 +169,9 @@ final class ClusterParts {
                 links,
                 config.raft().nodeTimeout().toMillis(),
                 partition -> renew(quorum, partition),
-                TopicConfigs.resolve(Map.of(), config.broker().explicit()),
-                config.log().flush(),
+                // A replica deletes nothing by this node's file, before it has the settings of its topic.
+                TopicConfigs.resolve(Map.of(), config.broker().explicit()).holdingDeletions(true),
+                flush,
                 JournalConfig.of(SizedSettings.of(config).journalBytes()),
                 context.configAt(quorum.image()).host(context.storage(), new QuorumLogStarts(quorum)),
                 config.log().retentionCheck().toMillis(),

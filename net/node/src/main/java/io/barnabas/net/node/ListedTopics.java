@@ -6,8 +6,8 @@ import io.barnabas.metadata.rules.FencedPlacement;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.Refusal;
 import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.metadata.rules.image.NodeOverrides;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.common.config.DefaultReplicationFactor;
 import io.barnabas.net.common.config.ListedTopic;
 import io.barnabas.net.common.config.NodeKeys;
 import io.barnabas.net.common.text.Causes;
@@ -45,7 +45,7 @@ final class ListedTopics {
     /** Creates the topics that can be created now. Fails when the quorum refuses one for a reason that waiting does not cure. */
     CompletableFuture<Void> createAtStart() {
         return createPending().thenRun(() -> {
-            int nodes = DefaultReplicationFactor.nodes(quorum.image());
+            int nodes = NodeOverrides.stayingNodes(quorum.image()).size();
             pending.stream()
                     .filter(topic -> topic.replicationFactor() > nodes)
                     .forEach(topic -> LOG.warn(
@@ -83,7 +83,8 @@ final class ListedTopics {
                 LOG.warn("{}: topic '{}' exists and differs from {}; it is not changed", KEY, topic.name(), topic);
             }
         }
-        if (existing.isPresent() || topic.replicationFactor() > DefaultReplicationFactor.nodes(image)) {
+        if (existing.isPresent()
+                || topic.replicationFactor() > NodeOverrides.stayingNodes(image).size()) {
             return CompletableFuture.completedFuture(null);
         }
         MetadataCommand command = new MetadataCommand.CreateTopic(

@@ -1,5 +1,6 @@
 package io.barnabas.net.node;
 
+import io.barnabas.log.FlushMode;
 import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.node.data.DataDirectoryException;
 import io.barnabas.net.node.recovery.RecoveryProgress;
@@ -33,9 +34,9 @@ public final class Node implements AutoCloseable {
     /** Whether the node stops because it has heard of a recovery of the quorum; the next start decides whether it goes on. */
     private volatile boolean isSuperseded;
 
-    private Node(NodeConfig config, RecoveryProgress progress) {
+    private Node(NodeConfig config, FlushMode flush, RecoveryProgress progress) {
         this.config = config;
-        this.startup = new NodeStartup(NodeContext.of(config, stopSteps), progress, new EarlyStops());
+        this.startup = new NodeStartup(NodeContext.of(config, stopSteps), flush, progress, new EarlyStops());
     }
 
     /**
@@ -52,18 +53,21 @@ public final class Node implements AutoCloseable {
      *
      * @param progress hears how the node finishes a recovery of the metadata quorum
      * @param starting is given the node before it starts, so that the start can be ended by {@link #close}. A node that hears
-     *     of a recovery is closed, and another one starts in its place
+     *     of a recovery, or that its log.flush is overruled, is closed, and another one starts in its place
      */
     public static Node start(NodeConfig config, RecoveryProgress progress, Consumer<Node> starting)
             throws NodeStartException, InterruptedException {
+        FlushMode flush = config.log().flush();
         while (true) {
-            Node node = new Node(config, progress);
+            Node node = new Node(config, flush, progress);
             starting.accept(node);
             try {
                 node.startOrClose();
                 return node;
             } catch (NodeStartException e) {
-                if (!node.isSuperseded) {
+                if (node.startup.isFlushOverruled()) {
+                    flush = FlushMode.SYNC;
+                } else if (!node.isSuperseded) {
                     throw e;
                 }
             }

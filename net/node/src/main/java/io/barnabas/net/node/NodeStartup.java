@@ -1,5 +1,6 @@
 package io.barnabas.net.node;
 
+import io.barnabas.log.FlushMode;
 import io.barnabas.log.replication.PartitionHost;
 import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.StateBudget;
@@ -7,6 +8,7 @@ import io.barnabas.metadata.group.GroupCoordinator;
 import io.barnabas.metadata.rules.identity.IdentityRule;
 import io.barnabas.metadata.rules.identity.NodeIdentity;
 import io.barnabas.metadata.rules.image.RecoveryState;
+import io.barnabas.net.broker.api.DefaultsReporter;
 import io.barnabas.net.broker.connection.KafkaListener;
 import io.barnabas.net.broker.connection.PeerRequests;
 import io.barnabas.net.broker.extension.Feature;
@@ -53,11 +55,14 @@ final class NodeStartup {
 
     private final NodeContext context;
     private final NodeConfig config;
+    private final FlushMode flush;
     private final StopSteps stopSteps;
     private final RecoveryProgress progress;
     private final Owner owner;
     private final ClusterParts cluster;
     private final ClientParts clients;
+    private boolean isFlushOverruled;
+
     /** Guarded by {@link #stopSteps}. */
     private boolean serving;
     /** Why the node does not serve yet, or no longer does; the HTTP listener tells it to users. */
@@ -79,7 +84,8 @@ final class NodeStartup {
         String stopCause();
     }
 
-    NodeStartup(NodeContext context, RecoveryProgress progress, Owner owner) {
+    NodeStartup(NodeContext context, FlushMode flush, RecoveryProgress progress, Owner owner) {
+        this.flush = flush;
         this.context = context;
         this.config = context.config();
         this.stopSteps = context.stopSteps();
@@ -129,7 +135,7 @@ final class NodeStartup {
         obstacle = "the node is starting: reading its logs";
         FileNeeds files = countFiles(directories);
         ReplicaLinks links = cluster.links(directories.metadata(), quorum, recovery);
-        PartitionHost host = cluster.openPartitions(directories, quorum, links);
+        PartitionHost host = cluster.openPartitions(directories, quorum, links, flush);
 
         // Clients are sent here as soon as the node has registered, so everything that takes time comes before.
         RelayedRpc nodes = new RelayedRpc(links, quorum::image, cluster::network);
@@ -164,6 +170,7 @@ final class NodeStartup {
         }
         await(member.join(config.heartbeatInterval()));
         recovery.registered();
+        reportDefaults(broker, control);
         ClockPoll clocks = new ClockPoll(broker);
         clocks.awaitComparison();
         context.start(clocks.task(), control);
@@ -203,6 +210,28 @@ final class NodeStartup {
         }
         stopSteps.add("leadership", () -> handOver(quorum, host, member));
         stopSteps.add("the announcement of the stop", () -> services.events().announceStop(owner.stopCause()));
+    }
+
+    /** Makes sure that the cluster has decided its defaults with this node's file before the node leads anything. */
+    private void reportDefaults(NodeBroker broker, ScheduledExecutorService control)
+            throws NodeStartException, InterruptedException {
+        DefaultsReporter reporter = new DefaultsReporter(broker);
+        while (reporter.isDue()) {
+            stopSteps.requireStarting();
+            await(reporter.report());
+        }
+        if (flush == FlushMode.ASYNC
+                && NodeKeys.LOG_FLUSH.in(broker.nodeSettings().inForce()).equals("sync")) {
+            LOG.warn("log.flush=async is ignored, because other nodes have log.flush=sync; starting again with sync");
+            isFlushOverruled = true;
+            throw new NodeStartException("the cluster has log.flush=sync");
+        }
+        context.start(reporter.task(), control);
+    }
+
+    /** Whether the start has failed because the logs were opened with {@code log.flush=async}, which the cluster does not allow. */
+    boolean isFlushOverruled() {
+        return isFlushOverruled;
     }
 
     private static String describeWait(NodeIdentity identity) {

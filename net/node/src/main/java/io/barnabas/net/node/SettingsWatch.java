@@ -1,6 +1,7 @@
 package io.barnabas.net.node;
 
 import io.barnabas.metadata.MetadataQuorum;
+import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.net.common.config.NodeSettings;
 import io.barnabas.net.node.settings.NodeConfig;
 import java.util.ArrayList;
@@ -22,9 +23,10 @@ final class SettingsWatch implements AutoCloseable {
         this.quorum = quorum;
         this.config = config;
         this.applied = inForce();
-        AtomicReference<Object> seen = new AtomicReference<>();
+        AtomicReference<MetadataImage> seen = new AtomicReference<>();
         this.subscription = quorum.subscribe(image -> {
-            if (seen.getAndSet(image.configs()) != image.configs()) {
+            MetadataImage before = seen.getAndSet(image);
+            if (before == null || before.configs() != image.configs() || before.defaults() != image.defaults()) {
                 Thread.ofVirtual().name("settings").start(this::refresh);
             }
         });

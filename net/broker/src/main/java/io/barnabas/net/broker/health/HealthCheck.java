@@ -17,6 +17,7 @@ import io.barnabas.net.admin.health.rules.IdleTransaction;
 import io.barnabas.net.admin.health.rules.Observation;
 import io.barnabas.net.admin.health.rules.Verdict;
 import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.health.rules.DefaultsFindings;
 import io.barnabas.net.broker.health.rules.DeletionHoldFindings;
 import io.barnabas.net.broker.health.rules.NetworkFindings;
 import io.barnabas.net.broker.health.rules.RecoveryFindings;
@@ -80,6 +81,7 @@ public final class HealthCheck {
                 .thenApply(seen -> access.allowsCluster(Operation.DESCRIBE)
                         ? NetworkFindings.addTo(HealthRule.verdict(seen.cluster()), broker.network())
                                 .with(DeletionHoldFindings.of(broker.image()))
+                                .with(DefaultsFindings.of(broker.image()))
                                 .with(restricted(TransactionFindings.of(seen.hanging(), seen.ofFeatures()), access))
                                 .with(restricted(seen.ofFeatures(), access))
                                 .with(otherHistories())

@@ -7,6 +7,7 @@ import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeOverrides;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.common.config.DynamicKeys;
+import io.barnabas.net.common.config.NodeSettings;
 import io.barnabas.net.common.config.TopicConfigs;
 import io.barnabas.net.common.text.Causes;
 import java.io.IOException;
@@ -56,7 +57,7 @@ public final class TableSetup {
     /** Returns why a topic's settings, which are valid by themselves, cannot change so; empty when they can. */
     static Optional<String> validationError(
             MetadataImage image, Map<String, String> before, Map<String, String> after) {
-        Map<String, String> node = NodeOverrides.ofAll(image);
+        Map<String, String> node = NodeSettings.ofCluster(image);
         return Stream.of(TopicConfigs.TABLE_MODE.name(), TopicConfigs.TABLE_VALUE_SUBJECT.name())
                 .filter(key -> after.containsKey(key) && !image.has(FeatureLevels.Feature.TABLES))
                 .map(key -> key + UPGRADE)

@@ -292,7 +292,7 @@ final class TransactionWorld {
             this.epoch = epoch;
             this.stored = new ArrayList<>(stored);
             this.machine = new TransactionMachine(
-                    new TransactionSettings(60_000, 1L << 40), () -> OptionalLong.of(ids++), _ -> true);
+                    () -> new TransactionSettings(60_000, 1L << 40), () -> OptionalLong.of(ids++), _ -> true);
             stored.forEach(machine::replay);
         }
 

@@ -6,9 +6,9 @@ import com.fasterxml.jackson.databind.util.ByteBufferBackedInputStream;
 import io.barnabas.log.store.ObjectStore;
 import io.barnabas.metadata.rules.image.DeletionHold;
 import io.barnabas.metadata.rules.image.MetadataImage;
-import io.barnabas.metadata.rules.image.NodeOverrides;
 import io.barnabas.net.broker.objectstore.StorageLayout;
 import io.barnabas.net.common.config.DynamicKeys;
+import io.barnabas.net.common.config.NodeSettings;
 import io.barnabas.net.feature.backup.rules.BackupChoice;
 import io.barnabas.net.feature.backup.rules.BackupEntry;
 import io.barnabas.net.feature.backup.rules.BackupName;
@@ -126,7 +126,7 @@ final class BackupSweeper {
     }
 
     static long retentionMs(MetadataImage image) {
-        return DynamicKeys.STORAGE_BACKUP_RETENTION_MS.in(NodeOverrides.ofAll(image));
+        return DynamicKeys.STORAGE_BACKUP_RETENTION_MS.in(NodeSettings.ofCluster(image));
     }
 
     private static Set<String> used(MetadataImage image) {

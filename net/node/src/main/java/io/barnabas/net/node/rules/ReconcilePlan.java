@@ -131,6 +131,7 @@ public record ReconcilePlan(List<Action> actions) {
                 || DeletionHold.differs(before, after)
                 || StorageLayout.changesView(before, after)
                 || !addresses(before).equals(addresses(after))
+                || !before.defaults().values().equals(after.defaults().values())
                 || !NodeOverrides.ofAll(before).equals(NodeOverrides.ofAll(after))
                 || !NodeOverrides.of(before, nodeId).equals(NodeOverrides.of(after, nodeId));
     }

@@ -72,7 +72,7 @@ class NodeConfigTest {
                         Map.entry("replica.alter.log.dirs.io.max.bytes.per.second", "9223372036854775807"),
                         Map.entry("num.partitions", "1"),
                         Map.entry("default.replication.factor", "1"),
-                        Map.entry("default.replication.factor.auto", "false"),
+                        Map.entry("default.replication.factor.auto", "true"),
                         Map.entry("auto.create.topics.enable", "true"),
                         Map.entry("create.topics", ""),
                         Map.entry("log.retention.check.interval.ms", "300000"),

@@ -214,19 +214,20 @@ public final class NodeKeys {
     public static final Setting<Integer> DEFAULT_REPLICATION_FACTOR =
             NEW_TOPICS.add("default.replication.factor", integer(1, Short.MAX_VALUE), 1, """
             Default replication factor of a new topic. With 3, a partition stays available when any one of its nodes
-            is down.""");
+            is down. If it is not set, default.replication.factor.auto applies.""");
     public static final Setting<Boolean> DEFAULT_REPLICATION_FACTOR_AUTO =
-            NEW_TOPICS.add("default.replication.factor.auto", bool(), false, """
+            NEW_TOPICS.add("default.replication.factor.auto", bool(), true, """
             Whether the default replication factor follows the size of the cluster if default.replication.factor is
             not set: one replica per node, up to 3 or up to min.insync.replicas, whichever is greater. Nodes that are
-            down are counted; decommissioned nodes are not. 'barnabas start' enables this setting.""");
+            down are counted, and so are the voters of a new cluster that have not started yet; decommissioned nodes
+            are not.""");
 
     private static final SettingTable STORAGE = new SettingTable("Storage", "");
 
     public static final Setting<String> LOG_FLUSH = STORAGE.add("log.flush", word("sync", "async"), "sync", """
             Durability of a record when a write with acks=all is acknowledged. With 'sync', a majority of the replicas
             has written the record to disk (fsync). With 'async', a majority has the record in the page cache, as in
-            Kafka.""");
+            Kafka. A node uses 'async' only if all nodes had agreed on it when that node started.""");
     public static final Setting<Long> LOG_FLUSH_INTERVAL_MS =
             STORAGE.add("log.flush.interval.ms", longInteger(1, Integer.MAX_VALUE), 1000, """
             Interval at which logs are synced to disk with log.flush=async.""");

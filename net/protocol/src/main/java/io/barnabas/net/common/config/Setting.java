@@ -132,18 +132,19 @@ public record Setting<T>(
             sources.add(new Source(name, text(own, Map.of()), type));
         }
         nodeSettings.forEach(setting -> sources.addAll(node.sources(setting.name)));
-        return withDefaults(sources);
+        return withDefaults(sources, node);
     }
 
     /** Returns the places where a setting of nodes has a value. The first one holds, and overrides the others. */
     public List<Source> sources(NodeSettings node) {
-        return node.computed().containsKey(name) ? node.sources(name) : withDefaults(node.sources(name));
+        return withDefaults(node.sources(name), node);
     }
 
-    private List<Source> withDefaults(List<Source> sources) {
+    private List<Source> withDefaults(List<Source> sources, NodeSettings node) {
         for (Setting<?> setting : nodeSettings.isEmpty() ? List.of(this) : nodeSettings) {
-            setting.defaultValue.ifPresent(
-                    value -> sources.add(new Source(setting.name, value, ConfigSource.DEFAULT_CONFIG)));
+            setting.defaultValue
+                    .filter(_ -> !node.computed().containsKey(setting.name))
+                    .ifPresent(value -> sources.add(new Source(setting.name, value, ConfigSource.DEFAULT_CONFIG)));
         }
         return sources;
     }

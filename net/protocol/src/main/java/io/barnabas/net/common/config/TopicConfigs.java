@@ -62,9 +62,10 @@ public final class TopicConfigs {
             """
             Maximum size of a record in a compressed batch, after decompression.""");
     public static final Setting<Integer> MIN_INSYNC_REPLICAS =
-            both("min.insync.replicas", "min.insync.replicas", integer(1), 1, """
+            both("min.insync.replicas", "min.insync.replicas", integer(1), 2, """
             Minimum number of replicas that must have a record before a write with acks=all is acknowledged. A
-            majority is always required, even if this value is lower.""");
+            partition with fewer replicas needs all of them. A majority of the ISR is always required, even if this
+            value is lower. Kafka's default is 1.""");
 
     private static final Setting<Integer> SEGMENT_BYTES =
             both("segment.bytes", "log.segment.bytes", integer(1 << 20), 1 << 30, """
@@ -96,7 +97,7 @@ public final class TopicConfigs {
             "cleanup.policy",
             policies(items -> POLICIES.containsAll(items) && Set.copyOf(items).size() == items.size()),
             LOG_CLEANUP_POLICY.description());
-    private static final Setting<Long> RETENTION_MS = TOPIC.overriding(
+    static final Setting<Long> RETENTION_MS = TOPIC.overriding(
             List.of(
                     DEFAULTS.optional(
                             "log.retention.ms",

@@ -20,14 +20,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TopicConfigsTest {
 
     @Test
-    void defaultsAreKafkas() {
+    void defaultsAreKafkasExceptForTheSecondCopy() {
         assertThat(TopicConfigs.all().values())
                 .extracting(
                         setting -> setting.name() + "=" + setting.defaultValue().orElseThrow())
                 .containsExactly(
                         "max.message.bytes=1048588",
                         "max.decompressed.message.bytes=2147483639",
-                        "min.insync.replicas=1",
+                        "min.insync.replicas=2",
                         "segment.bytes=1073741824",
                         "internal.segment.bytes=-1",
                         "segment.ms=604800000",
@@ -76,7 +76,7 @@ class TopicConfigsTest {
                         "errors.deadletterqueue.group.enable=false",
                         "remote.copy.lag.ms=0",
                         "remote.copy.lag.bytes=-1");
-        assertThat(TopicConfigs.resolve(Map.of(), Map.of())).isEqualTo(LogConfig.DEFAULT);
+        assertThat(TopicConfigs.resolve(Map.of(), Map.of())).isEqualTo(LogConfig.DEFAULT.withMinInsyncReplicas(2));
         assertThat(TopicConfigs.all().values())
                 .allSatisfy(setting -> assertThat(
                                 setting.validationError(setting.defaultValue().orElseThrow()))
@@ -119,8 +119,10 @@ class TopicConfigsTest {
                 Map.of("segment.bytes", "1048576", "max.message.bytes", "5000"),
                 Map.of("log.segment.bytes", "2097152", "log.roll.ms", "60000", "node.id", "1"));
         assertThat(resolved)
-                .isEqualTo(
-                        LogConfig.DEFAULT.withMaxMessageBytes(5000).with(new LogConfig.Segments(1048576, 60000, 4096)));
+                .isEqualTo(LogConfig.DEFAULT
+                        .withMinInsyncReplicas(2)
+                        .withMaxMessageBytes(5000)
+                        .with(new LogConfig.Segments(1048576, 60000, 4096)));
     }
 
     @Test

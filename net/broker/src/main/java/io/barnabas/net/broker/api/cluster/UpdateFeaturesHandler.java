@@ -5,6 +5,7 @@ import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.net.admin.report.NodeRelease;
 import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.api.DefaultsReporter;
 import io.barnabas.net.broker.api.HashFloodSafe;
 import io.barnabas.net.broker.api.Proposals;
 import io.barnabas.net.broker.connection.ApiHandler;
@@ -98,9 +99,14 @@ public final class UpdateFeaturesHandler implements ApiHandler<UpdateFeaturesReq
                         ? CompletableFuture.completedFuture(obstacles)
                         : proposals
                                 .propose(new MetadataCommand.RaiseFeatureLevel(asked))
-                                .thenApply(answer -> answer instanceof Proposals.Answer.Failed failed
-                                        ? Optional.of(failed.message())
-                                        : Optional.empty()));
+                                .thenCompose(this::afterRaise));
+    }
+
+    /** The first report of a node's defaults begins those of the new level, which should hold once the request is answered. */
+    private CompletableFuture<Optional<String>> afterRaise(Proposals.Answer answer) {
+        return answer instanceof Proposals.Answer.Failed failed
+                ? validationError(failed.message())
+                : new DefaultsReporter(broker).report().thenApply(_ -> Optional.empty());
     }
 
     private Optional<String> kafkaFeatureError(FeatureUpdateKey update) {

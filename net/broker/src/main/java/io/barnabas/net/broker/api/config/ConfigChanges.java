@@ -329,7 +329,7 @@ final class ConfigChanges {
 
     /** Ends the {@link DeletionHold}. No node serves with an image from before the recovery, so none can miss a hold. */
     private CompletableFuture<Result> confirmSettings(boolean validateOnly) {
-        return DeletionHold.coversCluster(broker.image())
+        return DeletionHold.isUnconfirmed(broker.image())
                 ? propose(
                         new MetadataCommand.AlterConfigs(
                                 RecoveryState.RESOURCE, Map.of(), List.of(DeletionHold.UNCONFIRMED)),

@@ -21,6 +21,7 @@ import io.barnabas.net.broker.connection.CutOffNode;
 import io.barnabas.net.broker.connection.RequestContext;
 import io.barnabas.net.broker.offsets.OffsetsView;
 import io.barnabas.net.broker.security.access.Access;
+import io.barnabas.net.common.config.DefaultReplicationFactor;
 import io.barnabas.net.common.kafkaclient.TopicIds;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -146,6 +147,7 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
     }
 
     private CompletableFuture<?> create(RequestContext context, String name, Map<String, Errors> refused) {
+        boolean awaitsVoters = DefaultReplicationFactor.unregisteredVoters(broker.image()) > 0;
         MetadataCommand command = new MetadataCommand.CreateTopic(
                 UUID.randomUUID(),
                 name,
@@ -164,8 +166,9 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
                                 return readiness.await(name, context.eventLoop(), CREATION_TIMEOUT_MS);
                             }
                             // Clients treat these errors as final, but ask again while a leader is not available.
-                            boolean passes =
-                                    code == Errors.REQUEST_TIMED_OUT || code == Errors.THROTTLING_QUOTA_EXCEEDED;
+                            boolean passes = code == Errors.REQUEST_TIMED_OUT
+                                    || code == Errors.THROTTLING_QUOTA_EXCEEDED
+                                    || awaitsVoters && code == Errors.INVALID_REPLICATION_FACTOR;
                             refused.put(name, passes ? Errors.LEADER_NOT_AVAILABLE : code);
                             return CompletableFuture.completedFuture(null);
                         },

@@ -19,6 +19,6 @@ public final class DeletionHoldFindings {
     private DeletionHoldFindings() {}
 
     public static List<Finding> of(MetadataImage image) {
-        return DeletionHold.coversCluster(image) ? List.of(UNCONFIRMED) : List.of();
+        return DeletionHold.isUnconfirmed(image) ? List.of(UNCONFIRMED) : List.of();
     }
 }

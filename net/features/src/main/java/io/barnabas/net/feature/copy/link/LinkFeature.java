@@ -136,7 +136,7 @@ public final class LinkFeature implements Feature {
         admin.serve(AdminApis.SOURCE_STATE, (context, question) -> answers.state(context.access(), question));
         admin.serve(
                 AdminApis.UNCONFIRMED_RECOVERY,
-                (_, _) -> CompletableFuture.completedFuture(DeletionHold.coversCluster(broker.image())));
+                (_, _) -> CompletableFuture.completedFuture(DeletionHold.isUnconfirmed(broker.image())));
     }
 
     private static <B, A> void serve(

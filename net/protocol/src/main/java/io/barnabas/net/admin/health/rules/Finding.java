@@ -41,6 +41,8 @@ public record Finding(
         SHUT_OUT_NODE,
         RIVAL_HISTORY,
         SETTINGS_UNCONFIRMED,
+        /** A node asks for another retention or durability than the cluster has, or has not reported its own yet. */
+        SETTINGS_DIFFER,
         SET_ASIDE,
         LINK_BEHIND,
         LINK_STOPPED,
