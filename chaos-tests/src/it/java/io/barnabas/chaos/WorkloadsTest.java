@@ -70,6 +70,7 @@ class WorkloadsTest {
     @CsvSource(delimiter = '|', textBlock = """
             produce     | 400 | ListOffsets Poll Send | no record acknowledged with acks=all is lost
             pairs       | 100 | ListOffsets Poll Send | no record acknowledged with acks=all is lost
+            relaxed-pairs | 50 | ListOffsets Poll Send | no record acknowledged with acks=all is lost
             leader-acks | 200 | ListOffsets Poll Send | a record acknowledged by the leader alone is lost only with that leader
             compacted   | 200 | ListOffsets Poll Send | no record acknowledged with acks=all is lost
             idle        | 3000 | Poll Send | no record acknowledged with acks=all is lost

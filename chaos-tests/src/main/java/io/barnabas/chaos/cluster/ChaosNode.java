@@ -1,5 +1,6 @@
 package io.barnabas.chaos.cluster;
 
+import io.barnabas.cli.local.LocalCluster;
 import io.barnabas.cli.local.NodeProcess;
 import io.barnabas.cli.shared.FileTree;
 import io.barnabas.net.node.data.DataDirectories;
@@ -92,6 +93,15 @@ public final class ChaosNode {
             Files.writeString(settings(), properties);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write " + settings(), e);
+        }
+    }
+
+    /** Appends settings to the node's file, where they override earlier lines. */
+    public void addSettings(Map<String, String> more) {
+        try {
+            write(Files.readString(settings()) + "\n" + LocalCluster.lines(more));
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read " + settings(), e);
         }
     }
 

@@ -28,6 +28,8 @@ import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Each test changes the observations of a correct run, in which one record was written, and names the checks that notice it. */
 class PlanPromisesTest {
@@ -429,11 +431,12 @@ class PlanPromisesTest {
         assertThat(broken()).isEmpty();
     }
 
-    @Test
-    void aFailoverMayLoseASchemaButNotReuseItsId() {
+    @ParameterizedTest
+    @EnumSource(names = {"FAILOVER", "QUORUM_RECOVERY", "CHOSEN_RECOVERY", "ADVISED_RECOVERY"})
+    void aFailoverOrARecoveryMayLoseASchemaButNotReuseItsId(Excuse.Kind loss) {
         facts.add(new Fact.Registration("A", 7, 1_000));
         assertThat(broken()).containsExactly(IDS);
-        excuse(Excuse.Kind.FAILOVER, Excuse.ALL_TOPICS, 5_000);
+        excuse(loss, Excuse.ALL_TOPICS, 5_000);
         assertThat(broken()).isEmpty();
         schemas.put(7, "B");
         assertThat(broken()).containsExactly(IDS);

@@ -11,6 +11,7 @@ import io.barnabas.chaos.rules.history.Fact;
 import io.barnabas.chaos.run.load.Recorder;
 import io.barnabas.cli.testing.BarnabasExtension;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
@@ -35,7 +36,7 @@ class OrderedWorkerTest {
     @ParameterizedTest
     @CsvSource({"key,true", "none,false"})
     void theCheckerPassesOnlyWithTheSetting(String order, boolean passes) throws Exception {
-        PlanTopic topic = new PlanTopic(order, 1, 1, 1, Set.of());
+        PlanTopic topic = new PlanTopic(order, 1, OptionalInt.empty(), OptionalInt.empty(), Set.of());
         Endpoint endpoint = Endpoint.plaintext(NODE.bootstrapServers());
         try (Admin admin = Admin.create(endpoint.settings(Map.of()));
                 var producer = new KafkaProducer<>(

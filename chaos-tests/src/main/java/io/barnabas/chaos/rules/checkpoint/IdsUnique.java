@@ -54,9 +54,13 @@ public final class IdsUnique extends FactChecker {
                 (id, names) -> require(names.size() == 1, () -> "the producer id " + id + " was used by " + names));
     }
 
-    /** A failover and a recovery of the quorum skip ids. The other losses do not. */
+    /** A failover and a recovery skip ids. An old copy of a disk may go unnoticed. */
     private static boolean mayBeReused(Fact.Registration registration, Facts facts) {
-        return !Set.of(Excuse.Kind.FAILOVER, Excuse.Kind.QUORUM_RECOVERY)
+        return !Set.of(
+                        Excuse.Kind.FAILOVER,
+                        Excuse.Kind.QUORUM_RECOVERY,
+                        Excuse.Kind.CHOSEN_RECOVERY,
+                        Excuse.Kind.ADVISED_RECOVERY)
                 .containsAll(facts.excuses(SCHEMAS, registration.sentMs()));
     }
 }

@@ -9,6 +9,8 @@ import java.util.Set;
 public enum Action {
     KILL(Kind.FAULT, Need.NODES),
     STOP(Kind.FAULT, Need.NODES),
+    /** Stops the nodes one after the other, with as many seconds in between as the value says. */
+    STOP_IN_TURN(Kind.FAULT, Need.NODES),
     FREEZE(Kind.FAULT, Need.NODES),
     CUT_POWER(Kind.FAULT, Need.NODES),
     FILL_DISK(Kind.FAULT, Need.NODES),
@@ -17,6 +19,8 @@ public enum Action {
     /** Cuts the link between a node and the next one. */
     CUT_LINK(Kind.FAULT, Need.NODES),
     WRONG_MTU(Kind.FAULT, Need.NODES),
+    /** The machine that leads the topic's first partition sends to each other node only as many kbit/s as the value says. */
+    SLOW_LEADER(Kind.FAULT, Need.TOPIC),
     WRONG_CLOCK(Kind.FAULT, Need.NODES),
     UNMOUNT_BUCKET(Kind.FAULT, Need.TIERING),
     ISOLATE_STANDBY(Kind.FAULT, Need.STANDBY),
@@ -39,6 +43,8 @@ public enum Action {
     COPY_DISK(Kind.MISTAKE, Need.NODES),
     /** Cuts the power of a node, which then starts without a directory. */
     LOSE_DIRECTORY(Kind.MISTAKE, Need.NODES),
+    /** Restarts a node with a retention of one second in its file, which the other nodes do not have. */
+    DIFFERING_FILE(Kind.MISTAKE, Need.NODES),
     RECOVER_PARTITIONS(Kind.MISTAKE, Need.TOPIC),
     RECOVER_QUORUM(Kind.MISTAKE, Need.NODES),
     /** A new client writes to the standby, before it writes to the right cluster. */
@@ -96,6 +102,7 @@ public enum Action {
     THAW(Kind.SEQUEL, Need.NODES),
     FREE_DISK(Kind.SEQUEL, Need.NODES),
     RECONNECT(Kind.SEQUEL, Need.NODES),
+    FAST_LEADER(Kind.SEQUEL),
     RESET_CLOCK(Kind.SEQUEL, Need.NODES),
     MOUNT_BUCKET(Kind.SEQUEL, Need.TIERING),
     THAW_CONVERTERS(Kind.SEQUEL, Need.TABLE),
@@ -200,7 +207,8 @@ public enum Action {
     private Optional<Action> sequel() {
         return Optional.ofNullable(
                 switch (this) {
-                    case KILL, STOP, CUT_POWER -> START;
+                    case KILL, STOP, STOP_IN_TURN, CUT_POWER -> START;
+                    case SLOW_LEADER -> FAST_LEADER;
                     case SLOW_COPIES -> FAST_COPIES;
                     case FREEZE -> THAW;
                     case FILL_DISK -> FREE_DISK;
@@ -223,6 +231,8 @@ public enum Action {
         return switch (this) {
             case SET_REPLICAS -> List.of("1", "2", "3");
             case ADD_PARTITIONS -> List.of("4", "16");
+            case STOP_IN_TURN -> List.of("1", "5", "17");
+            case SLOW_LEADER -> List.of("64", "512");
             case LOSE_DIRECTORY -> List.of("replicas", "journal", "index", "metadata", "partitions");
             case WRONG_CLOCK -> List.of("ahead", "behind");
             case REJECT_JOBS -> List.of("many", "large");

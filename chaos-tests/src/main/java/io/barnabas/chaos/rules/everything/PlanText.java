@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -23,12 +24,11 @@ public final class PlanText {
                 + (plan.aging().isScaled() ? " day-seconds=" + plan.aging().daySeconds() : "")
                 + field("features", joined(plan.features().stream().sorted().map(PlanText::word))));
         for (PlanTopic topic : plan.topics()) {
-            lines.add(
-                    "topic name=" + topic.name() + " partitions=" + topic.partitions() + " replicas=" + topic.replicas()
-                            + " min-insync=" + topic.minInsync()
-                            + field(
-                                    "features",
-                                    joined(topic.features().stream().sorted().map(PlanText::word))));
+            lines.add("topic name=" + topic.name() + " partitions=" + topic.partitions()
+                    + field("replicas", topic.replicas()) + field("min-insync", topic.minInsync())
+                    + field(
+                            "features",
+                            joined(topic.features().stream().sorted().map(PlanText::word))));
         }
         plan.steps().forEach(step -> lines.add(line(step)));
         return lines;
@@ -45,6 +45,10 @@ public final class PlanText {
 
     private static String field(String name, String value) {
         return value.isEmpty() ? "" : " " + name + "=" + value;
+    }
+
+    private static String field(String name, OptionalInt value) {
+        return value.isEmpty() ? "" : field(name, Integer.toString(value.getAsInt()));
     }
 
     private static String joined(Stream<String> words) {
@@ -109,8 +113,8 @@ public final class PlanText {
         return new PlanTopic(
                 line.required("name"),
                 line.number("partitions"),
-                line.number("replicas"),
-                line.number("min-insync"),
+                line.optionalNumber("replicas"),
+                line.optionalNumber("min-insync"),
                 line.list("features")
                         .map(word -> constant(PlanTopic.Feature.values(), word))
                         .collect(Collectors.toSet()));
@@ -166,6 +170,10 @@ public final class PlanText {
 
         int number(String name) {
             return Integer.parseInt(required(name));
+        }
+
+        OptionalInt optionalNumber(String name) {
+            return fields.containsKey(name) ? OptionalInt.of(number(name)) : OptionalInt.empty();
         }
 
         Stream<String> list(String name) {

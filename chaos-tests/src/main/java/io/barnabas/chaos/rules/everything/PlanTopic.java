@@ -1,9 +1,16 @@
 package io.barnabas.chaos.rules.everything;
 
+import java.util.OptionalInt;
 import java.util.Set;
 
-/** A topic of a plan, and the features that its clients use. */
-public record PlanTopic(String name, int partitions, int replicas, int minInsync, Set<Feature> features) {
+/**
+ * A topic of a plan, and the features that its clients use.
+ *
+ * @param replicas empty for the cluster's default
+ * @param minInsync empty for the cluster's default
+ */
+public record PlanTopic(
+        String name, int partitions, OptionalInt replicas, OptionalInt minInsync, Set<Feature> features) {
 
     public enum Feature {
         TRANSACTIONS,
@@ -34,8 +41,8 @@ public record PlanTopic(String name, int partitions, int replicas, int minInsync
             throw new IllegalArgumentException("the feature 'table' needs 'tiering', and excludes 'compaction'");
         }
         RandomPlan.requireWithin("partitions", partitions, 1, 1_000);
-        RandomPlan.requireWithin("replicas", replicas, 1, RandomPlan.FIRST_NODES);
-        RandomPlan.requireWithin("min-insync", minInsync, 1, RandomPlan.FIRST_NODES);
+        replicas.ifPresent(count -> RandomPlan.requireWithin("replicas", count, 1, RandomPlan.FIRST_NODES));
+        minInsync.ifPresent(count -> RandomPlan.requireWithin("min-insync", count, 1, RandomPlan.FIRST_NODES));
     }
 
     public boolean has(Feature feature) {

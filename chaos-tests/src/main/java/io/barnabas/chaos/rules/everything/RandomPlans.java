@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -42,6 +43,7 @@ public final class RandomPlans {
     private static final Set<Action> NEED_TIME = EnumSet.of(
             Action.START,
             Action.LOSE_DIRECTORY,
+            Action.DIFFERING_FILE,
             Action.REUSE_NODE,
             Action.ISOLATE_STANDBY,
             Action.HANG_TRANSACTION,
@@ -93,6 +95,9 @@ public final class RandomPlans {
     private final Crisis crisis;
     private final boolean upgrades;
 
+    /** Whether the topics leave their replication factor and {@code min.insync.replicas} to the cluster. */
+    private final boolean usesDefaults;
+
     private int nodes = RandomPlan.FIRST_NODES;
     private int turn;
 
@@ -111,6 +116,7 @@ public final class RandomPlans {
         crisis = any(Stream.of(Crisis.values())
                 .filter(one -> !upgrades || one != Crisis.REVERTED_DISKS)
                 .toList());
+        usesDefaults = chance(70);
     }
 
     public static RandomPlan of(long seed) {
@@ -196,7 +202,17 @@ public final class RandomPlans {
                 .filter(feature -> chance(25) && !(upgrades && feature == PlanTopic.Feature.LATE))
                 .collect(Collectors.toSet());
         // The setting may exceed the number of replicas, which then caps it.
-        return new PlanTopic(name, any(PARTITIONS), replicas, random.nextInt(Math.max(2, replicas)) + 1, drawn);
+        return topic(name, any(PARTITIONS), replicas, random.nextInt(Math.max(2, replicas)) + 1, drawn);
+    }
+
+    /** An earlier release has another default factor, and its pairs are of interest when the upgrade raises the other default. */
+    private PlanTopic topic(String name, int partitions, int replicas, int minInsync, Set<PlanTopic.Feature> used) {
+        return new PlanTopic(
+                name,
+                partitions,
+                usesDefaults && !upgrades ? OptionalInt.empty() : OptionalInt.of(replicas),
+                usesDefaults ? OptionalInt.empty() : OptionalInt.of(minInsync),
+                used);
     }
 
     /** Turns a topic into a changelog that accepts writes while a node is away. */
@@ -207,8 +223,7 @@ public final class RandomPlans {
             more.add(PlanTopic.Feature.TRANSACTIONS);
         }
         int replicas = any(List.of(2, 3, 3));
-        return new PlanTopic(
-                topic.name(), topic.partitions(), replicas, Math.min(replicas - 1, topic.minInsync()), more);
+        return topic(topic.name(), topic.partitions(), replicas, random.nextInt(1, replicas), more);
     }
 
     /** Gives an ordered queue to each topic whose keys repeat, and orders the other queues of every second plan. */
@@ -222,10 +237,10 @@ public final class RandomPlans {
     }
 
     /** Turns a topic into a tiered one, of which a clone of any node has a replica. */
-    private static PlanTopic tiered(PlanTopic topic) {
+    private PlanTopic tiered(PlanTopic topic) {
         Set<PlanTopic.Feature> more = EnumSet.of(PlanTopic.Feature.TIERING);
         more.addAll(topic.features());
-        return new PlanTopic(topic.name(), topic.partitions(), RandomPlan.FIRST_NODES, topic.minInsync(), more);
+        return topic(topic.name(), topic.partitions(), RandomPlan.FIRST_NODES, random.nextInt(1, 4), more);
     }
 
     /** Returns the actions of the turns. A plan with a crisis has fewer others, since that takes many steps. */
@@ -253,6 +268,10 @@ public final class RandomPlans {
         actions.addAll(some(ofKind(Action.Kind.OPERATION), random.nextInt(3)));
         if (chance(50)) {
             actions.add(any(actions));
+        }
+        // A file counts if all nodes agree, and a recovery of the quorum may leave only one.
+        if (crisis != Crisis.LOST_MAJORITY && chance(20)) {
+            actions.add(Action.DIFFERING_FILE);
         }
         if (hasDeadLetters) {
             actions.addAll(List.of(Action.REJECT_JOBS, Action.REDRIVE));
@@ -418,8 +437,9 @@ public final class RandomPlans {
                 action,
                 switch (action) {
                     case KILL, STOP, CUT_POWER -> candidates.subList(0, any(List.of(1, 2, 2, candidates.size())));
+                    case STOP_IN_TURN -> shuffledNodes();
                     case MOVE -> candidates.subList(0, random.nextInt(Math.min(3, candidates.size())) + 1);
-                    case EMPTY_MOUNT, COPY_DISK, LOSE_DIRECTORY ->
+                    case EMPTY_MOUNT, COPY_DISK, LOSE_DIRECTORY, DIFFERING_FILE ->
                         candidates.stream()
                                 .filter(node -> node != spared)
                                 .limit(1)
@@ -461,16 +481,12 @@ public final class RandomPlans {
                 .toList();
         // These steps take long themselves.
         boolean isSlow = action.kind() == Action.Kind.SIDE_TASK || action == Action.START_CLONE;
-        int pause = Math.min(any(PAUSES), isSlow ? 2 : Integer.MAX_VALUE);
+        int pause =
+                action == Action.SLOW_LEADER ? PAUSES.getLast() : Math.min(any(PAUSES), isSlow ? 2 : Integer.MAX_VALUE);
         Optional<PlanTopic> topic = action.needs(Action.Need.TOPIC)
                 ? Optional.of(random.nextBoolean() ? possible.getFirst() : any(possible))
                 : Optional.empty();
         String value = action.choices().isEmpty() ? "" : any(action.choices());
-        if (action == Action.SET_REPLICAS) {
-            // A lower factor would be refused.
-            value = Integer.toString(
-                    Math.max(Integer.parseInt(value), topic.orElseThrow().minInsync()));
-        }
         return new PlanStep(
                 action,
                 targets,

@@ -57,7 +57,7 @@ public final class Scenarios {
     private static final List<Scenario> LONG_ONES = List.of(
             new Scenario(
                     "kill-to-the-last",
-                    "SIGKILL of one leader after the other, so that partitions continue with their last replica (--nodes 5)",
+                    "SIGKILL of one leader after the other, so that partitions are left with their last replica (--nodes 5)",
                     Needs.NOTHING,
                     2,
                     MINORITY,

@@ -49,6 +49,9 @@ final class Healing {
     private static final Pattern NO_REMEDY = Pattern.compile(
             "(\\S+ )?(status|list|describe|export|start)\\b.*|node decommission|partition move|restore|storage fork.*");
 
+    /** Warnings about what the plan itself has chosen. */
+    private static final Set<String> INTENDED = Set.of("few_replicas", "settings_differ");
+
     private final Site site;
     private final Ledger ledger;
     private final Topics topics;
@@ -200,7 +203,9 @@ final class Healing {
     private void follow(JsonNode findings) throws InterruptedException {
         topics.correctSettings();
         ledger.expectLoss();
-        List<String> commands = findings.findValuesAsText("advice").stream()
+        List<String> commands = findings.valueStream()
+                .filter(finding -> !INTENDED.contains(finding.path("kind").asText()))
+                .map(finding -> finding.path("advice").asText())
                 .flatMap(this::commands)
                 .filter(command -> !NO_REMEDY.matcher(command).matches())
                 .map(command -> command.startsWith(TAKE_OVER) ? TAKE_OVER : command)

@@ -185,6 +185,23 @@ final class Machines {
         nodes.forEach(node -> cluster.node(node).awaitEnd(STOP_TIMEOUT));
     }
 
+    void stopInTurn(List<Integer> nodes, Duration pause) throws InterruptedException {
+        for (int node : nodes) {
+            stop(List.of(node));
+            if (node != nodes.getLast()) {
+                Thread.sleep(pause);
+            }
+        }
+    }
+
+    /** Restarts a node with further settings, which stay in its file. */
+    void restartWith(int node, Map<String, String> settings) throws InterruptedException {
+        stop(List.of(node));
+        cluster.node(node).addSettings(settings);
+        start(node);
+        awaitServing(Set.of(node));
+    }
+
     private void leave(int node) {
         noteEnds();
         running.remove(node);

@@ -10,7 +10,10 @@ import io.barnabas.chaos.rules.history.Excuse;
 import io.barnabas.chaos.rules.plan.Link;
 import io.barnabas.chaos.rules.plan.LinkCondition;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
@@ -22,6 +25,12 @@ final class Operator {
     private static final String REAL_DISK = "real-disk";
     private static final String SNAPSHOT = "snapshot";
     private static final Duration CLOCK_ERROR = Duration.ofHours(30);
+    private static final Set<Integer> ALL_NODES =
+            IntStream.rangeClosed(1, RandomPlan.MAX_NODES).boxed().collect(Collectors.toUnmodifiableSet());
+
+    /** With these settings in force, a leader would delete nearly all records. */
+    private static final Map<String, String> SHORT_RETENTION =
+            Map.of("log.retention.ms", "1000", "log.roll.ms", "2000");
 
     private final RandomPlan plan;
     private final Clusters clusters;
@@ -36,6 +45,7 @@ final class Operator {
     private final ChaosCluster cluster;
     private final Machines machines;
     private final Disks disks;
+    private final Set<Integer> slowLeaders = new HashSet<>();
 
     Operator(
             RandomPlan plan,
@@ -86,6 +96,12 @@ final class Operator {
     private void carryOut(PlanStep step) throws InterruptedException {
         switch (step.action()) {
             case STOP -> machines.stop(step.nodes());
+            case STOP_IN_TURN -> machines.stopInTurn(step.nodes(), Duration.ofSeconds(Integer.parseInt(step.value())));
+            case SLOW_LEADER -> slowLeaderDown(step);
+            case FAST_LEADER -> {
+                slowLeaders.forEach(machines::reconnect);
+                slowLeaders.clear();
+            }
             case CUT_POWER -> machines.cutPower(step.nodes(), draw());
             case UNMOUNT_BUCKET -> site.bucket().unmount();
             case MOUNT_BUCKET -> site.bucket().mount();
@@ -149,6 +165,16 @@ final class Operator {
         }
     }
 
+    private void slowLeaderDown(PlanStep step) throws InterruptedException {
+        Optional<Integer> leader = topics.leader(step.topic());
+        clusters.commentary().say("  " + leader.map(node -> "node " + node).orElse("no node") + " leads");
+        leader.ifPresent(node -> {
+            slowLeaders.add(node);
+            machines.disconnect(
+                    node, Link.from(Set.of(node), ALL_NODES), new LinkCondition.Slow(Integer.parseInt(step.value())));
+        });
+    }
+
     private void hitConverters(ToIntFunction<ChaosNode> fault) {
         clusters.commentary()
                 .say("  converters: " + cluster.nodes().stream().mapToInt(fault).sum());
@@ -163,8 +189,6 @@ final class Operator {
     }
 
     private void carryOutOn(int node, PlanStep step) throws InterruptedException {
-        Set<Integer> all =
-                IntStream.rangeClosed(1, RandomPlan.MAX_NODES).boxed().collect(Collectors.toSet());
         switch (step.action()) {
             case KILL -> machines.kill(node);
             case START -> machines.start(node);
@@ -175,13 +199,14 @@ final class Operator {
             case FILL_DISK -> machines.fillDisk(node);
             case FREE_DISK -> machines.freeDisk(node);
             case STALL_DISK -> machines.stallDisk(node);
-            case ISOLATE -> machines.disconnect(node, Link.between(Set.of(node), all), new LinkCondition.Cut());
+            case ISOLATE -> machines.disconnect(node, Link.between(Set.of(node), ALL_NODES), new LinkCondition.Cut());
             case CUT_LINK ->
                 machines.disconnect(
                         node,
                         Link.between(Set.of(node), Set.of(node % RandomPlan.FIRST_NODES + 1)),
                         new LinkCondition.Cut());
-            case WRONG_MTU -> machines.disconnect(node, Link.from(Set.of(node), all), new LinkCondition.WrongMtu());
+            case WRONG_MTU ->
+                machines.disconnect(node, Link.from(Set.of(node), ALL_NODES), new LinkCondition.WrongMtu());
             case RECONNECT -> machines.reconnect(node);
             case WRONG_CLOCK ->
                 cluster.clock(node).shift(step.value().equals("ahead") ? CLOCK_ERROR : CLOCK_ERROR.negated());
@@ -208,6 +233,7 @@ final class Operator {
                 disks.loseDirectory(node, step.value());
                 machines.start(node);
             }
+            case DIFFERING_FILE -> machines.restartWith(node, SHORT_RETENTION);
             case RECOVER_QUORUM -> site.recoveries().recoverQuorum(node, step.manner());
             case DECOMMISSION -> operations.decommission(node, step);
             default -> throw new IllegalArgumentException(step.action() + " is not an action on one node");

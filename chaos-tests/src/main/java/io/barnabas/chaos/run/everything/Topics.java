@@ -8,6 +8,7 @@ import io.barnabas.chaos.rules.everything.RandomPlan;
 import io.barnabas.chaos.rules.history.Excuse;
 import io.barnabas.net.common.text.Causes;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -24,6 +25,7 @@ import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.Node;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.TopicExistsException;
@@ -151,8 +153,8 @@ final class Topics {
     }
 
     private Map<String, String> settings(PlanTopic topic) {
-        Map<String, String> settings =
-                new TreeMap<>(Map.of("min.insync.replicas", Integer.toString(topic.minInsync())));
+        Map<String, String> settings = new TreeMap<>();
+        topic.minInsync().ifPresent(count -> settings.put("min.insync.replicas", Integer.toString(count)));
         if (topic.has(PlanTopic.Feature.COMPACTION)) {
             settings.putAll(Map.of(
                     "cleanup.policy", "compact,delete", "segment.ms", "5000", "min.cleanable.dirty.ratio", "0.01"));
@@ -189,11 +191,15 @@ final class Topics {
 
     /** Creates a topic, or gives it its settings if a client was faster. */
     private void create(PlanTopic topic, Admin admin) throws InterruptedException, ExecutionException {
-        short replicas = (short) (clusters.hasFailedOver() ? 1 : topic.replicas());
+        Optional<Short> replicas = topic.replicas().stream()
+                .mapToObj(count -> (short) (clusters.hasFailedOver() ? 1 : count))
+                .findFirst();
         if (topic.has(PlanTopic.Feature.APPLICATION)) {
-            creates(new NewTopic(topic.copies(), 1, replicas), admin);
+            creates(new NewTopic(topic.copies(), Optional.of(1), replicas), admin);
         }
-        if (!creates(new NewTopic(topic.name(), topic.partitions(), replicas).configs(settings(topic)), admin)) {
+        if (!creates(
+                new NewTopic(topic.name(), Optional.of(topic.partitions()), replicas).configs(settings(topic)),
+                admin)) {
             set(admin, ConfigResource.Type.TOPIC, topic.name(), settings(topic));
         }
     }
@@ -225,6 +231,23 @@ final class Topics {
             throws InterruptedException, ExecutionException {
         return admin.describeTopics(topics).allTopicNames().get().values().stream()
                 .collect(Collectors.toMap(TopicDescription::name, TopicDescription::topicId));
+    }
+
+    /** Returns the node that leads a topic's first partition in the first cluster; empty if none is known to. */
+    Optional<Integer> leader(String topic) throws InterruptedException {
+        List<Node> leaders = new ArrayList<>();
+        attempt(
+                clusters.first(),
+                admin -> admin.describeTopics(List.of(topic))
+                        .allTopicNames()
+                        .get()
+                        .values()
+                        .forEach(found ->
+                                leaders.add(found.partitions().getFirst().leader())));
+        return leaders.stream()
+                .filter(node -> node != null && node.id() > 0)
+                .map(Node::id)
+                .findFirst();
     }
 
     /** Tries to bring a topic into its planned state, and returns whether it did. */

@@ -36,6 +36,9 @@ public final class Workloads {
     static {
         add(RecordLoad.Shape.plain("produce", 8, 3, 3, Duration.ofMillis(40)));
         add(RecordLoad.Shape.plain("pairs", 5, 2, 1, Duration.ofMillis(40)));
+        // The other topics have the default, so only this one accepts writes on its last replica.
+        Map<String, String> oneCopy = Map.of(TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG, "1");
+        add(new RecordLoad.Shape("relaxed-pairs", 3, 2, oneCopy, 1, Call.Acks.ALL, true, 0, Duration.ofMillis(80)));
         add(new RecordLoad.Shape("leader-acks", 4, 3, Map.of(), 2, Call.Acks.LEADER, false, 0, Duration.ofMillis(50)));
         add(new RecordLoad.Shape("compacted", 2, 3, COMPACTED, 1, Call.Acks.ALL, true, 200, Duration.ofMillis(25)));
         BY_NAME.put("idle", IdleLoad::new);

@@ -52,6 +52,25 @@ class RandomPlansTest {
     }
 
     @Test
+    void mostPlansLeaveTheNumberOfCopiesToTheCluster() {
+        assertThat(plans(1_000))
+                .filteredOn(plan -> plan.topics().stream()
+                        .allMatch(topic -> topic.minInsync().isEmpty()
+                                && (topic.replicas().isEmpty() || plan.has(RandomPlan.Feature.UPGRADE))))
+                .hasSizeBetween(600, 800);
+    }
+
+    @Test
+    void aFullStopTakesAllNodesAndADifferingFileOnlyOne() {
+        assertThat(plans(1_000)).allSatisfy(plan -> {
+            assertThat(plan.stepsWith(Action.STOP_IN_TURN))
+                    .allSatisfy(step -> assertThat(step.nodes()).contains(1, 2, 3));
+            assertThat(plan.stepsWith(Action.DIFFERING_FILE).stream().flatMap(step -> step.nodes().stream()))
+                    .hasSizeLessThanOrEqualTo(plan.has(Action.RECOVER_QUORUM) ? 0 : 1);
+        });
+    }
+
+    @Test
     void aCloneStartsBeforeAnyFaultOrUpgrade() {
         assertThat(plans(1_000))
                 .filteredOn(plan -> plan.has(Action.START_CLONE))
