@@ -71,7 +71,7 @@ async function withFewerRights(browser, faults) {
   await guest.see('User:guest may not describe the cluster')
   expect('buttons for a guest', await guest.button('Apply').count(), 0)
   await guest.go('Overview')
-  await guest.see('All is well')
+  await guest.see('could give it: orders')
   await guest.page.close()
 }
 
@@ -125,7 +125,7 @@ async function main() {
   await makeUneven(admin)
   await button('Plan again').click()
   await see('12 → 4')
-  await see('barnabas topic alter --all --replication-factor 3')
+  await see('barnabas topic alter orders --replication-factor 3')
   await shoot('plan')
 
   let plans = 0

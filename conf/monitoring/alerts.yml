@@ -231,7 +231,7 @@ groups:
           summary: Another copy of this cluster claims its directory in the remote storage
           description: "'barnabas status' shows which copy owns it. See docs/operate/clones.md."
       - alert: SinglePointOfFailure
-        expr: sum by (kind) (barnabas_health_findings{kind=~"few_voters|internal_topic_unreplicated|recovered_unreplicated"}) > 0
+        expr: sum by (kind) (barnabas_health_findings{kind=~"few_voters|few_replicas|internal_topic_unreplicated|recovered_unreplicated"}) > 0
         for: 1h
         labels: { severity: warning }
         annotations:

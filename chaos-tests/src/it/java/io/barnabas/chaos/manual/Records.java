@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -148,7 +149,11 @@ final class Records {
     /** Deletes all topics and the logs that a recovery has set aside, and waits until their files are gone. */
     static void deleteAll(Machines machines, Operator operator) throws Exception {
         try (Admin admin = new ClusterClient(machines.bootstrap()).admin()) {
-            admin.deleteTopics(admin.listTopics().names().get()).all().get();
+            Set<String> topics = admin.listTopics().names().get();
+            if (topics.contains("_schemas")) {
+                operator.run("barnabas config set topic:_schemas schemas.delete.enable=true");
+            }
+            admin.deleteTopics(topics).all().get();
         }
         await().atMost(Operator.TIMEOUT).ignoreExceptions().until(() -> {
             for (int node = 1; node <= 3; node++) {

@@ -175,6 +175,8 @@ class RecoveryProceduresTest {
                 .isEqualTo("barnabas partition recover orders:0");
         assertThat(recoverOfflinePartition(false).text())
                 .contains("all records of the partition will be permanently LOST");
+        operator.repeat(STATUS);
+        operator.run(operator.run(STATUS).advice("topic alter orders"));
         operator.followUntilShown(lastStep);
         single.write(100, 101, 0);
         assertThat(single.read()).containsExactly(100);
@@ -386,6 +388,8 @@ class RecoveryProceduresTest {
                         "  barnabas topic alter wide --replication-factor 3");
         operator.run(recovered.commands());
         operator.run(recoveredGone.commands());
+        operator.repeat(STATUS);
+        operator.run(operator.run(STATUS).advice("topic alter gone"));
         await().atMost(Operator.TIMEOUT)
                 .pollInSameThread()
                 .until(() -> operator.type(1, "barnabas status").text().contains("All is well"));

@@ -78,6 +78,7 @@ record EarlierRelease(ClusterClient cluster, Admin admin, Collection<Node> nodes
         return new ClusterLayout(
                 nodes.stream().map(Node::id).collect(Collectors.toCollection(TreeSet::new)),
                 nodes.stream().filter(Node::isFenced).map(Node::id).collect(Collectors.toSet()),
+                Set.of(),
                 voters(),
                 true,
                 ClusterLayout.Balancing.UNAVAILABLE,

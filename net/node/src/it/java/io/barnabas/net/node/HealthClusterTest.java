@@ -53,7 +53,8 @@ class HealthClusterTest {
             TestRecords.produce(nodes, new TopicPartition("single", 0), 0, 1);
             Site site =
                     new Site(http, URI.create("http://" + nodes.config(1).http().listener()));
-            await().atMost(TIMEOUT).untilAsserted(() -> assertThat(site.kinds()).containsExactly("few_voters"));
+            await().atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(site.kinds()).containsExactly("few_voters", "few_replicas"));
             assertThat(site.get("/health").body()).isEqualTo("warning\n");
 
             nodes.stop(3);

@@ -6,6 +6,7 @@ import io.barnabas.metadata.rules.image.DeletionHold;
 import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
+import io.barnabas.metadata.rules.image.NodeOverrides;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.PartitionMembers;
 import io.barnabas.metadata.rules.image.RecoveryState;
@@ -160,6 +161,9 @@ public final class HealthCheck {
                 image.nodes().values().stream()
                         .filter(NodeInfo::fenced)
                         .map(NodeInfo::id)
+                        .collect(Collectors.toSet()),
+                image.nodes().keySet().stream()
+                        .filter(node -> NodeOverrides.isDecommissioned(image, node))
                         .collect(Collectors.toSet()),
                 broker.quorum().status().voters().stream()
                         .map(QuorumStatus.Member::nodeId)

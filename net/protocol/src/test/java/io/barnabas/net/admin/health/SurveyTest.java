@@ -39,6 +39,7 @@ class SurveyTest {
     private static final ClusterLayout LAYOUT = new ClusterLayout(
             new TreeSet<>(Set.of(1)),
             Set.of(),
+            Set.of(),
             Set.of(1),
             true,
             ClusterLayout.Balancing.HEALING,

@@ -1,12 +1,15 @@
 package io.barnabas.net.feature.balance.rules;
 
 import io.barnabas.metadata.rules.image.BalanceState;
+import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.Move;
 import io.barnabas.metadata.rules.image.NodeInfo;
+import io.barnabas.metadata.rules.image.NodeOverrides;
 import io.barnabas.metadata.rules.image.PartitionIds;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.admin.health.rules.FewReplicas;
 import io.barnabas.net.admin.message.balance.BalanceReport;
 import io.barnabas.net.admin.message.balance.BalanceReport.Item;
 import io.barnabas.net.admin.message.balance.BalanceReport.Moves;
@@ -15,6 +18,7 @@ import io.barnabas.net.admin.message.balance.BalanceReport.Progress;
 import io.barnabas.net.admin.message.balance.NodeLoad;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -78,7 +82,26 @@ public final class Reporter {
                                         move, move.bytes(), move.state() == Move.State.DONE ? move.bytes() : 0, true)
                                 .item())
                         .toList(),
-                SingleReplicas.advice(image).stream().toList());
+                advice(image));
+    }
+
+    /** A replication factor that was asked for counts as reached. */
+    private static List<String> advice(MetadataImage image) {
+        Map<String, IntSummaryStatistics> factors = new HashMap<>();
+        image.topics()
+                .forEach((name, topic) -> factors.put(
+                        name,
+                        topic.partitions().stream()
+                                .mapToInt(partition -> image.balance()
+                                        .replicationFactors()
+                                        .getOrDefault(
+                                                topic.id(), partition.wanted().size()))
+                                .summaryStatistics()));
+        FewReplicas few = new FewReplicas(NodeOverrides.stayingNodes(image).size(), factors);
+        List<String> topics = few.topics();
+        return topics.isEmpty() || !image.has(FeatureLevels.Feature.BALANCING)
+                ? List.of()
+                : List.of(few.text(topics) + " " + few.advice(topics));
     }
 
     private List<BalanceReport.Obstacle> obstacles(BalancePlan plan, Set<Integer> voters) {

@@ -37,7 +37,8 @@ const CONDITIONS = {
   unknown_partitions: n => `${are(n)} in an unknown state`,
   restore_unfinished: () => 'restore not finished',
   under_replicated: n => `${are(n)} under-replicated`,
-  internal_topic_unreplicated: () => 'a single replica',
+  few_replicas: () => 'few replicas',
+  internal_topic_unreplicated: () => 'few replicas',
   recovered_unreplicated: () => 'a single replica since a recovery'
 }
 

@@ -13,12 +13,14 @@ import java.util.SortedSet;
  *
  * @param nodes all registered nodes, fenced ones too
  * @param fenced the nodes that the metadata quorum has not heard from
+ * @param decommissioned the registered nodes that are to get no replicas
  * @param voters the voters of the metadata quorum; empty when they are not known
  * @param hasQuorum whether the metadata quorum has a leader; without one the layout may be out of date
  */
 public record ClusterLayout(
         SortedSet<Integer> nodes,
         Set<Integer> fenced,
+        Set<Integer> decommissioned,
         Set<Integer> voters,
         boolean hasQuorum,
         Balancing balancing,

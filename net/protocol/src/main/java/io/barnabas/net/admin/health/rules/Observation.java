@@ -76,7 +76,13 @@ public record Observation(
         });
         return new Observation(
                 new ClusterLayout(
-                        layout.nodes(), layout.fenced(), Set.of(), layout.hasQuorum(), layout.balancing(), topics),
+                        layout.nodes(),
+                        layout.fenced(),
+                        layout.decommissioned(),
+                        Set.of(),
+                        layout.hasQuorum(),
+                        layout.balancing(),
+                        topics),
                 reports.keySet().stream()
                         .collect(Collectors.toMap(node -> node, node -> new NodeReport(List.of(), Map.of()))),
                 StorageReport.of(Map.of()),

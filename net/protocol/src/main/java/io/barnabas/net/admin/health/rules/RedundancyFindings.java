@@ -1,5 +1,7 @@
 package io.barnabas.net.admin.health.rules;
 
+import static io.barnabas.net.admin.health.rules.FewReplicas.REDUNDANT;
+
 import io.barnabas.metadata.rules.image.TopicNames;
 import io.barnabas.net.admin.health.rules.ClusterLayout.Balancing;
 import io.barnabas.net.admin.health.rules.Finding.Kind;
@@ -8,19 +10,29 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the voters and replicas whose failure alone would stop a part of the cluster. */
 final class RedundancyFindings {
 
-    /** The fewest nodes, voters or replicas that survive the failure of one. */
-    private static final int REDUNDANT = 3;
-
     private final ClusterLayout layout;
+    private final FewReplicas few;
 
     private RedundancyFindings(ClusterLayout layout) {
         this.layout = layout;
+        this.few = new FewReplicas(
+                layout.nodes().size() - layout.decommissioned().size(),
+                layout.topics().stream()
+                        .collect(Collectors.toMap(
+                                ClusterLayout.Topic::name,
+                                topic -> topic.partitions().stream()
+                                        .mapToInt(ClusterLayout.Partition::replicationFactor)
+                                        .summaryStatistics())));
     }
 
     static List<Finding> of(ClusterLayout layout) {
@@ -28,11 +40,14 @@ final class RedundancyFindings {
         List<Finding> findings = new ArrayList<>();
         if (layout.nodes().size() >= REDUNDANT) {
             rule.fewVoters().ifPresent(findings::add);
-            findings.addAll(rule.unreplicatedInternalTopics());
         }
         if (layout.nodes().size() > 1 || rule.hasBalancer()) {
             rule.unreplicatedSinceRecovery().ifPresent(findings::add);
         }
+        rule.fewReplicas(Kind.INTERNAL_TOPIC_UNREPLICATED, TopicNames.SCHEMAS::equals)
+                .ifPresent(findings::add);
+        rule.fewReplicas(Kind.FEW_REPLICAS, name -> !name.equals(TopicNames.SCHEMAS))
+                .ifPresent(findings::add);
         return findings;
     }
 
@@ -63,27 +78,43 @@ final class RedundancyFindings {
                 List.of()));
     }
 
-    private List<Finding> unreplicatedInternalTopics() {
-        return layout.topics().stream()
-                .filter(topic -> topic.name().equals(TopicNames.SCHEMAS))
-                .flatMap(topic -> topic.partitions().stream()
-                        .filter(partition -> partition.replicationFactor() == 1 && partition.givenUp() == 0)
-                        .map(partition -> unreplicated(topic, partition)))
-                .toList();
+    /** The schemas have a kind of their own, so that an alert can ignore the other topics. */
+    private Optional<Finding> fewReplicas(Kind kind, Predicate<String> selects) {
+        Set<String> candidates = Set.copyOf(few.topics());
+        SortedSet<String> topics = new TreeSet<>();
+        List<String> names = new ArrayList<>();
+        List<String> moves = new ArrayList<>();
+        for (ClusterLayout.Topic topic : layout.topics()) {
+            if (candidates.contains(topic.name()) && selects.test(topic.name())) {
+                for (ClusterLayout.Partition partition : topic.partitions()) {
+                    if (partition.replicationFactor() < few.possible() && !isAloneSinceRecovery(partition)) {
+                        topics.add(topic.name());
+                        names.add(name(topic, partition));
+                        if (!hasBalancer()) {
+                            moves.add(moveCommand(topic, partition, few.possible()));
+                        }
+                    }
+                }
+            }
+        }
+        return topics.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Finding(
+                        Severity.WARNING,
+                        kind,
+                        few.text(List.copyOf(topics)),
+                        hasBalancer() ? few.advice(List.copyOf(topics)) : "Add replicas with " + Words.some(moves),
+                        List.of(),
+                        List.copyOf(names)));
     }
 
-    private Finding unreplicated(ClusterLayout.Topic topic, ClusterLayout.Partition partition) {
-        List<Integer> holder = List.of(partition.replicas().getFirst());
-        String name = name(topic, partition);
-        return new Finding(
-                Severity.WARNING,
-                Kind.INTERNAL_TOPIC_UNREPLICATED,
-                "The internal partition " + name + " has a single replica, on " + Wording.nodes(holder)
-                        + ": if that disk fails, all schemas are lost.",
-                "Increase its replicas to three with "
-                        + (hasBalancer() ? alterCommand(topic, REDUNDANT) : moveCommand(topic, partition, REDUNDANT)),
-                holder,
-                List.of(name));
+    private static boolean isAloneSinceRecovery(ClusterLayout.Partition partition) {
+        return partition.givenUp() > 0 && partition.replicationFactor() == 1;
+    }
+
+    /** Returns the number of replicas that a partition had before its recovery, or that it could have if that is more. */
+    private int regained(ClusterLayout.Partition partition) {
+        return Math.max(few.possible(), Math.min(partition.givenUp() + 1, few.nodes()));
     }
 
     /** A recovery leaves one replica, and the metadata then no longer ask for more. */
@@ -92,16 +123,16 @@ final class RedundancyFindings {
         List<String> commands = new ArrayList<>();
         for (ClusterLayout.Topic topic : layout.topics()) {
             List<ClusterLayout.Partition> recovered = topic.partitions().stream()
-                    .filter(partition -> partition.givenUp() > 0 && partition.replicationFactor() == 1)
+                    .filter(RedundancyFindings::isAloneSinceRecovery)
                     .toList();
             recovered.forEach(partition -> names.add(name(topic, partition)));
             if (hasBalancer()) {
                 recovered.stream()
-                        .mapToInt(partition -> partition.givenUp() + 1)
+                        .mapToInt(this::regained)
                         .max()
-                        .ifPresent(replicas -> commands.add(alterCommand(topic, replicas)));
+                        .ifPresent(replicas -> commands.add(few.command(topic.name(), replicas)));
             } else {
-                recovered.forEach(partition -> commands.add(moveCommand(topic, partition, partition.givenUp() + 1)));
+                recovered.forEach(partition -> commands.add(moveCommand(topic, partition, regained(partition))));
             }
         }
         if (names.isEmpty()) {
@@ -127,16 +158,8 @@ final class RedundancyFindings {
         return topic.name() + ":" + partition.number();
     }
 
-    /** The command changes all partitions of the topic, and must not take a replica from any. */
-    private String alterCommand(ClusterLayout.Topic topic, int replicas) {
-        int factor = topic.partitions().stream()
-                .mapToInt(ClusterLayout.Partition::replicationFactor)
-                .reduce(Math.min(replicas, layout.nodes().size()), Math::max);
-        return "'barnabas topic alter " + topic.name() + " --replication-factor " + factor + "'";
-    }
-
     private String moveCommand(ClusterLayout.Topic topic, ClusterLayout.Partition partition, int replicas) {
-        List<Integer> holder = List.of(partition.replicas().getFirst());
+        List<Integer> holder = partition.replicas().subList(0, partition.replicationFactor());
         return Stream.concat(holder.stream(), others(holder, replicas).stream())
                 .map(String::valueOf)
                 .collect(Collectors.joining(",", "'barnabas partition move " + name(topic, partition) + " --to ", "'"));

@@ -131,7 +131,7 @@ class HealthRuleTest {
     }
 
     @Test
-    void aSingleVoterOrASingleReplicaOfTheSchemasIsAWarningFromThreeNodesOn() {
+    void fewVotersAreAWarningFromThreeNodesOnAndFewReplicasFromTwo() {
         scene.quorum(1).topic("_schemas", 2);
         scene.topic("scratch", 1);
 
@@ -139,11 +139,16 @@ class HealthRuleTest {
         assertThat(scene.text())
                 .contains("'barnabas quorum add-voter 2' and 'barnabas quorum add-voter 3'")
                 .contains("'barnabas partition move _schemas:0 --to 2,1,3'")
-                .doesNotContain("scratch");
+                .contains("'barnabas partition move scratch:0 --to 1,2,3'");
+        assertThat(scene.verdict().findings())
+                .extracting(Finding::kind)
+                .containsExactly(Kind.FEW_VOTERS, Kind.INTERNAL_TOPIC_UNREPLICATED, Kind.FEW_REPLICAS);
 
         Scene small = new Scene(2).quorum(1);
-        small.topic("_schemas", 2);
+        small.topic("_schemas", 2, 1);
         assertThat(small.verdict().status()).isEqualTo(Severity.OK);
+        small.topic("scratch", 1);
+        assertThat(small.text()).contains("'barnabas partition move scratch:0 --to 1,2'");
     }
 
     @Test
@@ -154,7 +159,8 @@ class HealthRuleTest {
 
         assertThat(scene.verdict().status()).isEqualTo(Severity.WARNING);
         assertThat(scene.text())
-                .contains("'barnabas partition move orders:0 --to 3,1,2'", "'barnabas partition move pairs:0 --to 2,1'")
+                .contains(
+                        "'barnabas partition move orders:0 --to 3,1,2'", "'barnabas partition move pairs:0 --to 2,1,3'")
                 .doesNotContain("moved");
     }
 
@@ -175,7 +181,7 @@ class HealthRuleTest {
 
     @Test
     void anUnfinishedRestoreIsAnErrorAndACopyOfAnotherClusterIsNot() {
-        scene.topic("copy", 1).set("follows", "another-cluster");
+        scene.topic("copy", 1, 2, 3).set("follows", "another-cluster");
         assertThat(scene.verdict().status()).isEqualTo(Severity.OK);
 
         scene.topic("large", 1).set("follows", "restore:abc/large");

@@ -35,7 +35,7 @@ class RedundancyFindingsTest {
         assertThat(scene.text())
                 .contains(
                         "'barnabas topic alter _schemas --replication-factor 3'",
-                        "'barnabas topic alter pairs --replication-factor 2'",
+                        "'barnabas topic alter pairs --replication-factor 3'",
                         "'barnabas topic alter wide --replication-factor 3'")
                 .doesNotContain("partition move");
     }
@@ -44,19 +44,46 @@ class RedundancyFindingsTest {
     void aTopicGetsOneCommandThatTakesNoReplicaFromItsOtherPartitions() {
         List<ClusterLayout.Partition> partitions =
                 List.of(partition(0, List.of(1), 1), partition(1, List.of(2), 1), partition(2, List.of(1, 2, 3), 0));
-        ClusterLayout layout = new ClusterLayout(
-                new TreeSet<>(Set.of(1, 2, 3)),
-                Set.of(),
-                Set.of(1, 2, 3),
-                true,
-                Balancing.HEALING,
-                List.of(ClusterLayout.Topic.of("orders", Map.of(), Map.of(), partitions)));
+        ClusterLayout layout = layout(Set.of(), ClusterLayout.Topic.of("orders", Map.of(), Map.of(), partitions));
 
         assertThat(RedundancyFindings.of(layout)).singleElement().satisfies(finding -> {
             assertThat(finding.partitions()).containsExactly("orders:0", "orders:1");
             assertThat(finding.advice())
                     .isEqualTo("Add replicas with 'barnabas topic alter orders --replication-factor 3'");
         });
+    }
+
+    @Test
+    void topicsWithFewerReplicasThanPossibleAreOneWarning() {
+        scene.topic("clicks", 1);
+        scene.topic("later.clicks", 1);
+        scene.topic("pairs", 1, 2);
+        scene.topic("orders", 1, 2, 3);
+
+        assertThat(scene.verdict().status()).isEqualTo(Severity.WARNING);
+        assertThat(scene.verdict().findings()).singleElement().satisfies(finding -> {
+            assertThat(finding.kind()).isEqualTo(Finding.Kind.FEW_REPLICAS);
+            assertThat(finding.partitions()).containsExactlyInAnyOrder("clicks:0", "pairs:0");
+            assertThat(finding.line())
+                    .isEqualTo(
+                            "2 topics have fewer than the 3 replicas that this cluster could give them: clicks, pairs."
+                                    + " Add replicas with 'barnabas topic alter --all --replication-factor 3'");
+        });
+    }
+
+    @Test
+    void aDecommissionedNodeCanGiveNoReplica() {
+        ClusterLayout.Topic pair =
+                ClusterLayout.Topic.of("pair", Map.of(), Map.of(), List.of(partition(0, List.of(1, 2), 0)));
+
+        assertThat(RedundancyFindings.of(layout(Set.of(), pair))).hasSize(1);
+        assertThat(RedundancyFindings.of(layout(Set.of(3), pair))).isEmpty();
+    }
+
+    private static ClusterLayout layout(Set<Integer> decommissioned, ClusterLayout.Topic topic) {
+        Set<Integer> nodes = Set.of(1, 2, 3);
+        return new ClusterLayout(
+                new TreeSet<>(nodes), Set.of(), decommissioned, nodes, true, Balancing.HEALING, List.of(topic));
     }
 
     private static ClusterLayout.Partition partition(int number, List<Integer> replicas, int givenUp) {

@@ -199,6 +199,7 @@ final class Scene {
                 new ClusterLayout(
                         nodes,
                         fenced,
+                        Set.of(),
                         quorum,
                         hasQuorum,
                         balancing,

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-class SingleReplicasTest {
+class ReplicaAdviceTest {
 
     private final ModelCluster cluster = new ModelCluster().nodes(1, 2);
 
@@ -24,22 +24,22 @@ class SingleReplicasTest {
     }
 
     @Test
-    void singleReplicasAreNamedOnceWhileThreeNodesStay() {
+    void topicsAreNamedIfTheStayingNodesCouldGiveThemMoreReplicas() {
         topic("clicks", 1);
-        topic("orders", 1);
         topic("pairs", 2);
-        topic("_schemas", 1);
-        assertThat(advice()).isEmpty();
+        assertThat(advice())
+                .singleElement()
+                .asString()
+                .contains("'barnabas topic alter clicks --replication-factor 2'");
 
         cluster.nodes(3);
         assertThat(advice())
                 .singleElement()
                 .asString()
-                .contains("2 topics have", "clicks", "orders", "'barnabas topic alter --all --replication-factor 3'")
-                .doesNotContain("pairs", "_schemas");
+                .contains("2 topics have", "clicks", "pairs", "'barnabas topic alter --all --replication-factor 3'");
 
         cluster.set(3, NodeOverrides.DECOMMISSIONED, "true");
-        assertThat(advice()).isEmpty();
+        assertThat(advice()).singleElement().asString().doesNotContain("pairs");
     }
 
     @Test
@@ -50,7 +50,7 @@ class SingleReplicasTest {
         assertThat(advice())
                 .singleElement()
                 .asString()
-                .contains("1 topic has", "topic alter NAME")
+                .contains("1 topic has", "topic alter clicks")
                 .doesNotContain("--all");
 
         cluster.apply(new MetadataCommand.SetReplicationFactors(Map.of(clicks.id(), 3)));
