@@ -329,7 +329,10 @@ public final class ChaosCluster implements AutoCloseable {
 
     private String properties(int id, String voters) {
         return "# A node of a chaos run.\n"
-                + LocalCluster.settings(id, options.nodes(), voters, address(id, 0), address(id, 1), address(id, 2))
+                + (hasEarlierRelease()
+                        ? LocalCluster.settings(
+                                id, options.nodes(), voters, address(id, 0), address(id, 1), address(id, 2))
+                        : LocalCluster.identity(id, voters, address(id, 0), address(id, 1), address(id, 2)))
                 + (security.isPresent() ? "" : "insecure.listeners=true\n")
                 + LocalCluster.lines(settings(id));
     }

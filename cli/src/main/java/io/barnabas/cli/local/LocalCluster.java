@@ -201,7 +201,8 @@ public record LocalCluster(Path directory, List<LocalNode> nodes) {
                 + Math.min(3, count) + "\n";
     }
 
-    static String identity(int id, String voters, String clients, String metadata, String partitions) {
+    /** Returns the same without a replication factor, which this release chooses itself. */
+    public static String identity(int id, String voters, String clients, String metadata, String partitions) {
         return """
                 node.id=%s
                 listeners=PLAINTEXT://%s

@@ -126,7 +126,7 @@ public final class PlanRun {
     private ChaosCluster.Options firstCluster(Path directory) {
         int nodes = plan.has(RandomPlan.Feature.GROWN) ? 1 : RandomPlan.FIRST_NODES;
         Map<String, String> all = new TreeMap<>(settings);
-        if (plan.has(RandomPlan.Feature.GROWN)) {
+        if (plan.has(RandomPlan.Feature.GROWN) && earlier.isPresent()) {
             all.putIfAbsent("default.replication.factor", Integer.toString(RandomPlan.FIRST_NODES));
         }
         return new ChaosCluster.Options(
