@@ -2,6 +2,7 @@ package io.barnabas.metadata.rules;
 
 import io.barnabas.metadata.rules.image.ClusterDefaults;
 import io.barnabas.metadata.rules.image.ClusterDefaults.NodeFile;
+import io.barnabas.metadata.rules.image.ConfigResource;
 import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.StoredDefault;
@@ -16,7 +17,7 @@ import java.util.stream.Stream;
 
 /**
  * Decides the {@link ClusterDefaults}. A value changes only when all registered nodes ask for the same one, whether they run or
- * not. A dynamic setting of all nodes makes them do so at once.
+ * not. The one other way is a dynamic setting of all nodes.
  *
  * <p>The first values have no predecessor to keep. They are the safest that any node asks for, and are provisional until all
  * registered nodes and all voters have reported. A node that joins before the first topic exists counts for them too.
@@ -66,8 +67,19 @@ final class DefaultsRules {
         return reconsider(image.withDefaults(before.withFiles(files, awaited)));
     }
 
-    /** Decides again after a change of the nodes or of their dynamic settings. */
-    static MetadataImage reconsider(MetadataImage image) {
+    /** Decides again after a change of dynamic settings. A value for all nodes holds even if one of them has its own. */
+    static MetadataImage altered(MetadataImage image, MetadataCommand.AlterConfigs alter) {
+        Map<StoredDefault, String> values = new HashMap<>(image.defaults().values());
+        if (alter.resource() instanceof ConfigResource.AllNodes) {
+            values.replaceAll(
+                    (setting, value) -> Optional.ofNullable(alter.set().get(setting.key()))
+                            .flatMap(setting::normalize)
+                            .orElse(value));
+        }
+        return reconsider(image.withDefaults(image.defaults().withValues(values)));
+    }
+
+    private static MetadataImage reconsider(MetadataImage image) {
         return image.defaults().isStored()
                 ? decide(image, !image.defaults().awaited().isEmpty())
                 : image;

@@ -429,7 +429,7 @@ public final class MetadataRules {
             case ConfigResource.ClientMetrics subscription -> done(alterOtherConfigs(image, alter));
             case ConfigResource.Recovery _, ConfigResource.Storage _ -> done(alterOtherConfigs(image, alter));
             case ConfigResource.Node _, ConfigResource.AllNodes _ ->
-                done(DefaultsRules.reconsider(alterOtherConfigs(image, alter)));
+                done(DefaultsRules.altered(alterOtherConfigs(image, alter), alter));
         };
     }
 

@@ -47,11 +47,11 @@ public record NodeSettings(
                 overruled.put(setting.key(), value);
             }
         });
-        String factor = StoredDefault.REPLICATION_FACTOR.key();
-        String wanted = overruled.getOrDefault(factor, StoredDefaults.valueOf(StoredDefault.REPLICATION_FACTOR, asked));
-        if (wanted.equals(StoredDefault.AUTOMATIC)) {
-            String automatic = Integer.toString(DefaultReplicationFactor.automatic(image, node.inForce()));
-            (overruled.containsKey(factor) ? overruled : computed).put(factor, automatic);
+        String factor = NodeKeys.DEFAULT_REPLICATION_FACTOR.name();
+        String automatic = Integer.toString(DefaultReplicationFactor.automatic(image, node.inForce()));
+        overruled.replace(factor, StoredDefault.AUTOMATIC, automatic);
+        if (NodeKeys.DEFAULT_REPLICATION_FACTOR_AUTO.in(asked)) {
+            computed.put(factor, automatic);
         }
         return node;
     }

@@ -55,7 +55,7 @@ class DefaultReplicationFactorTest {
     }
 
     @Test
-    void withoutTheSettingTheFactorIsOne() throws Exception {
+    void beforeTheUpgradeTheFactorIsOne() throws Exception {
         assertThat(factorOfNewTopic(new ControlledCluster(3, Map.of()))).isEqualTo(1);
     }
 
