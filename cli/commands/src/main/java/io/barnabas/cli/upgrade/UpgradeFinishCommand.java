@@ -46,7 +46,11 @@ final class UpgradeFinishCommand extends ClientCommand implements Runnable {
                 out.println("Nothing to finish: the cluster is at level " + releases.level()
                         + ", the highest level that all its nodes support");
                 print(releases, "unchanged");
-            } else if (confirmation.proceed(() -> check(admin, releases))) {
+                return;
+            }
+            // Also for a script, whose log should show why the cluster behaves differently.
+            new NewDefaults(cluster, admin).describe(releases).forEach(out::println);
+            if (confirmation.proceed(() -> check(admin, releases))) {
                 raise(admin, newest, false);
                 out.println("The cluster is at level " + newest
                         + "; nodes can no longer be rolled back to a release that does not support this level");
