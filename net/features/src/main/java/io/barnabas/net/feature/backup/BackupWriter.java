@@ -16,6 +16,8 @@ import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.broker.PartitionEnds;
 import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.broker.objectstore.StorageLayout;
+import io.barnabas.net.common.config.StoredDefaults;
+import io.barnabas.net.common.config.TopicConfigs;
 import io.barnabas.net.common.security.AclBindings;
 import io.barnabas.net.feature.backup.rules.BackupEntry;
 import io.barnabas.net.feature.backup.rules.BackupFormat;
@@ -124,7 +126,7 @@ final class BackupWriter {
     static Stream<BackupEntry> entriesOf(MetadataImage image, Map<TopicPartition, Long> highWatermarks) {
         return Stream.<Stream<? extends BackupEntry>>of(
                         image.topics().values().stream().map(topic -> topic(image, topic, highWatermarks)),
-                        image.configs().entrySet().stream().flatMap(BackupWriter::settings),
+                        image.configs().entrySet().stream().flatMap(configs -> settings(image, configs)),
                         image.security().users().entrySet().stream().flatMap(BackupWriter::credentials),
                         image.security().rules().all().map(BackupWriter::acl),
                         image.security().quotas().limits().entrySet().stream().map(BackupWriter::quota))
@@ -182,6 +184,11 @@ final class BackupWriter {
             Optional.ofNullable(highWatermarks.get(new TopicPartition(topic.name(), partition.partition())))
                     .ifPresent(end -> ends.put(partition.partition(), end));
         }
+        Map<String, String> settings = without(GivenUpOffsets.removedFrom(topic.configs()), StorageLayout.GENERATION);
+        if (image.defaults().relaxedPairs().contains(topic.id())) {
+            // In a restored topic this setting would never end.
+            settings.remove(TopicConfigs.MIN_INSYNC_REPLICAS.name());
+        }
         return new BackupEntry.Topic(
                 topic.id().toString(),
                 topic.name(),
@@ -191,7 +198,7 @@ final class BackupWriter {
                         .mapToInt(partition -> partition.replicas().size())
                         .min()
                         .orElse(1),
-                without(GivenUpOffsets.removedFrom(topic.configs()), StorageLayout.GENERATION),
+                settings,
                 StorageLayout.directoryOf(image, topic).orElse(""),
                 ends);
     }
@@ -202,11 +209,16 @@ final class BackupWriter {
         return rest;
     }
 
-    private static Stream<BackupEntry.Settings> settings(Map.Entry<ConfigResource, Map<String, String>> configs) {
+    private static Stream<BackupEntry.Settings> settings(
+            MetadataImage image, Map.Entry<ConfigResource, Map<String, String>> configs) {
         Map<String, String> values = configs.getValue();
         return switch (configs.getKey()) {
-            case ConfigResource.AllNodes _ ->
-                Stream.of(new BackupEntry.Settings(BackupEntry.Settings.NODES, "", without(values, StorageLayout.ID)));
+            case ConfigResource.AllNodes _ -> {
+                // The nodes' files may be lost together with the cluster.
+                Map<String, String> all = without(values, StorageLayout.ID);
+                all.putAll(StoredDefaults.keepingMore(image.defaults()));
+                yield Stream.of(new BackupEntry.Settings(BackupEntry.Settings.NODES, "", all));
+            }
             case ConfigResource.Group(String id) ->
                 Stream.of(new BackupEntry.Settings(BackupEntry.Settings.GROUP, id, values));
             case ConfigResource.ClientMetrics(String name) ->

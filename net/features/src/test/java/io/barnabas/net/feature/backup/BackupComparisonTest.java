@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.log.store.ObjectStore;
 import io.barnabas.metadata.rules.QuorumRecoveryRules;
+import io.barnabas.metadata.rules.image.ClusterDefaults;
 import io.barnabas.metadata.rules.image.ConfigResource;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.RecoveryState;
 import io.barnabas.net.broker.objectstore.StorageLayout;
+import io.barnabas.net.common.config.StoredDefaults;
 import io.barnabas.net.feature.backup.rules.BackupDifferences;
 import io.barnabas.net.feature.backup.rules.BackupEntry;
 import io.barnabas.net.feature.backup.rules.BackupFormat;
@@ -74,6 +76,20 @@ class BackupComparisonTest {
         BackupComparison comparison = BackupComparison.of(image, 2);
         assertThat(comparison.notes().getFirst()).contains(note);
         assertThat(comparison.differences()).hasSize(count);
+    }
+
+    @Test
+    void aBackupHasTheRetentionOfTheNodesFilesIfItKeepsMore() {
+        Map<String, String> file =
+                Map.of("log.retention.hours", "-1", "log.retention.bytes", "5", "log.flush", "async");
+        MetadataImage stored = image.withDefaults(
+                ClusterDefaults.NONE.withValues(StoredDefaults.of(file).values()));
+
+        assertThat(BackupWriter.entriesOf(stored, Map.of()))
+                .containsExactly(new BackupEntry.Settings(
+                        BackupEntry.Settings.NODES,
+                        "",
+                        Map.of("storage.url", root.toString(), "log.retention.ms", "-1")));
     }
 
     @Test

@@ -1,9 +1,11 @@
 package io.barnabas.net.common.config;
 
+import io.barnabas.metadata.rules.image.ClusterDefaults;
 import io.barnabas.metadata.rules.image.ClusterDefaults.NodeFile;
 import io.barnabas.metadata.rules.image.StoredDefault;
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -39,7 +41,7 @@ public final class StoredDefaults {
     }
 
     /** Returns the names of the settings that decide a value. */
-    public static List<String> keysOf(StoredDefault stored) {
+    private static List<String> keysOf(StoredDefault stored) {
         return switch (stored) {
             case RETENTION_MS ->
                 TopicConfigs.RETENTION_MS.nodeSettings().stream()
@@ -48,6 +50,20 @@ public final class StoredDefaults {
             case REPLICATION_FACTOR -> List.of(stored.key(), AUTO.name());
             default -> List.of(stored.key());
         };
+    }
+
+    /** Returns the cluster's topic defaults that keep records which a cluster with the built-in ones would delete. */
+    public static Map<String, String> keepingMore(ClusterDefaults defaults) {
+        Map<String, String> settings = new HashMap<>();
+        defaults.values().forEach((stored, value) -> {
+            String builtIn = valueOf(stored, Map.of());
+            if (stored != StoredDefault.MIN_INSYNC_REPLICAS
+                    && TopicConfigs.DEFAULTS.settings().containsKey(stored.key())
+                    && !stored.safer(builtIn, value).equals(builtIn)) {
+                settings.put(stored.key(), value);
+            }
+        });
+        return settings;
     }
 
     /** Returns a value as a line of {@code node.properties}. */
