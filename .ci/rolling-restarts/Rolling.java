@@ -53,7 +53,8 @@ public class Rolling {
         try (Admin admin = Admin.create(config())) {
             admin.createTopics(List.of(
                             new NewTopic("plain", PARTITIONS, (short) 3),
-                            new NewTopic("pairs", PARTITIONS, (short) 2),
+                            // With the default, its writes would wait for each restart.
+                            new NewTopic("pairs", PARTITIONS, (short) 2).configs(Map.of("min.insync.replicas", "1")),
                             new NewTopic("transactions", PARTITIONS, (short) 3)))
                     .all()
                     .get();

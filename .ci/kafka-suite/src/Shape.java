@@ -39,6 +39,10 @@ record Shape(int nodes, int disks, List<Map<String, String>> settings) {
             "group.share.assignment.interval.ms", "0",
             "group.streams.assignment.interval.ms", "0");
 
+    /** Kafka's defaults that Barnabas does not share, and that its tests expect. */
+    private static final Map<String, String> AS_IN_KAFKA =
+            Map.of("default.replication.factor.auto", "false", "min.insync.replicas", "1");
+
     /** Returns the shape for a test and the defaults of its class, which may be null. */
     static Shape of(ClusterTestDefaults defaults, ClusterTest test) {
         int nodes = test.brokers();
@@ -58,6 +62,7 @@ record Shape(int nodes, int disks, List<Map<String, String>> settings) {
 
     private static Map<String, String> settings(int id, List<ClusterConfigProperty> asked) {
         Map<String, String> settings = new TreeMap<>(QUICK);
+        settings.putAll(AS_IN_KAFKA);
         asked.stream()
                 .filter(one -> one.id() == -1 || one.id() == id)
                 .forEach(one -> settings.put(one.key(), one.value()));

@@ -89,10 +89,11 @@ class MajorityLossTest {
         }
     }
 
-    /** As with Kafka, all replicas but one may be lost, one after the other. */
+    /** With {@code min.insync.replicas=1}, as with Kafka, all replicas but one may be lost, one after the other. */
     @Test
     void aPartitionGoesOnWithItsLastReplica() throws Exception {
-        try (TestCluster nodes = new TestCluster(directory, 5, Map.of("replica.lag.time.max.ms", "1000"))) {
+        try (TestCluster nodes =
+                new TestCluster(directory, 5, Map.of("replica.lag.time.max.ms", "1000", "min.insync.replicas", "1"))) {
             nodes.startAll();
             try (Admin admin = Admin.create(Map.of("bootstrap.servers", nodes.bootstrap()))) {
                 await().atMost(TIMEOUT)
@@ -123,7 +124,8 @@ class MajorityLossTest {
     void oneOfTwoGoesOnAtOnceWithoutTheOther() throws Exception {
         TopicPartition led = new TopicPartition("pairs", 0);
         TopicPartition followed = new TopicPartition("pairs", 1);
-        try (TestCluster nodes = new TestCluster(directory, 3, Map.of("replica.lag.time.max.ms", "600000"))) {
+        try (TestCluster nodes = new TestCluster(
+                directory, 3, Map.of("replica.lag.time.max.ms", "600000", "min.insync.replicas", "1"))) {
             nodes.startAll();
             try (Admin admin = Admin.create(Map.of("bootstrap.servers", nodes.bootstrap()))) {
                 await().atMost(TIMEOUT)
