@@ -31,6 +31,11 @@ public interface ObservableReplica {
         return Optional.empty();
     }
 
+    /** Whether this new copy is paused, because the rest of it does not fit beside its set-aside files. */
+    default boolean isCopyPaused() {
+        return false;
+    }
+
     /**
      * Asks the remote storage whether it has lost records below an offset that no disk has, and fails if it does not answer.
      * The {@link #remoteStatus} may show a loss only a day later.

@@ -136,6 +136,11 @@ interface DelegatingReplica extends PartitionReplica {
     }
 
     @Override
+    default boolean isCopyPaused() {
+        return observer().isCopyPaused();
+    }
+
+    @Override
     default CompletableFuture<Boolean> hasLostUploadsBelow(long offset) {
         return observer().hasLostUploadsBelow(offset);
     }

@@ -49,6 +49,12 @@ record ReplicaObserver(LocalReplica replica, ReplicaEnvironment environment) imp
     }
 
     @Override
+    public boolean isCopyPaused() {
+        ReplicaDriver running = replica.running();
+        return running != null && running.space().isCopyPaused(running.state());
+    }
+
+    @Override
     public CompletableFuture<Boolean> hasLostUploadsBelow(long offset) {
         return replica.remote().hasLostUploadsBelow(offset);
     }

@@ -4,6 +4,7 @@ import io.barnabas.log.AppendOutcome;
 import io.barnabas.log.AppendRefusal;
 import io.barnabas.log.TopicSize;
 import io.barnabas.log.directory.LogDirectory;
+import io.barnabas.log.directory.SetAsideLog;
 import io.barnabas.log.directory.VolumeSpace;
 import io.barnabas.log.replication.rules.LeaderView;
 import io.barnabas.log.replication.rules.Message;
@@ -145,8 +146,32 @@ final class ReplicaSpace implements LeaderView.Space {
     private boolean mayFollow(ReplicaState state) {
         SpaceStage stage = volume().stage();
         return !isBlocked()
+                && !isCopyPaused(state)
                 && (!stage.isFull()
                         || stage == SpaceStage.FULL && state.stored().members().isVoter(state.self()));
+    }
+
+    /**
+     * Whether this learner takes no batches because of its old files, which stay until enough other replicas have the records.
+     * In a pair, that is when this copy is complete. May be called by any thread.
+     */
+    boolean isCopyPaused(ReplicaState state) {
+        VolumeSpace volume = volume();
+        if (volume.stage() == SpaceStage.AMPLE || state.stored().members().isVoter(state.self())) {
+            return false;
+        }
+        long oldBytes = environment.directories().setAside().list().stream()
+                .filter(log -> log.partitionId().equals(replica.partitionId())
+                        && log.path().startsWith(directory.path()))
+                .mapToLong(SetAsideLog::sizeInBytes)
+                .reduce(0, Math::max);
+        return oldBytes > 0
+                && volume.limits()
+                        .pausesCopy(
+                                volume.stage(),
+                                volume.roomBytes(),
+                                oldBytes,
+                                replica.observer().sizeInBytes());
     }
 
     private static boolean areMarkers(ByteBuffer batches) {

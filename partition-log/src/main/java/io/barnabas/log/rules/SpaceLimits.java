@@ -66,6 +66,17 @@ public record SpaceLimits(long lowBytes, long reserveBytes) {
         return limit + limit / HYSTERESIS_SHARE;
     }
 
+    /**
+     * Whether the new copy of a replica pauses, on a volume that also keeps the replica's old files. It goes on until the volume
+     * is low, and beyond that only if its rest leaves as much room for the other partitions as the reserve has. The size of the
+     * old files is the estimate for that of the copy.
+     *
+     * @param roomBytes the free space beyond the reserve
+     */
+    public boolean pausesCopy(SpaceStage stage, long roomBytes, long oldBytes, long copiedBytes) {
+        return stage != SpaceStage.AMPLE && roomBytes - Math.max(0, oldBytes - copiedBytes) < reserveBytes;
+    }
+
     /** The free space at which a full volume takes producers again. */
     public long resumeBytes() {
         return endOf(reserveBytes);

@@ -38,6 +38,21 @@ class SpaceLimitsTest {
         assertThat(filledByLogs(totalMb, freeMb).stage(AMPLE, freeMb * MB)).isEqualTo(stage);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "AMPLE, 20000, 90000, 0, false",
+        "LOW, 9000, 90000, 1000, true",
+        "LOW, 9000, 90000, 85000, false",
+        "LOW, 9000, 100, 0, false",
+        "LOW, 513, 100, 8000, false",
+        "LOW, 511, 100, 8000, true"
+    })
+    void aNewCopyGoesOnOnALowDiskOnlyIfItsRestLeavesRoomForOtherPartitions(
+            SpaceStage stage, long roomMb, long oldMb, long copiedMb, boolean pauses) {
+        assertThat(filledByLogs(100_000, 9_000).pausesCopy(stage, roomMb * MB, oldMb * MB, copiedMb * MB))
+                .isEqualTo(pauses);
+    }
+
     @Test
     void smallLogsOnADiskThatOtherProgramsUseAreNotLowUntilTheReserveIsNear() {
         SpaceLimits laptop = SpaceLimits.of(500_000 * MB, AUTOMATIC, 100 * MB);

@@ -111,6 +111,7 @@ public final class Tags {
     /** The first unused directories that the bucket keeps, a line for each. */
     public static final Tag<DescribeLogDirsResponseData> KEPT_DIRECTORIES = new Tag<>(10_004);
 
+
     /**
      * A line {@code TOPIC PARTITION REASON} for each stopped replica that is in no log directory. A release that omits
      * this field omits {@link #LEADERSHIP} too.
@@ -137,6 +138,8 @@ public final class Tags {
 
     /** The names of their first partitions, as a phrase. */
     public static final Tag<DescribeLogDirsResponseData> SET_ASIDE_PARTITIONS = new Tag<>(10_114);
+
+    public static final Tag<DescribeLogDirsResponseData> PAUSED_COPIES = new Tag<>(10_115);
 
     /** Numbers: the ordinal, the used bytes and the limit of each kind of state that clients accumulate. */
     public static final Tag<DescribeLogDirsResponseData> STATE_USAGES = new Tag<>(10_140);

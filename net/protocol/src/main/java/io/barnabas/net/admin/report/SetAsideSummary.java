@@ -4,6 +4,7 @@ import io.barnabas.log.directory.SetAsideLog;
 import io.barnabas.net.admin.field.Tags;
 import io.barnabas.net.common.text.Words;
 import java.util.List;
+import java.util.function.Predicate;
 import org.apache.kafka.common.message.DescribeLogDirsResponseData;
 
 /**
@@ -11,20 +12,27 @@ import org.apache.kafka.common.message.DescribeLogDirsResponseData;
  * it unless there are no such logs.
  *
  * @param partitions the names of the first few partitions, as a phrase
+ * @param pausedCopies the same for the partitions whose new copy has no room beside these logs; empty if there are none
  */
-public record SetAsideSummary(long count, long bytes, String partitions) {
+public record SetAsideSummary(long count, long bytes, String partitions, String pausedCopies) {
 
-    public static final SetAsideSummary NONE = new SetAsideSummary(0, 0, "");
+    public static final SetAsideSummary NONE = new SetAsideSummary(0, 0, "", "");
 
-    public static SetAsideSummary of(List<SetAsideLog> logs) {
+    /** @param pausesCopy whether the new copy of a log's partition is paused */
+    public static SetAsideSummary of(List<SetAsideLog> logs, Predicate<SetAsideLog> pausesCopy) {
         return new SetAsideSummary(
                 logs.size(),
                 logs.stream().mapToLong(SetAsideLog::sizeInBytes).sum(),
-                Words.some(logs.stream()
-                        .map(log -> log.topic() + ":" + log.partition())
-                        .distinct()
-                        .sorted()
-                        .toList()));
+                partitionsOf(logs),
+                partitionsOf(logs.stream().filter(pausesCopy).toList()));
+    }
+
+    private static String partitionsOf(List<SetAsideLog> logs) {
+        return Words.some(logs.stream()
+                .map(log -> log.topic() + ":" + log.partition())
+                .distinct()
+                .sorted()
+                .toList());
     }
 
     /** Adds this to a response. */
@@ -32,6 +40,9 @@ public record SetAsideSummary(long count, long bytes, String partitions) {
         if (count > 0 && version >= ReplicaCondition.FIRST_VERSION) {
             Tags.SET_ASIDE_NUMBERS.put(response, count, bytes);
             Tags.SET_ASIDE_PARTITIONS.put(response, partitions);
+            if (!pausedCopies.isEmpty()) {
+                Tags.PAUSED_COPIES.put(response, pausedCopies);
+            }
         }
     }
 
@@ -41,7 +52,8 @@ public record SetAsideSummary(long count, long bytes, String partitions) {
                 .map(numbers -> new SetAsideSummary(
                         numbers.get(0),
                         numbers.get(1),
-                        Tags.SET_ASIDE_PARTITIONS.text(response).orElse("")))
+                        Tags.SET_ASIDE_PARTITIONS.text(response).orElse(""),
+                        Tags.PAUSED_COPIES.text(response).orElse("")))
                 .orElse(NONE);
     }
 }

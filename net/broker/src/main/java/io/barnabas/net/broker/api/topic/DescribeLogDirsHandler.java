@@ -111,7 +111,13 @@ public final class DescribeLogDirsHandler
         additions.forEach(addition -> addition.addTo(response, context.apiVersion(), context.access()));
         NodeReports.complete(response, unplaced, context.apiVersion());
 
-        SetAsideSummary.of(SetAsideRequests.reported(broker)).addTo(response, context.apiVersion());
+        SetAsideSummary.of(
+                        SetAsideRequests.reported(broker),
+                        log -> broker.partitions()
+                                .replica(log.partitionId())
+                                .filter(PartitionReplica::isCopyPaused)
+                                .isPresent())
+                .addTo(response, context.apiVersion());
         NodeReports.addUsages(response, broker.budget().usages(), context.apiVersion());
         return isSurvey
                 ? FailedReplicaSurvey.addTo(response, broker)

@@ -7,8 +7,9 @@ import io.barnabas.net.common.text.Words;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/** Reports the logs that nodes have set aside instead of erasing them, with one finding for each node. */
+/** Reports the logs that nodes have set aside instead of erasing them, and the new copies that have no room beside them. */
 final class SetAsideFindings {
 
     private SetAsideFindings() {}
@@ -16,7 +17,9 @@ final class SetAsideFindings {
     static List<Finding> of(Map<Integer, NodeReport> reports) {
         return reports.entrySet().stream()
                 .filter(report -> report.getValue().setAside().count() > 0)
-                .map(report -> of(report.getKey(), report.getValue().setAside()))
+                .flatMap(report -> Stream.concat(
+                        pausedCopies(report.getKey(), report.getValue().setAside()).stream(),
+                        Stream.of(of(report.getKey(), report.getValue().setAside()))))
                 .toList();
     }
 
@@ -31,6 +34,21 @@ final class SetAsideFindings {
                         + " docs/operate/recover/set-aside-files.md",
                 List.of(node),
                 List.of());
+    }
+
+    private static Optional<Finding> pausedCopies(int node, SetAsideSummary logs) {
+        return Optional.of(logs.pausedCopies())
+                .filter(partitions -> !partitions.isEmpty())
+                .map(partitions -> new Finding(
+                        Severity.WARNING,
+                        Finding.Kind.SET_ASIDE,
+                        "Node " + node + " has paused copying " + partitions + ", because the new copy and the"
+                                + " set-aside files together would fill its disk.",
+                        "Free space on that disk, or move the replica to another node with 'barnabas partition move'."
+                                + " 'barnabas set-aside delete' makes room too, but those files may be the only"
+                                + " second copy of the records",
+                        List.of(node),
+                        List.of()));
     }
 
     /** Returns the finding for the directories that the remote storage keeps for the same reason. */
