@@ -31,6 +31,7 @@ import io.barnabas.net.admin.message.SetAsideMessages.Batches;
 import io.barnabas.net.admin.message.SetAsideMessages.Contents;
 import io.barnabas.net.admin.message.SetAsideMessages.Listing;
 import io.barnabas.net.admin.message.SetAsideMessages.Query;
+import io.barnabas.net.admin.message.StoreToken;
 import io.barnabas.net.admin.message.TableMessages;
 import io.barnabas.net.admin.message.VerifyMessages;
 import io.barnabas.net.admin.message.balance.BalanceReport;
@@ -224,6 +225,14 @@ public final class AdminApis {
                     return order.dryRun();
                 }
             });
+
+    /** Asks another node whether it finds an object at a URL that is to become {@code storage.url}. */
+    public static final AdminApi<StoreToken, Boolean> FIND_STORE_TOKEN = row(
+            "find store token",
+            carrier(DESCRIBE_LOG_DIRS, 4, 10_302, "the check of a shared store"),
+            OTHER_NODE,
+            CHOSEN_NODE,
+            new JsonEnvelope<>(StoreToken.class, Boolean.class));
 
     // Tables
 

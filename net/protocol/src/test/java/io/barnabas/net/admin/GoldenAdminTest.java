@@ -55,7 +55,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class GoldenAdminTest {
 
-    private static final List<String> FILES = List.of("e02714ad.txt", "dabc333b.txt", "0.3.0.txt", "0.4.0.txt");
+    private static final List<String> FILES =
+            List.of("e02714ad.txt", "dabc333b.txt", "0.3.0.txt", "0.4.0.txt", "0.5.0.txt");
     private static final ObjectMapper JSON = new ObjectMapper();
 
     record Line(String row, String kind, short version, String bytes) {

@@ -48,18 +48,26 @@ public final class StorageSetup {
      * Returns the command to propose for a change. Waits for the store.
      *
      * @throws IllegalArgumentException when the change is not allowed
-     * @throws IOException when the store cannot be used
+     * @throws IOException when the store cannot be used, or another node does not see it
      */
     public static MetadataCommand.AlterConfigs prepare(
-            MetadataImage image, MetadataCommand.AlterConfigs change, boolean validateOnly) throws IOException {
+            MetadataImage image,
+            MetadataCommand.AlterConfigs change,
+            SharedStoreCheck.Nodes others,
+            boolean validateOnly)
+            throws IOException {
         TableSetup.requireSeparate(image, change);
         MetadataCommand.AlterConfigs checked =
                 TableSetup.isChangedBy(change) ? TableSetup.prepare(image, change, validateOnly) : change;
-        return changesUrl(change) ? prepareUrl(image, checked, validateOnly) : checked;
+        return changesUrl(change) ? prepareUrl(image, checked, others, validateOnly) : checked;
     }
 
     private static MetadataCommand.AlterConfigs prepareUrl(
-            MetadataImage image, MetadataCommand.AlterConfigs change, boolean validateOnly) throws IOException {
+            MetadataImage image,
+            MetadataCommand.AlterConfigs change,
+            SharedStoreCheck.Nodes others,
+            boolean validateOnly)
+            throws IOException {
         Optional<String> tiered = image.topics().values().stream()
                 .filter(topic -> StorageLayout.dependsOnStore(image, topic) && !isGivenUp(topic))
                 .map(TopicInfo::name)
@@ -104,7 +112,7 @@ public final class StorageSetup {
                         + "' has records in remote storage that are missing from " + url + ": copy the directory "
                         + id.get() + "/ there first" + (tiered.get().equals(TopicNames.SCHEMAS) ? SCHEMAS_ADVICE : ""));
             }
-            StorageProbe.check(url);
+            SharedStoreCheck.check(url, others);
             if (hasMarker && !isSame) {
                 requireWholeCopy(image, url, id.get());
             }

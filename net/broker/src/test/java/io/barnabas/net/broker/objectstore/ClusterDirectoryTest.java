@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -83,10 +84,12 @@ class ClusterDirectoryTest {
                 new MetadataCommand.AlterConfigs(
                         nodes, Map.of("storage.url", root.toUri().toString()), List.of()))) {
             if (isKept) {
-                assertThatThrownBy(() -> StorageSetup.prepare(image, change, true))
+                assertThatThrownBy(() -> StorageSetup.prepare(image, change, _ -> new TreeMap<>(), true))
                         .hasMessageContainingAll("'_schemas' has records", "remote.log.delete.on.disable=true");
             } else {
-                assertThat(StorageSetup.prepare(image, change, true).unset()).isEqualTo(change.unset());
+                assertThat(StorageSetup.prepare(image, change, _ -> new TreeMap<>(), true)
+                                .unset())
+                        .isEqualTo(change.unset());
             }
         }
     }
@@ -97,7 +100,8 @@ class ClusterDirectoryTest {
         MetadataCommand.AlterConfigs change = new MetadataCommand.AlterConfigs(
                 new ConfigResource.AllNodes(), Map.of("storage.url", url + "?endpoint=http://127.0.0.1:1"), List.of());
 
-        assertThatThrownBy(() -> StorageSetup.prepare(MetadataImage.EMPTY.withFeatureLevel(9), change, true))
+        assertThatThrownBy(() -> StorageSetup.prepare(
+                        MetadataImage.EMPTY.withFeatureLevel(9), change, _ -> new TreeMap<>(), true))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("barnabas upgrade finish");
     }

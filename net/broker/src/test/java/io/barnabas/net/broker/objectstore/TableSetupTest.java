@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,7 +29,10 @@ class TableSetupTest {
 
     private static AlterConfigs set(MetadataImage image, String key, String value) throws IOException {
         return StorageSetup.prepare(
-                image, new AlterConfigs(new ConfigResource.AllNodes(), Map.of(key, value), List.of()), false);
+                image,
+                new AlterConfigs(new ConfigResource.AllNodes(), Map.of(key, value), List.of()),
+                _ -> new TreeMap<>(),
+                false);
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.barnabas.net.broker.extension.Extensions;
 import io.barnabas.net.broker.extension.Feature;
 import io.barnabas.net.broker.objectstore.ClusterStorage;
 import io.barnabas.net.broker.objectstore.OwnershipOrders;
+import io.barnabas.net.broker.objectstore.SharedStoreCheck;
 import io.barnabas.net.broker.security.access.AccessControl;
 
 /**
@@ -27,5 +28,9 @@ public record TierFeature(Broker broker, ClusterStorage storage, AccessControl c
         OwnershipOrders orders = new OwnershipOrders(storage);
         node.admin().serve(AdminApis.STORAGE_STATUS, AdminHandler.blocking(_ -> orders.status()));
         node.admin().serve(AdminApis.STORAGE_ORDER, AdminHandler.blocking(orders::order));
+        node.admin()
+                .serve(
+                        AdminApis.FIND_STORE_TOKEN,
+                        AdminHandler.blocking(token -> SharedStoreCheck.find(token, broker.nodeId())));
     }
 }

@@ -390,7 +390,9 @@ final class ConfigChanges {
                             }
                             try {
                                 return propose(
-                                        StorageSetup.prepare(broker.image(), change, validateOnly), validateOnly);
+                                        StorageSetup.prepare(
+                                                broker.image(), change, new RunningNodes(broker), validateOnly),
+                                        validateOnly);
                             } catch (IOException | IllegalArgumentException e) {
                                 return done(Errors.INVALID_CONFIG, Causes.message(e));
                             }
