@@ -20,6 +20,11 @@ final class MemoryLogStarts implements TieredLogStarts {
         return allowsPages;
     }
 
+    @Override
+    public boolean allowsWithheldTrims() {
+        return true;
+    }
+
     void giveUpRival() {
         rivalGivenUpMs = Long.MAX_VALUE;
     }

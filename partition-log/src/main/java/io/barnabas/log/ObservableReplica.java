@@ -31,6 +31,11 @@ public interface ObservableReplica {
         return Optional.empty();
     }
 
+    /** Why this replica keeps records that others erase; empty unless its node cannot see them in the store. */
+    default Optional<String> unseenUploads() {
+        return Optional.empty();
+    }
+
     /** Whether this new copy is paused, because the rest of it does not fit beside its set-aside files. */
     default boolean isCopyPaused() {
         return false;

@@ -35,6 +35,11 @@ public interface TieredLogStarts {
         return false;
     }
 
+    /** Whether the cluster's feature level lets a replica keep the records that its node has not seen in the store. */
+    default boolean allowsWithheldTrims() {
+        return false;
+    }
+
     /** Returns the offset as this node knows it, without waiting; empty when none was reported. */
     OptionalLong known(String directory, int partition);
 

@@ -136,6 +136,11 @@ interface DelegatingReplica extends PartitionReplica {
     }
 
     @Override
+    default Optional<String> unseenUploads() {
+        return observer().unseenUploads();
+    }
+
+    @Override
     default boolean isCopyPaused() {
         return observer().isCopyPaused();
     }

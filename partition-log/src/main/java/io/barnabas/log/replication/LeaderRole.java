@@ -303,6 +303,7 @@ final class LeaderRole {
             return;
         }
         term.trimAt(Math.max(start, driver.state().log().startOffset()), outcome);
+        driver.updateTrimLimit();
         driver.handle(new Event.Trim(start));
         completePending();
     }

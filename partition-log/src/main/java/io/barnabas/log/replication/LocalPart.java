@@ -127,7 +127,22 @@ record LocalPart(LocalReplica replica, ReplicaEnvironment environment) implement
 
     @Override
     public CompletableFuture<TrimOutcome> trimTo(long offset) {
+        replica.remote().raiseTrimLimit(offset);
         return replica.appends().trimLocally(offset);
+    }
+
+    @Override
+    public long withheldStart() {
+        ReplicaDriver running = replica.running();
+        return running == null ? 0 : running.state().withheldStart();
+    }
+
+    @Override
+    public void updateTrimLimit() {
+        ReplicaDriver running = replica.running();
+        if (running != null && running.state().trimLimit().offset() != replica.trimLimit()) {
+            replica.onLane(ReplicaDriver::updateTrimLimit);
+        }
     }
 
     @Override

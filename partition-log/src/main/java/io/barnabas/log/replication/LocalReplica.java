@@ -256,6 +256,7 @@ final class LocalReplica implements DelegatingReplica, KeptReplica {
         preference = spec.peers().stream().map(PartitionSpec.Peer::nodeId).toList();
         onLane(running -> {
             running.log().configure(SegmentLogConfig.of(spec.config(), environment.decompression()));
+            running.updateTrimLimit();
             running.handle(new Event.EpochKnown(spec.epoch()));
             running.handle(new Event.MembersChanged(spec.members(), spec.truncations()));
             running.handle(new Event.MinInsyncReplicasChanged(spec.config().minInsyncReplicas()));
@@ -287,6 +288,11 @@ final class LocalReplica implements DelegatingReplica, KeptReplica {
      */
     boolean isElectable() {
         return isElectable;
+    }
+
+    /** The offset up to which this replica may trim its log. Until the metadata has told of it, the log may be tiered. */
+    long trimLimit() {
+        return preference.isEmpty() ? 0 : remote.trimLimit();
     }
 
     /** The partition's nodes, the preferred leader first; empty before the metadata has told of the partition. */

@@ -95,7 +95,11 @@ final class ReplicaDriver {
             return;
         }
         long wantedStart = state.wantedStart();
+        long withheld = state.withheldStart();
         List<Effect> effects = step(event);
+        if (state.withheldStart() > withheld) {
+            replica.remote().trimWithheld();
+        }
         if (state.wantedStart() > wantedStart) {
             leader.ifElected(LeaderTerm::watermarkChanged);
         }
@@ -280,6 +284,14 @@ final class ReplicaDriver {
             }
         });
         leader.completePending();
+    }
+
+    /** Tells the rules how far this replica may trim its log now. */
+    void updateTrimLimit() {
+        long limit = replica.trimLimit();
+        if (limit != state.trimLimit().offset()) {
+            handle(new Event.TrimLimitChanged(limit));
+        }
     }
 
     // Clients.

@@ -61,6 +61,10 @@ final class ReplicaInbox {
         if (message instanceof Message.TimeoutNow) {
             handingOver = from;
         }
+        if (message instanceof Message.Records sent
+                && sent.startOffset() > driver.state().log().trimOffset()) {
+            driver.updateTrimLimit();
+        }
         if (message instanceof Message.TimeoutNow && !replica.isElectable()) {
             // Without its topic's settings a leader would take the local log for the whole one.
             release.run();

@@ -49,6 +49,11 @@ record ReplicaObserver(LocalReplica replica, ReplicaEnvironment environment) imp
     }
 
     @Override
+    public Optional<String> unseenUploads() {
+        return replica.remote().unseenUploads();
+    }
+
+    @Override
     public boolean isCopyPaused() {
         ReplicaDriver running = replica.running();
         return running != null && running.space().isCopyPaused(running.state());

@@ -64,8 +64,17 @@ public interface LocalLog {
 
     CompletableFuture<TimestampOffset> offsetFor(OffsetQuery query, IsolationLevel isolation);
 
-    /** Deletes the local records below an offset, on a majority of the replicas before the leader. */
+    /**
+     * Deletes the local records below an offset, on a majority of the replicas before the leader. The caller has checked that
+     * they may go. Each follower {@linkplain SeenUploads checks for itself}, so the result may never complete.
+     */
     CompletableFuture<TrimOutcome> trimTo(long offset);
+
+    /** The offset up to which other replicas trim, if that is beyond {@link RemoteLog#trimLimit}; otherwise 0. */
+    long withheldStart();
+
+    /** Has the replica apply {@link RemoteLog#trimLimit}, which may have changed. */
+    void updateTrimLimit();
 
     /**
      * Appends batches without records until the log ends at an offset, also while the replica serves no clients. Waits until

@@ -1,5 +1,6 @@
 package io.barnabas.log.tier;
 
+import io.barnabas.log.AppendRefusal;
 import io.barnabas.log.TrimOutcome;
 import io.barnabas.log.rules.LogConfig;
 import io.barnabas.log.rules.OffsetRange;
@@ -10,20 +11,30 @@ import io.barnabas.log.tier.rules.RemoteSegment;
 import io.barnabas.log.tier.rules.SegmentName;
 import io.barnabas.log.tier.rules.SweepRule;
 import io.barnabas.log.tier.rules.TieredRetention;
+import io.barnabas.tasks.Callbacks;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Deletes local segments that are beyond the local retention, once the store is known to have their records. Four things
  * come first: the objects are downloaded and checked, a listing shows them with their sizes beside the manifest, the cluster
  * still owns them, and the
  * metadata has the log start offset.
+ *
+ * <p>The segments then stay until a majority of the replicas has {@linkplain SeenUploads seen the uploads} too, and has erased
+ * its own. That may never happen, so no thread waits for it.
  */
 final class LocalRetention {
     /** Checks go on for at least so many times as long as a listing takes, which is seconds for a large local log. */
     private static final int CHECKS_PER_LISTING = 4;
+
+    private static final long TRIM_TIMEOUT_S = 20;
+    private static final TrimOutcome UNSEEN =
+            new TrimOutcome.Refused(AppendRefusal.TIMED_OUT, "too few replicas have seen the uploads");
 
     private final StoredPartition stored;
     private final LocalLog local;
@@ -35,6 +46,9 @@ final class LocalRetention {
 
     private long listingNs;
     private volatile boolean hasFailed;
+
+    /** The offset of the last trim that this leader has begun, and that was not refused. */
+    private volatile long releasedTo;
 
     LocalRetention(StoredPartition stored, LocalLog local, ObjectChecks checks, ReplicatedStart replicated) {
         this.stored = stored;
@@ -91,7 +105,7 @@ final class LocalRetention {
     /** Whether segments are to be deleted, or records have left the disks of which the metadata does not know. */
     boolean isDue(Manifest manifest, long nowMs) throws IOException {
         long localStart = local.offsets().localStartOffset();
-        return wantedStart(manifest, nowMs) > localStart
+        return wantedStart(manifest, nowMs) > Math.max(localStart, releasedTo)
                 || localStart > manifest.startOffset() && replicated.isBelow(manifest.startOffset());
     }
 
@@ -111,7 +125,7 @@ final class LocalRetention {
 
     private void release(Manifest manifest, long wanted) throws IOException {
         long deadlineNs = System.nanoTime() + Math.max(LogUploader.STEP_NS, CHECKS_PER_LISTING * listingNs);
-        long localStart = local.offsets().localStartOffset();
+        long localStart = Math.max(local.offsets().localStartOffset(), releasedTo);
         long checkedTo = Math.max(localStart, manifest.startOffset());
         long start = localStart;
         for (SegmentFacts segment : local.segments().facts()) {
@@ -122,10 +136,16 @@ final class LocalRetention {
             if (checkedTo < segment.nextOffset()) {
                 break;
             }
-            start = segment.nextOffset();
+            start = Math.max(start, segment.nextOffset());
         }
         if (start > localStart) {
-            deleteBelow(manifest, start);
+            CompletableFuture<TrimOutcome> trim = beginTrim(manifest, localStart, start);
+            releasedTo = start;
+            Callbacks.whenComplete(trim, (outcome, _) -> {
+                if (!(outcome instanceof TrimOutcome.Trimmed)) {
+                    releasedTo = 0;
+                }
+            });
         }
     }
 
@@ -141,10 +161,20 @@ final class LocalRetention {
         return checkedTo;
     }
 
-    /** Deletes the local records below an offset, whose objects have passed {@link #check}. */
+    /** Deletes the local records below an offset, whose objects have passed {@link #check}, and waits for that. */
     void deleteBelow(Manifest manifest, long offset) throws IOException {
-        List<RemoteSegment> needed =
-                manifest.between(Math.max(local.offsets().localStartOffset(), manifest.startOffset()), offset);
+        TrimOutcome outcome = beginTrim(manifest, local.offsets().localStartOffset(), offset)
+                .copy()
+                .completeOnTimeout(UNSEEN, TRIM_TIMEOUT_S, TimeUnit.SECONDS)
+                .join();
+        if (outcome instanceof TrimOutcome.Refused refused) {
+            throw new IOException("the local segments cannot be deleted: " + refused.message());
+        }
+    }
+
+    private CompletableFuture<TrimOutcome> beginTrim(Manifest manifest, long fromOffset, long offset)
+            throws IOException {
+        List<RemoteSegment> needed = manifest.between(Math.max(fromOffset, manifest.startOffset()), offset);
         long first = needed.stream().mapToLong(one -> one.name().baseOffset()).reduce(offset, Math::min);
         long begunNs = System.nanoTime();
         try {
@@ -161,8 +191,6 @@ final class LocalRetention {
         listingNs = System.nanoTime() - begunNs;
         stored.store().requireOwner();
         replicated.raiseTo(manifest.startOffset());
-        if (local.trimTo(offset).join() instanceof TrimOutcome.Refused refused) {
-            throw new IOException("the local segments cannot be deleted: " + refused.message());
-        }
+        return local.trimTo(offset);
     }
 }

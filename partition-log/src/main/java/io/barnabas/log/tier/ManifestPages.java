@@ -1,5 +1,6 @@
 package io.barnabas.log.tier;
 
+import io.barnabas.log.rules.OffsetRange;
 import io.barnabas.log.store.ArchivedObjectException;
 import io.barnabas.log.store.ObjectStore;
 import io.barnabas.log.tier.RemoteCodec.Head;
@@ -21,6 +22,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
 
 /**
  * Stores the older segments of a manifest in objects of their own, so that an upload does not write them again.
@@ -52,16 +54,29 @@ final class ManifestPages {
 
     /** Returns the manifest with the segments of its pages. Fails if the store does not answer. */
     StoredPartition.Current load(Head head) throws IOException {
+        return load(head, new OffsetRange(0, Long.MAX_VALUE));
+    }
+
+    /** As {@link #load(Head)}, without the pages that begin beyond some offsets or are followed by another below them. */
+    StoredPartition.Current load(Head head, OffsetRange offsets) throws IOException {
         List<PageName> lost = new ArrayList<>();
         List<SegmentPage> pages = new ArrayList<>();
         for (Page table : read(head.table().stream().toList(), lost)) {
-            read(table.pages(), lost)
+            read(reaching(table.pages(), offsets), lost)
                     .forEach(page -> pages.addAll(page.segments().pages()));
         }
         if (!lost.isEmpty()) {
             ObjectStore.requireMarker(stored.store());
         }
         return new StoredPartition.Current(head.manifest().withPages(pages), lost);
+    }
+
+    private static List<PageName> reaching(List<PageName> pages, OffsetRange offsets) {
+        return IntStream.range(0, pages.size())
+                .filter(i -> pages.get(i).fromOffset() < offsets.to()
+                        && (i + 1 == pages.size() || pages.get(i + 1).fromOffset() > offsets.from()))
+                .mapToObj(pages::get)
+                .toList();
     }
 
     private List<Page> read(List<PageName> names, List<PageName> lost) throws IOException {

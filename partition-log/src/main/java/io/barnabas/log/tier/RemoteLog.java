@@ -53,6 +53,7 @@ public final class RemoteLog {
 
     private final LocalLog local;
     private final TieredStorage node;
+    private final SeenUploads seen;
     private final AtomicBoolean isPolling = new AtomicBoolean();
     private volatile @Nullable Term term;
     private volatile Known known = new Known("", 0, 0);
@@ -79,6 +80,7 @@ public final class RemoteLog {
     public RemoteLog(LocalLog local, TieredStorage node) {
         this.local = local;
         this.node = node;
+        this.seen = new SeenUploads(local, node);
     }
 
     /** Whether the partition is tiered. */
@@ -141,12 +143,42 @@ public final class RemoteLog {
             return own;
         }
         long start = Math.min(known().startOffset(), own.highWatermark());
+        long localStart = Math.min(servedStart(own), own.highWatermark());
         return new Offsets(
                 start,
                 own.highWatermark(),
                 own.logEndOffset(),
                 Math.max(start, own.lastStableOffset()),
-                Math.max(start, own.localStartOffset()));
+                Math.max(start, localStart));
+    }
+
+    /**
+     * Returns the offset from which the local log is served. Records that other replicas have erased are only kept: they may have
+     * been deleted from the whole log, which only the manifest shows.
+     */
+    private long servedStart(Offsets own) {
+        return Math.max(own.localStartOffset(), local.withheldStart());
+    }
+
+    /** The offset up to which this replica may erase its local log; unlimited unless the partition is tiered. */
+    public long trimLimit() {
+        return seen.trimLimit();
+    }
+
+    /** Allows a trim that this replica has checked as the leader. */
+    public void raiseTrimLimit(long offset) {
+        seen.raiseTo(local.config().tiering().directory(), offset);
+    }
+
+    /** Looks for the uploads that this replica has to see before it trims as others do. Does not block. */
+    public void trimWithheld() {
+        node.config().ifPresent(seen::tick);
+        node.requestTick(this);
+    }
+
+    /** See {@link io.barnabas.log.ObservableReplica#unseenUploads}. */
+    public Optional<String> unseenUploads() {
+        return seen.failure();
     }
 
     /** The offset below which the local log may be compacted. */
@@ -239,7 +271,7 @@ public final class RemoteLog {
                 query instanceof OffsetQuery.LatestTiered || query instanceof OffsetQuery.EarliestPendingUpload;
         if (query instanceof OffsetQuery.Latest
                 || query instanceof OffsetQuery.EarliestLocal
-                || !asksForRemote && local.offsets().localStartOffset() == 0) {
+                || !asksForRemote && servedStart(local.offsets()) == 0) {
             return local.offsetFor(query, isolation);
         }
         long deadlineNs = System.nanoTime() + LOOKUP_NS;
@@ -415,6 +447,7 @@ public final class RemoteLog {
 
     /** Does the periodic work that needs no answer of the store, and schedules the rest. */
     void tick(RemoteStorageConfig config) throws IOException {
+        seen.tick(config);
         Optional<Term> present = term();
         if (present.isPresent()) {
             present.get().archiver().tick(config);
@@ -439,10 +472,10 @@ public final class RemoteLog {
         return local.isDiskHung();
     }
 
-    /** Whether this replica leads and has work that the next ticks continue. */
+    /** Whether this replica has work that the next ticks continue. */
     boolean isBusy() {
         Term present = term;
-        return present != null && present.archiver().isBusy();
+        return present != null && present.archiver().isBusy() || seen.isWithholding();
     }
 
     private boolean isPollDue(RemoteStorageConfig config) {

@@ -1,5 +1,6 @@
 package io.barnabas.log.tier;
 
+import io.barnabas.log.rules.OffsetRange;
 import io.barnabas.log.segment.BatchRegion;
 import io.barnabas.log.store.ObjectStore;
 import io.barnabas.log.tier.rules.ListedSegments;
@@ -64,6 +65,12 @@ public record StoredPartition(ObjectStore store, String directory) {
     /** Reads the manifest's stamp, offsets and epochs with one small request. The result lists no segments. */
     public Optional<Manifest> manifestWithoutSegments() throws IOException {
         return head().map(head -> head.manifest().withSegments(PagedSegments.of(List.of())));
+    }
+
+    /** Reads the manifest with only those pages that may list some offsets. It has holes in place of the others. */
+    Manifest manifestFor(OffsetRange offsets) throws IOException {
+        RemoteCodec.Head head = head().orElseThrow(() -> new IOException(directory + MANIFEST + " is missing"));
+        return new ManifestPages(this).load(head, offsets).manifest();
     }
 
     private Optional<RemoteCodec.Head> head() throws IOException {

@@ -149,6 +149,11 @@ public final class TieredStorage implements AutoCloseable {
         });
     }
 
+    /** Includes a log in the next tick. */
+    void requestTick(RemoteLog log) {
+        busy.add(log);
+    }
+
     Optional<RemoteStorageConfig> config() {
         return config.get();
     }

@@ -96,6 +96,22 @@ class ManifestPagesTest {
     }
 
     @Test
+    void aFollowerReadsOnlyThePagesOfTheOffsetsThatItErases() throws IOException {
+        Manifest whole = write(manifestOf(20 * PAGE_SIZE));
+        OffsetRange erased = new OffsetRange((7L * PAGE_SIZE - 1) * MINUTE, (7L * PAGE_SIZE + 1) * MINUTE);
+        long before = store.count("get");
+
+        Manifest part = stored.manifestFor(erased);
+
+        assertThat(part.between(erased.from(), erased.to()))
+                .hasSize(2)
+                .isEqualTo(whole.between(erased.from(), erased.to()));
+        assertThat(store.count("get") - before)
+                .as("the head, the table and two pages")
+                .isEqualTo(4);
+    }
+
+    @Test
     void aReaderGetsTheLastWholeWriteWhereverAnotherFails() throws Exception {
         Seeds.run("writes", 3, random -> {
             Manifest manifest = write(manifestOf(6 * PAGE_SIZE));

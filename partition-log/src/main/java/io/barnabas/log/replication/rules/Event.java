@@ -45,6 +45,9 @@ public sealed interface Event {
     /** This leader is to trim the log on all replicas: records below an offset are deleted. */
     record Trim(long startOffset) implements Event {}
 
+    /** The offset of the replica's {@link ReplicaState.TrimLimit} has changed. */
+    record TrimLimitChanged(long offset) implements Event {}
+
     /** The leader is to send followers its current high watermark and log start offset. */
     record SendWatermark() implements Event {}
 

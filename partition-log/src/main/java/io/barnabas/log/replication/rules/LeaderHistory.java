@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /**
  * The leader epochs of a log, each with the offset at which it began, oldest first (KIP-101). Epochs in which nothing was
@@ -81,6 +82,22 @@ public record LeaderHistory(List<Start> starts) {
             first++;
         }
         return first == 0 ? this : new LeaderHistory(starts.subList(first, starts.size()));
+    }
+
+    /**
+     * Returns this history of a leader for a follower whose log begins earlier, with the epochs that the leader has forgotten.
+     *
+     * @param startOffset the start of the follower's log, which agrees with the leader's
+     */
+    LeaderHistory precededBy(LeaderHistory follower, long startOffset) {
+        Start first = starts.getFirst();
+        if (startOffset >= first.offset()) {
+            return this;
+        }
+        Stream<Start> older = follower.starts.stream()
+                .filter(start ->
+                        start.epoch() >= 0 && start.epoch() < first.epoch() && start.offset() < first.offset());
+        return new LeaderHistory(Stream.concat(older, starts.stream()).toList());
     }
 
     /**

@@ -6,6 +6,7 @@ import io.barnabas.log.replication.rules.ReplicaState.Following;
 import io.barnabas.log.replication.rules.ReplicaState.Leading;
 import io.barnabas.log.replication.rules.ReplicaState.Log;
 import io.barnabas.log.replication.rules.ReplicaState.Role;
+import io.barnabas.log.replication.rules.ReplicaState.TrimLimit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -31,6 +32,7 @@ public final class ReplicaRules {
     private int minInsyncReplicas;
     private int highestSeenEpoch;
     private Role role;
+    private TrimLimit trimLimit;
 
     /** The result of an event: the next state, and the effects to carry out. */
     public record Step(ReplicaState state, List<Effect> effects) {}
@@ -43,6 +45,7 @@ public final class ReplicaRules {
         minInsyncReplicas = state.minInsyncReplicas();
         highestSeenEpoch = state.highestSeenEpoch();
         role = state.role();
+        trimLimit = state.trimLimit();
     }
 
     /**
@@ -100,7 +103,8 @@ public final class ReplicaRules {
 
     private Step result() {
         return new Step(
-                new ReplicaState(self, stored, log, highWatermark, minInsyncReplicas, highestSeenEpoch, role),
+                new ReplicaState(
+                        self, stored, log, highWatermark, minInsyncReplicas, highestSeenEpoch, role, trimLimit),
                 List.copyOf(effects));
     }
 
@@ -152,6 +156,11 @@ public final class ReplicaRules {
                             leader.ready(), leader.synced(), leader.starts(), startOffset, leader.changeCanEnd());
                     updateLeaderProgress();
                 }
+            }
+            case Event.TrimLimitChanged(long offset) -> {
+                trimLimit = new TrimLimit(offset, trimLimit.withheld());
+                trimAsFollower(trimLimit.withheld());
+                updateLeaderProgress();
             }
             case Event.SendWatermark ignored -> {
                 if (role instanceof Leading leader) {
@@ -335,6 +344,7 @@ public final class ReplicaRules {
     /** Announces the epoch as in KIP-595. Unlike in thesis 6.4, no empty entry is appended: the stored history marks its start. */
     private void becomeLeader() {
         role = Leading.begun(log.trimOffset());
+        trimLimit = new TrimLimit(trimLimit.offset(), 0);
         effects.add(new Effect.Elected(stored.currentEpoch()));
         sendToOthers(beginEpoch(false));
         updateLeaderProgress();
@@ -391,7 +401,8 @@ public final class ReplicaRules {
         return Map.copyOf(raised);
     }
 
-    private void trim(long startOffset) {
+    private void trim(long wantedStart) {
+        long startOffset = Math.min(wantedStart, trimLimit.offset());
         if (startOffset > log.trimOffset()) {
             log = new Log(log.startOffset(), startOffset, log.endOffset(), log.syncedOffset(), log.truncations());
             effects.add(new Effect.Trim(startOffset));
@@ -414,13 +425,14 @@ public final class ReplicaRules {
                 .quorumOffset(
                         1,
                         member -> member.equals(self)
-                                ? leader.wantedStart()
+                                ? Math.min(leader.wantedStart(), trimLimit.offset())
                                 : leader.starts().getOrDefault(member, -1L));
         trim(quorumStartOffset);
         // Clients must not see records again that an earlier leader had trimmed, neither from this leader nor from the
-        // next.
+        // next. A tiered log has its start in the metadata instead, and any replica may refuse to trim it.
+        boolean isTiered = trimLimit.isSet();
         boolean ready = leader.ready()
-                || Math.min(quorumStartOffset, log.startOffset()) >= leader.wantedStart()
+                || (isTiered || Math.min(quorumStartOffset, log.startOffset()) >= leader.wantedStart())
                         && members().isMajority(member -> durableOffset.applyAsLong(member) >= epochStartOffset);
         if (ready) {
             commit(members().quorumOffset(minInsyncReplicas, durableOffset));
@@ -430,7 +442,7 @@ public final class ReplicaRules {
         }
         long needed = Math.max(highWatermark, epochStartOffset);
         boolean changeCanEnd = !members().next().isEmpty()
-                && quorumStartOffset >= log.startOffset()
+                && (isTiered || quorumStartOffset >= log.startOffset())
                 && members().isMajority(member -> durableOffset.applyAsLong(member) >= needed);
         if (changeCanEnd && !leader.changeCanEnd()) {
             effects.add(new Effect.ChangeCanEnd(generation()));
@@ -482,7 +494,7 @@ public final class ReplicaRules {
     }
 
     private void storeHistory(LeaderHistory leader) {
-        LeaderHistory reached = leader.upTo(log.endOffset());
+        LeaderHistory reached = leader.upTo(log.endOffset()).precededBy(stored.history(), log.startOffset());
         if (!reached.equals(stored.history())) {
             store(stored.withHistory(reached));
         }
@@ -542,7 +554,14 @@ public final class ReplicaRules {
         }
         // Trimmed records were committed.
         commit(Math.min(Math.max(records.highWatermark(), records.startOffset()), log.endOffset()));
-        trim(Math.min(records.startOffset(), highWatermark));
+        trimAsFollower(records.startOffset());
+    }
+
+    /** Trims as far as the limit allows, and remembers the rest for when the limit rises. */
+    private void trimAsFollower(long wantedStart) {
+        long committed = Math.min(wantedStart, highWatermark);
+        trim(committed);
+        trimLimit = new TrimLimit(trimLimit.offset(), committed > log.trimOffset() ? committed : 0);
     }
 
     private void appendUpTo(long to) {

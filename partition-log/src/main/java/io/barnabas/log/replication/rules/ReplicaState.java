@@ -20,6 +20,7 @@ import java.util.function.IntPredicate;
  * @param highWatermark the offset up to which enough members hold the log, as far as this replica knows
  * @param minInsyncReplicas {@code min.insync.replicas}: at least this many members, and a majority, hold a committed record
  * @param highestSeenEpoch the newest epoch that a message or the metadata has named
+ * @param trimLimit how far this replica may trim its own log
  */
 public record ReplicaState(
         ReplicaId self,
@@ -28,7 +29,35 @@ public record ReplicaState(
         long highWatermark,
         int minInsyncReplicas,
         int highestSeenEpoch,
-        Role role) {
+        Role role,
+        TrimLimit trimLimit) {
+
+    /** Creates the state of a replica that trims its log whenever its leader asks for that. */
+    public ReplicaState(
+            ReplicaId self,
+            StoredState stored,
+            Log log,
+            long highWatermark,
+            int minInsyncReplicas,
+            int highestSeenEpoch,
+            Role role) {
+        this(self, stored, log, highWatermark, minInsyncReplicas, highestSeenEpoch, role, TrimLimit.NONE);
+    }
+
+    /**
+     * The limit on the trims of a tiered log, whose replica keeps all records that its own node has not seen in the store.
+     *
+     * @param offset the replica trims no further, whatever its leader asks for
+     * @param withheld the start offset that the leader has last asked this follower for, if that was beyond the limit; otherwise 0
+     */
+    public record TrimLimit(long offset, long withheld) {
+
+        public static final TrimLimit NONE = new TrimLimit(Long.MAX_VALUE, 0);
+
+        public boolean isSet() {
+            return offset != NONE.offset;
+        }
+    }
 
     /**
      * The offsets of the replica's log.
@@ -90,6 +119,13 @@ public record ReplicaState(
     /** The log start offset, or on a leader the one that it is to have soon. */
     public long wantedStart() {
         return role instanceof Leading leader ? leader.wantedStart() : log.startOffset();
+    }
+
+    /** The start offset that another replica has, or asks for, if that is beyond the {@link TrimLimit}; otherwise 0. */
+    public long withheldStart() {
+        return role instanceof Leading leader && leader.wantedStart() > trimLimit.offset()
+                ? leader.wantedStart()
+                : trimLimit.withheld();
     }
 
     /** The log's position, as elections compare it. */

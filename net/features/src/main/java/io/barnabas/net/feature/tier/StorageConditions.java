@@ -1,5 +1,6 @@
 package io.barnabas.net.feature.tier;
 
+import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.replication.PartitionHost;
 import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.net.admin.report.StorageCondition;
@@ -9,9 +10,13 @@ import io.barnabas.net.broker.objectstore.BackupStatus;
 import io.barnabas.net.broker.objectstore.ClusterStorage;
 import io.barnabas.net.broker.objectstore.StorageLayout;
 import io.barnabas.net.broker.objectstore.Usage;
+import io.barnabas.net.common.text.Words;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** The source of this node's {@link StorageCondition}, which it takes from the store's counters, the download cache and the backup. */
 record StorageConditions(MetadataQuorum quorum, ClusterStorage storage, PartitionHost host) {
@@ -23,7 +28,17 @@ record StorageConditions(MetadataQuorum quorum, ClusterStorage storage, Partitio
                                 url,
                                 requests(usage),
                                 host.cachedRemoteBytes(),
-                                storage.backup().map(StorageConditions::backup))));
+                                storage.backup().map(StorageConditions::backup),
+                                unseen())));
+    }
+
+    private Optional<StorageCondition.Unseen> unseen() {
+        SortedMap<String, String> causes = new TreeMap<>();
+        for (PartitionReplica replica : host.replicas()) {
+            replica.unseenUploads().ifPresent(cause -> causes.put(replica.topic() + ":" + replica.partition(), cause));
+        }
+        return Optional.ofNullable(causes.firstEntry())
+                .map(first -> new StorageCondition.Unseen(Words.some(List.copyOf(causes.keySet())), first.getValue()));
     }
 
     private static StorageCondition.Backup backup(BackupStatus status) {

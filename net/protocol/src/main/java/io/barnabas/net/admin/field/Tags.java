@@ -111,6 +111,8 @@ public final class Tags {
     /** The first unused directories that the bucket keeps, a line for each. */
     public static final Tag<DescribeLogDirsResponseData> KEPT_DIRECTORIES = new Tag<>(10_004);
 
+    public static final Tag<DescribeLogDirsResponseData> UNSEEN_PARTITIONS = new Tag<>(10_005);
+    public static final Tag<DescribeLogDirsResponseData> UNSEEN_CAUSE = new Tag<>(10_006);
 
     /**
      * A line {@code TOPIC PARTITION REASON} for each stopped replica that is in no log directory. A release that omits

@@ -18,8 +18,14 @@ import org.apache.kafka.common.message.DescribeLogDirsResponseData;
  * @param requests the totals since the node started, or since the URL was set
  * @param cachedBytes bytes on the node's disks that are downloaded for consumers
  * @param backup empty on all nodes but the leader of the metadata quorum
+ * @param unseen empty unless replicas on the node keep records because it cannot see their uploads
  */
-public record StorageCondition(String url, Map<Method, Requests> requests, long cachedBytes, Optional<Backup> backup) {
+public record StorageCondition(
+        String url,
+        Map<Method, Requests> requests,
+        long cachedBytes,
+        Optional<Backup> backup,
+        Optional<Unseen> unseen) {
 
     /** The kinds of request, as S3 prices them. */
     public enum Method {
@@ -53,6 +59,14 @@ public record StorageCondition(String url, Map<Method, Requests> requests, long 
         public static final int MAX_KEPT = 5;
     }
 
+    /**
+     * The uploads that a node cannot see.
+     *
+     * @param partitions the names of the first few partitions, as a phrase
+     * @param cause the failure of the first
+     */
+    public record Unseen(String partitions, String cause) {}
+
     public Requests of(Method method) {
         return requests.getOrDefault(method, Requests.NONE);
     }
@@ -65,20 +79,25 @@ public record StorageCondition(String url, Map<Method, Requests> requests, long 
                         time.get(),
                         Tags.BACKUP_FAILURE.text(response),
                         Tags.KEPT_DIRECTORIES.text(response).orElse("").lines().toList()));
+        Optional<Unseen> unseen = Tags.UNSEEN_PARTITIONS
+                .text(response)
+                .map(partitions ->
+                        new Unseen(partitions, Tags.UNSEEN_CAUSE.text(response).orElse("")));
         return Tags.STORAGE_URL
                 .text(response)
                 .flatMap(url -> Tags.STORAGE_NUMBERS
                         .numbers(response, 1 + 3 * Method.values().length)
-                        .map(numbers -> read(url, numbers, backup)));
+                        .map(numbers -> read(url, numbers, backup, unseen)));
     }
 
-    private static StorageCondition read(String url, LongBuffer numbers, Optional<Backup> backup) {
+    private static StorageCondition read(
+            String url, LongBuffer numbers, Optional<Backup> backup, Optional<Unseen> unseen) {
         long cachedBytes = numbers.get();
         Map<Method, Requests> requests = new EnumMap<>(Method.class);
         for (Method method : Method.values()) {
             requests.put(method, new Requests(numbers.get(), numbers.get(), numbers.get()));
         }
-        return new StorageCondition(url, requests, cachedBytes, backup);
+        return new StorageCondition(url, requests, cachedBytes, backup, unseen);
     }
 
     /** Adds the condition to a response, when its version has tagged fields. */
@@ -92,6 +111,10 @@ public record StorageCondition(String url, Map<Method, Requests> requests, long 
                 .flatMapToLong(one -> LongStream.of(one.count(), one.failures(), one.bytes()));
         Tags.STORAGE_NUMBERS.put(
                 response, LongStream.concat(LongStream.of(cachedBytes), totals).toArray());
+        unseen.ifPresent(uploads -> {
+            Tags.UNSEEN_PARTITIONS.put(response, uploads.partitions());
+            Tags.UNSEEN_CAUSE.put(response, uploads.cause());
+        });
         backup.ifPresent(last -> {
             Tags.BACKUP_TIME.put(response, last.atMs());
             last.failure().ifPresent(failure -> Tags.BACKUP_FAILURE.put(response, failure));

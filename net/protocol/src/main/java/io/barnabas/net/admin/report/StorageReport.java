@@ -122,7 +122,7 @@ public record StorageReport(SortedMap<Integer, StorageCondition> nodes, SortedMa
                 .max(Comparator.comparingLong(Backup::atMs));
     }
 
-    /** Returns the findings of the partitions and of the metadata backup, the most urgent first. */
+    /** Returns the findings of the partitions, the nodes and the metadata backup, the most urgent first. */
     public List<Finding> findings() {
         Stream<Finding> ofBackup = backup().flatMap(Backup::failure).stream()
                 .map(failure -> new Finding(
@@ -130,9 +130,21 @@ public record StorageReport(SortedMap<Integer, StorageCondition> nodes, SortedMa
                         "The metadata backup is failing: " + failure,
                         "Until it succeeds again, 'barnabas restore' restores outdated topics, users and"
                                 + " group offsets"));
-        return Stream.concat(findingsOfPartitions().stream(), ofBackup)
+        Stream<Finding> ofNodes = nodes.entrySet().stream()
+                .flatMap(node -> node.getValue().unseen().map(unseen -> finding(node.getKey(), unseen)).stream());
+        return Stream.of(findingsOfPartitions().stream(), ofNodes, ofBackup)
+                .flatMap(findings -> findings)
                 .sorted(Comparator.comparing(Finding::severity))
                 .toList();
+    }
+
+    private static Finding finding(int node, StorageCondition.Unseen unseen) {
+        return new Finding(
+                Severity.WARNING,
+                "Node " + node + " cannot see the uploads of " + unseen.partitions()
+                        + ", and keeps their records on its disk: " + unseen.cause(),
+                "Check that all nodes reach the same bucket or mount at storage.url, and watch the disks with"
+                        + " 'barnabas node log-dirs'");
     }
 
     /** Returns one finding for each cause that partitions have, the most urgent first. */

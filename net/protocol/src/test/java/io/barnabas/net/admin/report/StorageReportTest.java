@@ -85,7 +85,24 @@ class StorageReportTest {
         assertThat(findings.get(1).text()).isEqualTo("The metadata backup is failing: denied.");
     }
 
+    @Test
+    void aNodeThatCannotSeeUploadsIsNamedWithTheCause() {
+        StorageCondition blind =
+                node(Optional.empty(), Optional.of(new StorageCondition.Unseen("orders:0", "is it mounted?")));
+
+        StorageReport report = StorageReport.of(Map.of(2, response(blind, 0, List.of(), (short) 4)));
+
+        assertThat(report.findings())
+                .extracting(StorageReport.Finding::text)
+                .containsExactly(
+                        "Node 2 cannot see the uploads of orders:0, and keeps their records on its disk: is it mounted?");
+    }
+
     private static StorageCondition node(Optional<Backup> backup) {
+        return node(backup, Optional.empty());
+    }
+
+    private static StorageCondition node(Optional<Backup> backup, Optional<StorageCondition.Unseen> unseen) {
         return new StorageCondition(
                 "s3://bucket",
                 Map.of(
@@ -98,7 +115,8 @@ class StorageReportTest {
                         Method.DELETE,
                         Requests.NONE),
                 11,
-                backup);
+                backup,
+                unseen);
     }
 
     private static RemoteCondition troubled(Cause cause, String trouble, boolean refuses) {
