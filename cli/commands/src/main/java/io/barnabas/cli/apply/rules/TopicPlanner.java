@@ -137,10 +137,12 @@ final class TopicPlanner {
     }
 
     private void create(Resource topic, Layout layout) {
+        List<Change> settings = PlanDraft.settingChanges(Stage.NEW_TOPICS, topic, wanted, present);
+        Map<String, String> own = changed(Map.of(), settings, TopicConfigs.all());
         List<String> numbers = new ArrayList<>();
         layout.partitions().ifPresent(count -> numbers.add(Words.count(count, "partition")));
         layout.replicationFactor()
-                .ifPresent(factor -> numbers.add("replication factor " + factor + pauseNote(topic, factor)));
+                .ifPresent(factor -> numbers.add("replication factor " + factor + pauseNote(own, factor)));
         draft.add(new Change(
                 Stage.NEW_TOPICS,
                 topic,
@@ -149,20 +151,14 @@ final class TopicPlanner {
                 Optional.of(String.join(", ", numbers)),
                 List.of(),
                 new Action.CreateTopic(withNewDefaultFactor(layout))));
-        List<Change> settings = PlanDraft.settingChanges(Stage.NEW_TOPICS, topic, wanted, present);
         settings.forEach(draft::add);
-        checkAgainstNewDefaults(topic, changed(Map.of(), settings, TopicConfigs.all()), defaultsBetween);
+        checkAgainstNewDefaults(topic, own, defaultsBetween);
     }
 
-    private String pauseNote(Resource topic, int factor) {
-        String required = InheritedSettings.valueOf(
-                TopicConfigs.MIN_INSYNC_REPLICAS.name(), wanted.settingsOf(topic), defaultsAfter);
-        // The cluster refuses a value that is not a number.
-        return required.matches("\\d{1,9}")
-                ? RequiredCopies.note(Integer.parseInt(required), factor)
-                        .map(note -> " (" + note + ")")
-                        .orElse("")
-                : "";
+    private String pauseNote(Map<String, String> own, int factor) {
+        return RequiredCopies.note(TopicConfigs.MIN_INSYNC_REPLICAS.in(own, defaultsAfter), factor)
+                .map(note -> " (" + note + ")")
+                .orElse("");
     }
 
     /** Names a default replication factor that this file sets, since the cluster would validate the topic with the old one. */

@@ -207,11 +207,14 @@ class ApplyPlannerTest {
 
     @Test
     void aNewTopicThatNeedsAllItsReplicasSaysSo() {
-        String file = "topics: {a: {replication-factor: 2, settings: {min.insync.replicas: %d}}}";
+        String file = "topics: {a: {replication-factor: 2, settings: {min.insync.replicas: %s}}}";
         FakeCluster cluster = FakeCluster.with("topics: {}");
 
         assertThat(lines(cluster.plan(file.formatted(2), false).changes())).anyMatch(line -> line.contains("pause"));
         assertThat(lines(cluster.plan(file.formatted(1), false).changes())).noneMatch(line -> line.contains("pause"));
+        assertThat(lines(cluster.plan(file.formatted("none"), false).changes()))
+                .as("the cluster refuses the value")
+                .anyMatch(line -> line.contains("none"));
     }
 
     @Test
