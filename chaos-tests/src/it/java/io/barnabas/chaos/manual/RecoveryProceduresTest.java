@@ -404,7 +404,9 @@ class RecoveryProceduresTest {
     private static Records fillDisk(Integer... nodes) throws Exception {
         assumeTrue(smallDisk.isPresent(), "this user may mount a file system");
         Records orders = Records.create(machines, "orders", 1, nodes);
-        operator.run("barnabas config set topic:orders segment.bytes=2000000 retention.ms=-1");
+        // By default, a pair would refuse the last writes.
+        operator.run("barnabas config set topic:orders segment.bytes=2000000 retention.ms=-1 min.insync.replicas="
+                + (nodes.length - 1));
         operator.run("barnabas partition trim orders --before end");
         orders.write(0, 30, 900_000, Instant.parse("2020-01-01T00:00:00Z").toEpochMilli());
         orders.write(30, 40, 300_000, Instant.parse("2026-11-02T00:00:00Z").toEpochMilli());
