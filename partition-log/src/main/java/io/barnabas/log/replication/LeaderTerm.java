@@ -174,6 +174,10 @@ final class LeaderTerm {
         }
     }
 
+    void endStream(ReplicaId to) {
+        Optional.ofNullable(streams.remove(to)).ifPresent(FollowerStream::end);
+    }
+
     /** Ends the streams to replicas that were removed or replaced. */
     void retainStreams(Set<ReplicaId> members) {
         streams.values().stream()

@@ -205,6 +205,11 @@ final class ReplicaDriver {
     }
 
     private void send(ReplicaId to, Message message) {
+        if (message instanceof Message.BeginEpoch) {
+            // The answer starts a new stream. Frames of the old one would look like a gap, and make the follower ask
+            // again.
+            leader.ifElected(term -> term.endStream(to));
+        }
         ByteBuffer encoded = MessageCodec.encode(replica.partitionId(), state.self(), to, message);
         if (message instanceof Message.Records) {
             // The message refers to records that were sent before, and must not overtake them.
