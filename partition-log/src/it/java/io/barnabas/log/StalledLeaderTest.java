@@ -84,7 +84,7 @@ class StalledLeaderTest {
 
     @Test
     void anIdleLeaderIsReplacedWhenItIsFencedAndCannotReachAMajority() throws Exception {
-        hosts.host(node).setNetwork(new NetworkCondition(Map.of(), others, true));
+        hosts.host(node).setNetwork(new NetworkCondition(Map.of(), others, true, false));
         requireAnotherLeader();
     }
 

@@ -105,6 +105,11 @@ final class ElectionTimer implements ElectionRule.Surroundings {
     }
 
     @Override
+    public boolean isHeard() {
+        return environment.network().get().isHeard();
+    }
+
+    @Override
     public long queueTurns() {
         return driver.log().queueTurns();
     }

@@ -131,6 +131,11 @@ final class LeaderRole {
         ReplicaState state = driver.state();
         int epoch = term.epoch();
         stalledEpoch = commits.isStalled(epoch, state.highWatermark(), log.endOffset(), nowNs) ? epoch : -1;
+        term.successor().ifPresent(to -> {
+            if (!environment.isAlive().test(to.node()) || term.isTransferStalled(state.syncedOn(to.node()), nowNs)) {
+                term.failTransfer(new IOException("node " + to.node() + " does not catch up with " + replica));
+            }
+        });
         if (term.hasUnsentWatermark() && state.role() instanceof Leading) {
             term.watermarkSent();
             driver.handle(new Event.SendWatermark());
@@ -158,6 +163,7 @@ final class LeaderRole {
         long end = state.log().endOffset();
         return term != null
                 && (term.hasUnsentWatermark()
+                        || term.successor().isPresent()
                         || awaitsFollowers(term)
                         || state.highWatermark() < end
                         || state.log().syncedOffset() < end);
@@ -322,6 +328,7 @@ final class LeaderRole {
             return;
         }
         term.beginTransfer(to.get(), done);
+        driver.requestTick();
         Callbacks.whenComplete(done, (given, error) -> replica.execute(term::abortTransfer));
         tryTransfer(term);
     }

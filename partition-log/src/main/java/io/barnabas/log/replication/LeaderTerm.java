@@ -5,10 +5,12 @@ import io.barnabas.log.AppendRefusal;
 import io.barnabas.log.PartitionReplica.Acks;
 import io.barnabas.log.TrimOutcome;
 import io.barnabas.log.metrics.LatencyHistogram;
+import io.barnabas.log.replication.rules.CommitWatch;
 import io.barnabas.log.replication.rules.LeaderView;
 import io.barnabas.log.replication.rules.LedPartition;
 import io.barnabas.log.replication.rules.ReplicaId;
 import io.barnabas.log.replication.rules.ReplicaState;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -49,7 +51,7 @@ final class LeaderTerm {
     private @Nullable TransferLeadership transfer;
 
     /** A requested transfer of leadership. Until it is done or the time is up, no batches are accepted. */
-    private record TransferLeadership(ReplicaId to, CompletableFuture<Void> done) {}
+    private record TransferLeadership(ReplicaId to, CompletableFuture<Void> done, CommitWatch progress) {}
 
     /** The answer to an append, due when the log is committed, or durable on the leader, up to an offset. */
     private record Answer(long above, CompletableFuture<AppendOutcome> outcome, AppendOutcome success, long sinceNs) {}
@@ -193,12 +195,23 @@ final class LeaderTerm {
 
     /** Begins a transfer of leadership; {@code done} is completed when this replica does not lead any more. */
     void beginTransfer(ReplicaId to, CompletableFuture<Void> done) {
-        transfer = new TransferLeadership(to, done);
+        transfer = new TransferLeadership(to, done, new CommitWatch());
     }
 
     /** The replica that is to lead next; empty when no transfer of leadership is under way. */
     Optional<ReplicaId> successor() {
         return Optional.ofNullable(transfer).map(TransferLeadership::to);
+    }
+
+    /** Records how much of the log the successor has, and returns whether that has not grown for too long. */
+    boolean isTransferStalled(long successorOffset, long nowNs) {
+        return transfer != null && transfer.progress().isStalled(epoch, successorOffset, Long.MAX_VALUE, nowNs);
+    }
+
+    void failTransfer(IOException reason) {
+        if (transfer != null) {
+            transfer.done().completeExceptionally(reason);
+        }
     }
 
     /** Aborts a transfer of leadership that has not succeeded: this replica remains the leader. */

@@ -153,6 +153,11 @@ public interface PartitionHost extends AutoCloseable {
      */
     CompletableFuture<Void> handOver(UUID partitionId, int node);
 
+    /** As {@link #handOver}, to a replica that lags. The partition takes no records for as long as that replica is catching up. */
+    default CompletableFuture<Void> yieldTo(UUID partitionId, int node) {
+        return handOver(partitionId, node);
+    }
+
     /** Calls {@code listener} whenever a replica of this node begins to serve as leader; must not block. */
     void onElected(Consumer<PartitionReplica> listener);
 

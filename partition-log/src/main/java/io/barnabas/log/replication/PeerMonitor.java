@@ -113,7 +113,7 @@ final class PeerMonitor implements ReplicaNetwork.Receiver, AutoCloseable {
         }
         boolean isChanged =
                 next.isFenced() != before.isFenced() || !next.severed().equals(before.severed());
-        if (isChanged && !next.severed().isEmpty()) {
+        if (isChanged && !next.severed().isEmpty() || before.isHeard() && !next.isHeard()) {
             // Idle leaders may have to step down.
             postToAll(ReplicaDriver::requestTick);
         }

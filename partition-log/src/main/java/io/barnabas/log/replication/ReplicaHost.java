@@ -56,6 +56,9 @@ public final class ReplicaHost implements PartitionHost {
     private static final int COPY_THREADS = 2;
     private static final long RESIGN_TIMEOUT_MS = 3_000;
 
+    /** The default {@code delivery.timeout.ms}, after which producers have given up the records that wait. */
+    private static final long YIELD_TIMEOUT_MS = 120_000;
+
     /** How long closing waits for work on files that has begun. The disk may hang. */
     private static final long CLOSE_TIMEOUT_MS = 5_000;
 
@@ -431,6 +434,15 @@ public final class ReplicaHost implements PartitionHost {
 
     @Override
     public CompletableFuture<Void> handOver(UUID id, int node) {
+        return transfer(id, node, RESIGN_TIMEOUT_MS);
+    }
+
+    @Override
+    public CompletableFuture<Void> yieldTo(UUID id, int node) {
+        return transfer(id, node, YIELD_TIMEOUT_MS);
+    }
+
+    private CompletableFuture<Void> transfer(UUID id, int node, long timeoutMs) {
         CompletableFuture<Void> done = new CompletableFuture<>();
         LocalReplica replica = replicas.get(id);
         if (replica == null) {
@@ -438,7 +450,7 @@ public final class ReplicaHost implements PartitionHost {
         } else {
             replica.onLane(running -> running.leader().transferTo(node, done));
         }
-        return done.orTimeout(RESIGN_TIMEOUT_MS, TimeUnit.MILLISECONDS);
+        return done.orTimeout(timeoutMs, TimeUnit.MILLISECONDS);
     }
 
     @Override

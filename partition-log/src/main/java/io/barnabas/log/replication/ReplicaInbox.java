@@ -85,8 +85,10 @@ final class ReplicaInbox {
             driver.publishState();
         }
         elections.messageReceived(from, message);
-        if (message instanceof Message.Synced synced) {
+        if (message instanceof Message.Synced || message instanceof Message.Follow) {
             driver.leader().completePending();
+        }
+        if (message instanceof Message.Synced synced) {
             driver.removals().received(from, synced);
         }
         if (message instanceof Message.Removed removed

@@ -11,10 +11,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchRequestData.FetchTopic;
 import org.apache.kafka.common.message.FetchResponseData;
@@ -47,11 +50,21 @@ class UnknownEndOffsetTest {
             nodes.startAll();
             try (Admin admin = Admin.create(Map.of("bootstrap.servers", nodes.bootstrap()))) {
                 NewTopic topic =
-                        new NewTopic("t", Map.of(0, List.of(1, 2))).configs(Map.of("min.insync.replicas", "2"));
+                        new NewTopic("t", Map.of(0, List.of(1, 2))).configs(Map.of("min.insync.replicas", "1"));
                 admin.createTopics(List.of(topic)).all().get();
             }
-            TestRecords.produce(nodes, PARTITION, 0, 10);
+            TestRecords.produce(nodes, PARTITION, 0, 9);
             nodes.stop(2);
+            // Node 1 becomes the only voter, which it would not if two copies were required already.
+            TestRecords.produce(nodes, PARTITION, 9, 10);
+            AlterConfigOp twoCopies =
+                    new AlterConfigOp(new ConfigEntry("min.insync.replicas", "2"), AlterConfigOp.OpType.SET);
+            nodes.admin()
+                    .incrementalAlterConfigs(
+                            Map.of(new ConfigResource(ConfigResource.Type.TOPIC, "t"), List.of(twoCopies)))
+                    .all()
+                    .get();
+            nodes.restart(1);
             try (var producer = new KafkaProducer<>(
                     Map.<String, Object>of("bootstrap.servers", nodes.bootstrap(), "acks", "1"),
                     new StringSerializer(),

@@ -291,6 +291,7 @@ final class ClusterParts {
                 host,
                 config.leaderBalance(),
                 config.log().lagTime(),
+                (image, topic) -> context.configAt(image).log(topic).minInsyncReplicas(),
                 this::network,
                 System::nanoTime);
         // The work of these tasks grows with the number of partitions, and must not delay heartbeats.

@@ -9,6 +9,7 @@ import io.barnabas.metadata.rules.MetadataCommand.MembersChange;
 import io.barnabas.metadata.rules.image.BalanceState;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.Move;
+import io.barnabas.metadata.rules.image.PartitionIds;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.broker.network.rules.NetworkState;
@@ -31,10 +32,12 @@ import java.util.Queue;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.function.ToIntBiFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -62,6 +65,7 @@ final class IsrController implements IsrRule.Node {
     private final PartitionHost host;
     private final Optional<LeaderReturns> returns;
     private final Supplier<NetworkState> network;
+    private final ToIntBiFunction<MetadataImage, TopicInfo> minInsyncReplicas;
     private final LongSupplier clockNs;
     private final IsrSchedule schedule;
     private final IsrRule rule;
@@ -93,9 +97,11 @@ final class IsrController implements IsrRule.Node {
             PartitionHost host,
             LeaderBalance balance,
             Duration lagTime,
+            ToIntBiFunction<MetadataImage, TopicInfo> minInsyncReplicas,
             Supplier<NetworkState> network,
             LongSupplier clockNs) {
         this.network = network;
+        this.minInsyncReplicas = minInsyncReplicas;
         this.nodeId = nodeId;
         this.quorum = quorum;
         this.host = host;
@@ -197,12 +203,22 @@ final class IsrController implements IsrRule.Node {
             case IsrChange.Rest rest -> Optional.empty();
             case IsrChange.TransferLeadership(int node) -> {
                 if (transferring.size() < MOST_TRANSFERS_AT_ONCE) {
-                    transfer(image.topicOf(id).orElseThrow(), partition, id, node);
+                    transfer(image, id, node, () -> host.handOver(id, node));
                 } else {
                     waitingTransfers.add(id);
                     if (balanceNow) {
                         toBalance.add(id);
                     }
+                }
+                yield Optional.empty();
+            }
+            case IsrChange.YieldLeadership(int node) -> {
+                if (transferring.size() >= MOST_TRANSFERS_AT_ONCE) {
+                    waitingTransfers.add(id);
+                } else {
+                    LOG.warn("{}: all followers lag behind this leader, so its link may be slow", name(image, id));
+                    rule.yields(id, now);
+                    transfer(image, id, node, () -> host.yieldTo(id, node));
                 }
                 yield Optional.empty();
             }
@@ -226,11 +242,25 @@ final class IsrController implements IsrRule.Node {
     }
 
     @Override
-    public boolean isStopped(UUID id) {
+    public boolean hasFailed(UUID id) {
         return host.replica(id)
-                        .filter(replica -> replica.status().failure().isPresent())
-                        .isPresent()
-                || host.isSuspended(id);
+                .filter(replica -> replica.status().failure().isPresent())
+                .isPresent();
+    }
+
+    @Override
+    public boolean isSuspended(UUID id) {
+        return host.isSuspended(id);
+    }
+
+    @Override
+    public int minInsyncReplicas(MetadataImage image, TopicInfo topic) {
+        return minInsyncReplicas.applyAsInt(image, topic);
+    }
+
+    @Override
+    public boolean isTransferring(UUID id) {
+        return transferring.contains(id);
     }
 
     @Override
@@ -251,19 +281,20 @@ final class IsrController implements IsrRule.Node {
         return electionsFirst.isPostponing();
     }
 
-    private void transfer(TopicInfo topic, PartitionInfo partition, UUID id, int node) {
+    private static String name(MetadataImage image, UUID id) {
+        return image.topicOf(id).orElseThrow().name() + "-" + PartitionIds.partition(id);
+    }
+
+    private void transfer(MetadataImage image, UUID id, int node, Supplier<CompletableFuture<Void>> handOver) {
         if (transferring.add(id)) {
-            LOG.info("{}-{}: transferring leadership to node {}", topic.name(), partition.partition(), node);
+            String name = name(image, id);
+            LOG.info("{}: transferring leadership to node {}", name, node);
             // The calling thread may have to carry out other steps of the replica, which read its files.
-            Thread.startVirtualThread(() -> Callbacks.whenComplete(host.handOver(id, node), (done, error) -> {
+            Thread.startVirtualThread(() -> Callbacks.whenComplete(handOver.get(), (done, error) -> {
                 transferring.remove(id);
                 ended.add(id);
                 if (error != null) {
-                    LOG.info(
-                            "{}-{}: leadership is not transferred yet: {}",
-                            topic.name(),
-                            partition.partition(),
-                            error.toString());
+                    LOG.info("{}: leadership is not transferred yet: {}", name, error.toString());
                 }
             }));
         }

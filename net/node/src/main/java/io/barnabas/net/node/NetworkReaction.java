@@ -78,7 +78,10 @@ final class NetworkReaction {
         Map<Integer, Long> roundTripsMs = new HashMap<>();
         network.timings().forEach((node, timing) -> roundTripsMs.put(node, timing.allowedRoundTripMs()));
         host.setNetwork(new NetworkCondition(
-                roundTripsMs, network.routes().severed(), network.isFenced() || membership.isWithdrawn()));
+                roundTripsMs,
+                network.routes().severed(),
+                network.isFenced() || membership.isWithdrawn(),
+                membership.isHeard()));
         long toVoters = voters.stream()
                 .mapToLong(voter -> roundTripsMs.getOrDefault(voter, 0L))
                 .max()

@@ -35,6 +35,7 @@ class IsrControllerTest {
     private static final UUID TOPIC = new UUID(2, 2);
     private static final UUID ORPHANED = new UUID(3, 3);
     private static final UUID PAIR = new UUID(4, 4);
+    private static final UUID FIRST = PartitionIds.of(TOPIC, 0);
     private static final UUID ONE = PartitionIds.of(TOPIC, 7);
     private static final Duration LAG_TIME = Duration.ofSeconds(10);
     private static final Duration BALANCE_EVERY = Duration.ofSeconds(40);
@@ -43,9 +44,17 @@ class IsrControllerTest {
     private final FakeQuorum quorum = new FakeQuorum();
     private final CountingHost host = new CountingHost(quorum);
     private long nowNs;
+    private int minInsyncReplicas = 1;
     private NetworkState network = NetworkState.UNKNOWN;
     private final Task task = new IsrController(
-                    1, quorum, host, new LeaderBalance(true, BALANCE_EVERY), LAG_TIME, () -> network, () -> nowNs)
+                    1,
+                    quorum,
+                    host,
+                    new LeaderBalance(true, BALANCE_EVERY),
+                    LAG_TIME,
+                    (_, _) -> minInsyncReplicas,
+                    () -> network,
+                    () -> nowNs)
             .task();
 
     private void lead(int partitions, Integer... replicas) {
@@ -127,18 +136,81 @@ class IsrControllerTest {
     }
 
     @Test
-    void theFollowerOfAPairLeavesOnlyWhenItLacksWhatTheLeaderHadALagTimeAgo() {
-        lead(10, 1, 2);
-        for (int second = 0; second < 30; second++) {
-            host.leaderOffset = second + 5;
-            host.followerOffset = second;
-            host.changed.add(ONE);
+    void theLeaderOfAPairNeitherRemovesItsFollowerNorYieldsForLag() {
+        lead(1, 1, 2);
+
+        fallBehind(Duration.ofMinutes(2));
+
+        assertThat(voters(FIRST)).containsExactlyInAnyOrder(1, 2);
+        assertThat(host.transfers).isEmpty();
+    }
+
+    @Test
+    void aLeaderThatBothFollowersLagBehindYieldsAndThenWaitsLonger() {
+        lead(1, 1, 2, 3);
+        fallBehind(LAG_TIME.plusSeconds(2));
+        awaitTransfers(1);
+        assertThat(voters(FIRST)).containsExactlyInAnyOrder(1, 2, 3);
+
+        for (int lagTimes : List.of(2, 4, 8, 16, 16)) {
+            host.transfers.remove(FIRST).completeExceptionally(new IOException("too slow"));
+            fallBehind(LAG_TIME.multipliedBy(lagTimes).minusSeconds(3));
+            assertThat(host.transfers).isEmpty();
+            await().atMost(TIMEOUT).pollInSameThread().until(() -> {
+                fallBehind(Duration.ofSeconds(1));
+                return !host.transfers.isEmpty();
+            });
+        }
+        assertThat(voters(FIRST)).containsExactlyInAnyOrder(1, 2, 3);
+    }
+
+    /** The leader's log grows, and no follower's does. */
+    private void fallBehind(Duration time) {
+        for (long second = 0; second < time.toSeconds(); second++) {
+            host.leaderOffset++;
+            host.changed.add(FIRST);
             run(Duration.ofSeconds(1));
         }
-        assertThat(voters(ONE)).as("always five seconds behind").containsExactlyInAnyOrder(1, 2);
+    }
 
-        run(LAG_TIME.plusSeconds(1));
-        assertThat(voters(ONE)).containsExactly(1);
+    @Test
+    void aPairThatNeedsTwoCopiesShrinksOnlyToTakeInAThirdReplica() {
+        minInsyncReplicas = 2;
+        lead(10, 1, 2, 3);
+        fence(3);
+        run(LAG_TIME.plusSeconds(2));
+
+        fence(2);
+        run(Duration.ofMinutes(2));
+        assertThat(withVoters(1, 2)).isEqualTo(10);
+
+        host.silent.remove(3);
+        quorum.apply(new MetadataCommand.UnfenceNode(
+                3, quorum.image().node(3).orElseThrow().epoch()));
+        run(Duration.ofSeconds(2));
+        assertThat(withVoters(1, 3)).isEqualTo(10);
+    }
+
+    @Test
+    void aPairShrinksAsSoonAsOneCopyIsAllowed() {
+        minInsyncReplicas = 2;
+        lead(10, 1, 2);
+        fence(2);
+        run(LAG_TIME.plusSeconds(2));
+        assertThat(withVoters(1, 2)).isEqualTo(10);
+
+        minInsyncReplicas = 1;
+        quorum.apply(new MetadataCommand.AlterConfigs(
+                new ConfigResource.AllNodes(), Map.of("min.insync.replicas", "1"), List.of()));
+        run(Duration.ofSeconds(1));
+
+        assertThat(withVoters(1)).isEqualTo(10);
+    }
+
+    private void fence(int node) {
+        host.silent.add(node);
+        quorum.apply(new MetadataCommand.FenceNode(
+                node, quorum.image().node(node).orElseThrow().epoch()));
     }
 
     @Test

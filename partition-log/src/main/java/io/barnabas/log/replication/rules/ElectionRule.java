@@ -55,6 +55,9 @@ public final class ElectionRule {
         /** Whether the other nodes send no clients to this one. */
         boolean isFenced();
 
+        /** Whether the metadata quorum has heard this node so recently that it cannot have fenced it. */
+        boolean isHeard();
+
         /** As in {@link DiskWatch#standsStill(long, long, long, long)}. */
         long queueTurns();
 
@@ -121,7 +124,7 @@ public final class ElectionRule {
     private Decision asLeader(ReplicaState state, long nowNs, long electionTimeoutNs) {
         // Raft's CheckQuorum. This leader misses the others as soon as they miss it, so it does not answer clients
         // beside the next leader.
-        if (replica.isServing() && !hasQuorum()) {
+        if (replica.isServing() && !hasQuorum() && !waitsForPartner(state)) {
             return Decision.STEP_DOWN_WITHOUT_MAJORITY;
         }
         // The leader would take clients' records until it has no more memory.
@@ -140,6 +143,17 @@ public final class ElectionRule {
         stalls = lately + 1;
         yieldsUntilNs = nowNs + StallRule.YIELD_TIMEOUTS * timeoutNs;
         return Decision.RESIGN_FOR_STALL;
+    }
+
+    /**
+     * Whether this leader serves consumers while the other member of its pair is away, and two copies are required. The partner
+     * could lead only through the metadata, which this node would learn.
+     */
+    private boolean waitsForPartner(ReplicaState state) {
+        return state.minInsyncReplicas() > 1
+                && members().current().size() == 2
+                && members().next().isEmpty()
+                && replica.isHeard();
     }
 
     /**

@@ -45,9 +45,30 @@ public record LedPartition(
         return follower != null && follower.isAlive() && follower.keepsUp() && !outdated.contains(node);
     }
 
+    /** Returns the offset up to which a node's disk has the log; -1 when that is unknown. */
+    public long offsetOf(int node) {
+        Follower follower = followers.get(node);
+        return follower == null ? -1 : follower.offset();
+    }
+
+    /** Whether a node's replica is on a full disk, while the leader's is not. */
+    public boolean lacksRoom(int node) {
+        Follower follower = followers.get(node);
+        return follower != null && follower.lacksRoom();
+    }
+
+    /** Whether a node's replica takes this leader's records, however far behind it is. */
+    public boolean follows(int node) {
+        Follower follower = followers.get(node);
+        return follower != null
+                && follower.isAlive()
+                && follower.offset() >= 0
+                && !follower.lacksRoom()
+                && !outdated.contains(node);
+    }
+
     /** Whether a node's replica {@link #keepsUp}, and would not have to refuse producers that this leader accepts. */
     public boolean canLead(int node) {
-        Follower follower = followers.get(node);
-        return follower != null && keepsUp(node) && !follower.lacksRoom();
+        return keepsUp(node) && !lacksRoom(node);
     }
 }

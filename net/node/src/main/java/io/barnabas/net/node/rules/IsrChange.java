@@ -17,6 +17,8 @@ import java.util.function.IntPredicate;
  * The next step towards the in-sync replicas (ISR) that a partition should have: the wanted replicas without those that have
  * been behind for too long. Replicas join before others leave, so that at no time fewer failures are survived than before or
  * after.
+ *
+ * <p>Lag does not show which side is at fault, so it never removes one of the last two voters without a replacement.
  */
 public sealed interface IsrChange {
 
@@ -29,6 +31,9 @@ public sealed interface IsrChange {
     /** Transfer leadership to this node, since the leader itself is to leave. */
     record TransferLeadership(int node) implements IsrChange {}
 
+    /** Transfer leadership to this node, since all followers lag; see {@link SlowLeaderRule}. */
+    record YieldLeadership(int node) implements IsrChange {}
+
     /** Let the learner on this node begin anew, because it has missed the removal of a tombstone or marker. */
     record Renew(int node) implements IsrChange {}
 
@@ -40,29 +45,39 @@ public sealed interface IsrChange {
     }
 
     /**
+     * The state of the other nodes.
+     *
+     * @param isLive whether a node serves; the replicas of a node that stops may keep up to its last moment
+     * @param isLagging whether a follower has not kept up for so long that it no longer counts
+     * @param isLost whether more than its lag shows that a node's replica cannot take part
+     */
+    record Peers(IntPredicate isLive, IntPredicate isLagging, IntPredicate isLost) {}
+
+    /**
      * Decides for the leader.
      *
      * @param self the leader's node
      * @param led the state of the partition as the leader knows it
-     * @param isLive whether a node serves; the replicas of a node that stops may keep up to its last moment
-     * @param isGivenUp whether a node has not kept up for so long that it no longer counts
      */
-    static IsrChange of(
-            PartitionInfo partition, int self, LedPartition led, IntPredicate isLive, IntPredicate isGivenUp) {
+    static IsrChange of(PartitionInfo partition, int self, LedPartition led, Peers peers) {
         PartitionMembers members = partition.members();
         if (led.generation() != members.generation()) {
             return new Rest();
         }
+        IntPredicate isLive = peers.isLive();
+        // Neither of two members can go on while it waits for the other, so a pair does not wait for the lag time.
+        boolean isPair = Math.max(members.current().size(), members.next().size()) == 2;
+        IntPredicate isGivenUp = node -> node != self
+                && (peers.isLagging().test(node) || isPair && peers.isLost().test(node));
         IntPredicate keepsUp = node -> isLive.test(node) && led.keepsUp(node) && !isGivenUp.test(node);
-        Set<Integer> wanted = wanted(partition, self, isLive, keepsUp, isGivenUp);
         if (!members.next().isEmpty()) {
             if (led.changeCanEnd()) {
                 return new Change(Kind.END, List.of());
             }
-            IntPredicate isLost = node -> node != self && isGivenUp.test(node);
-            IntPredicate isMissing = isLost.or(node -> node != self && !isLive.test(node));
+            IntPredicate isMissing = node ->
+                    node != self && (!isLive.test(node) || peers.isLost().test(node));
             boolean isStuck =
-                    members.next().stream().anyMatch(name -> isRenamed(members, name) || isLost.test(name.node()))
+                    members.next().stream().anyMatch(name -> isRenamed(members, name) || isGivenUp.test(name.node()))
                             || cannotDecide(members, members.current(), isMissing)
                             || cannotDecide(members, members.next(), isMissing);
             return isStuck ? new Change(Kind.TAKE_BACK, List.of()) : new Rest();
@@ -73,13 +88,22 @@ public sealed interface IsrChange {
                 return new Renew(node);
             }
         }
+        Set<Integer> wanted = wanted(partition, self, isLive, keepsUp, isGivenUp);
         Set<ReplicaName> names = new HashSet<>();
         wanted.forEach(node -> members.nameOn(node).ifPresent(names::add));
         if (names.equals(new HashSet<>(members.current()))) {
             return new Rest();
         }
         if (!hasMajority(members, self, keepsUp)) {
-            return alone(partition, self, isGivenUp);
+            IsrChange alone = alone(partition, self, peers.isLost());
+            // A partner that only lags still confirms a change, so a learner that keeps up can replace it.
+            boolean replacesPartner = isPair
+                    && alone instanceof Rest
+                    && members.current().stream().allMatch(name -> name.node() == self || led.follows(name.node()))
+                    && wanted.stream().anyMatch(node -> node != self && keepsUp.test(node));
+            if (!replacesPartner) {
+                return alone;
+            }
         }
         if (!wanted.contains(self)) {
             Optional<Integer> next = members.voters().stream()
@@ -109,13 +133,14 @@ public sealed interface IsrChange {
                 wanted.add(node);
             }
         }
-        // A new replica whose node is down stays a member for a while, but replaces no other.
-        boolean othersHaveAll = !wanted.isEmpty()
+        // A new replica whose node is down stays a member for a while, but replaces no other. Nor does the last second
+        // copy leave, unless only one is wanted.
+        boolean othersHaveAll = wanted.size() >= Math.min(2, partition.wanted().size())
                 && partition.adding().stream().allMatch(node -> wanted.contains(node) && isLive.test(node));
         if (!othersHaveAll) {
             voters.stream()
                     .filter(node -> !partition.wanted().contains(node))
-                    .filter(node -> node == self || !isGivenUp.test(node))
+                    .filter(node -> !isGivenUp.test(node))
                     .forEach(wanted::add);
         }
         return wanted;

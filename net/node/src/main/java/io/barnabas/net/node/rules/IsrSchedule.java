@@ -8,6 +8,7 @@ import io.barnabas.metadata.rules.image.NodeOverrides;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.net.broker.network.rules.NetworkState;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
@@ -35,6 +36,9 @@ public final class IsrSchedule {
 
     static final long SWEEP_EVERY_NS = 60_000_000_000L;
 
+    /** How often in one lag time the leader's offset is noted for a follower that is behind. */
+    private static final int NOTES_PER_LAG_TIME = 4;
+
     /** All that decisions about a partition read of a node. */
     private record NodeState(
             boolean isLive, boolean isHeard, boolean isDrained, boolean fencesThis, boolean isSevered) {}
@@ -46,21 +50,42 @@ public final class IsrSchedule {
 
     private final int nodeId;
     private final long lagTimeNs;
-    /** By partition and node: since when the follower on that node does not keep up. */
-    private final Map<UUID, Map<Integer, Lag>> behindSince = new HashMap<>();
+    /** By partition and node: the offsets that the follower on that node still lacks, oldest first. */
+    private final Map<UUID, Map<Integer, List<Lag>>> behindSince = new HashMap<>();
     /** In order of time, as all are equally far from their beginning. */
     private final Deque<Deadline> deadlines = new ArrayDeque<>();
 
     private final Map<Integer, NodeState> nodes = new HashMap<>();
     private MetadataImage seen = MetadataImage.EMPTY;
     private Collection<UUID> changedBefore = List.of();
+    private final long startedNs;
     private long sweptNs;
+
+    /** The partitions that are due when this node has run for the lag time. */
+    private final Set<UUID> afterStart = new HashSet<>();
 
     /** @param lagTimeNs {@code replica.lag.time.max.ms} */
     public IsrSchedule(int nodeId, long lagTimeNs, long nowNs) {
         this.nodeId = nodeId;
         this.lagTimeNs = lagTimeNs;
+        this.startedNs = nowNs;
         this.sweptNs = nowNs;
+    }
+
+    long lagTimeNs() {
+        return lagTimeNs;
+    }
+
+    /** Whether this node has run for less than the lag time. The partition is then due again when that time is over. */
+    boolean waitsAfterStart(UUID partitionId, long nowNs) {
+        if (isStarting(nowNs)) {
+            afterStart.add(partitionId);
+        }
+        return isStarting(nowNs);
+    }
+
+    private boolean isStarting(long nowNs) {
+        return nowNs - startedNs < lagTimeNs;
     }
 
     /**
@@ -75,12 +100,18 @@ public final class IsrSchedule {
         due.addAll(changedBefore);
         changedBefore = changed;
         due.addAll(ImageDiff.partitions(seen, image, PartitionInfo::equals));
+        // The default of min.insync.replicas may have changed.
+        boolean concernsAll = ReconcilePlan.concernsAll(seen, image, nodeId);
         seen = image;
         while (!deadlines.isEmpty() && nowNs - deadlines.peek().atNs() > 0) {
             due.add(deadlines.remove().partitionId());
         }
+        if (!isStarting(nowNs)) {
+            due.addAll(afterStart);
+            afterStart.clear();
+        }
         Set<Integer> changedNodes = changedNodes(image, isHeard, network);
-        if (nowNs - sweptNs >= SWEEP_EVERY_NS) {
+        if (nowNs - sweptNs >= SWEEP_EVERY_NS || concernsAll) {
             sweptNs = nowNs;
             changedNodes.add(nodeId);
         }
@@ -120,18 +151,30 @@ public final class IsrSchedule {
      * long ago. The high watermark alone would not show the lag of a follower that holds it back, as in a pair.
      */
     public IntPredicate lagging(UUID partitionId, LedPartition led, long nowNs) {
-        Map<Integer, Lag> before = behindSince.getOrDefault(partitionId, Map.of());
-        Map<Integer, Lag> behind = new HashMap<>();
-        led.followers().forEach((node, follower) -> {
-            Lag lag = before.get(node);
-            if (lag != null
-                    && (!led.keepsUp(node) || follower.offset() < Math.min(lag.offset(), follower.leaderOffset()))) {
-                behind.put(node, lag);
-            } else if (!led.keepsUp(node) || follower.offset() < follower.leaderOffset()) {
-                behind.put(node, new Lag(nowNs, follower.leaderOffset()));
+        Map<Integer, List<Lag>> before = behindSince.getOrDefault(partitionId, Map.of());
+        Map<Integer, List<Lag>> behind = new HashMap<>();
+        boolean hasNew = false;
+        for (Map.Entry<Integer, LedPartition.Follower> entry : led.followers().entrySet()) {
+            LedPartition.Follower follower = entry.getValue();
+            boolean keepsUp = led.keepsUp(entry.getKey());
+            List<Lag> lags = new ArrayList<>(before.getOrDefault(entry.getKey(), List.of()));
+            lags.removeIf(lag -> keepsUp && follower.offset() >= Math.min(lag.offset(), follower.leaderOffset()));
+            while (lags.size() > 1 && isOver(lags.get(1), nowNs)) {
+                lags.removeFirst();
             }
-        });
-        if (!before.entrySet().containsAll(behind.entrySet())) {
+            boolean isDue = lags.isEmpty()
+                    ? !keepsUp || follower.offset() < follower.leaderOffset()
+                    : follower.leaderOffset() > lags.getLast().offset()
+                            && nowNs - lags.getLast().sinceNs() >= lagTimeNs / NOTES_PER_LAG_TIME;
+            if (isDue) {
+                lags.add(new Lag(nowNs, follower.leaderOffset()));
+                hasNew = true;
+            }
+            if (!lags.isEmpty()) {
+                behind.put(entry.getKey(), List.copyOf(lags));
+            }
+        }
+        if (hasNew) {
             deadlines.add(new Deadline(nowNs + lagTimeNs, partitionId));
         }
         if (behind.isEmpty()) {
@@ -139,7 +182,11 @@ public final class IsrSchedule {
         } else {
             behindSince.put(partitionId, Map.copyOf(behind));
         }
-        return node -> behind.get(node) instanceof Lag lag && nowNs - lag.sinceNs() > lagTimeNs;
+        return node -> behind.get(node) instanceof List<Lag> lags && isOver(lags.getFirst(), nowNs);
+    }
+
+    private boolean isOver(Lag lag, long nowNs) {
+        return nowNs - lag.sinceNs() > lagTimeNs;
     }
 
     /** Forgets the followers of a partition that is not led here. */

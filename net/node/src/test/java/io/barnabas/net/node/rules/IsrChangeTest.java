@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.IntPredicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -56,12 +57,16 @@ class IsrChangeTest {
     private IsrChange step(int leader) {
         Map<Integer, Follower> followers = new HashMap<>();
         for (int node = 1; node <= NODES; node++) {
-            followers.put(node, new Follower(!behind.contains(node), !behind.contains(node), false, 0, 0));
+            followers.put(node, new Follower(image.isLive(node), !behind.contains(node), false, 0, 0));
         }
         followers.remove(leader);
         boolean canEnd = !partition().members().next().isEmpty();
         LedPartition led = new LedPartition(1, partition().members().generation(), canEnd, followers);
-        return IsrChange.of(partition(), leader, led, image::isLive, behind::contains);
+        return IsrChange.of(partition(), leader, led, peers(behind::contains));
+    }
+
+    private IsrChange.Peers peers(IntPredicate isLagging) {
+        return new IsrChange.Peers(image::isLive, isLagging, node -> !image.isLive(node));
     }
 
     /** Takes steps until there is nothing to do; gives the leader at the end. */
@@ -70,6 +75,7 @@ class IsrChangeTest {
         for (int steps = 0; steps < 10; steps++) {
             switch (step(leader)) {
                 case IsrChange.Renew renew -> throw new AssertionError("no replica is outdated");
+                case IsrChange.YieldLeadership _ -> throw new AssertionError("only IsrRule decides that");
                 case IsrChange.Rest rest -> {
                     return leader;
                 }
@@ -137,6 +143,39 @@ class IsrChangeTest {
         assertThat(partition().members().voters()).containsExactly(1);
     }
 
+    @Test
+    void aPartnerThatOnlyLagsLeavesOnlyForALearnerThatKeepsUp() {
+        cluster(List.of(1, 2, 3));
+        behind.add(3);
+        settle(1);
+        behind.add(2);
+        settle(1);
+        assertThat(partition().members().voters()).containsExactlyInAnyOrder(1, 2);
+
+        behind.remove(3);
+
+        assertThat(step(1)).isEqualTo(new IsrChange.Change(Kind.BEGIN, List.of(1, 3)));
+        change(Kind.BEGIN, List.of(1, 3));
+        LedPartition waiting = new LedPartition(1, partition().members().generation(), false, Map.of());
+        assertThat(IsrChange.of(partition(), 1, waiting, peers(behind::contains)))
+                .isInstanceOf(IsrChange.Rest.class);
+    }
+
+    @Test
+    void aLowerReplicationFactorKeepsTheSecondCopyUntilAnotherHasAll() {
+        cluster(List.of(1, 2, 3));
+        lose(2);
+        apply(new MetadataCommand.ReassignPartition(TOPIC, 0, List.of(1, 2), true));
+
+        settle(1);
+        assertThat(partition().members().voters()).containsExactlyInAnyOrder(1, 3);
+
+        behind.clear();
+        apply(new MetadataCommand.UnfenceNode(2, image.node(2).orElseThrow().epoch()));
+        settle(1);
+        assertThat(partition().replicas()).containsExactly(1, 2);
+    }
+
     private void lose(int node) {
         behind.add(node);
         stopServing(node);
@@ -173,7 +212,7 @@ class IsrChangeTest {
                     .isEqualTo(new IsrChange.Change(Kind.TAKE_BACK, List.of()));
             LedPartition waiting = new LedPartition(
                     1, partition().members().generation(), false, Map.of(2, new Follower(false, false, false, 0, 0)));
-            assertThat(IsrChange.of(partition(), 1, waiting, image::isLive, behind::contains))
+            assertThat(IsrChange.of(partition(), 1, waiting, peers(behind::contains)))
                     .isEqualTo(new IsrChange.Change(Kind.TAKE_BACK, List.of()));
             settle(1);
             assertThat(partition().members().voters()).contains(1).doesNotContain(2);
@@ -217,7 +256,7 @@ class IsrChangeTest {
     /** The step of node 1 while its change cannot end yet, and no follower has been behind for the lag time. */
     private IsrChange stepOfWaitingLeader() {
         LedPartition led = new LedPartition(1, partition().members().generation(), false, Map.of());
-        return IsrChange.of(partition(), 1, led, image::isLive, _ -> false);
+        return IsrChange.of(partition(), 1, led, peers(_ -> false));
     }
 
     @Test

@@ -64,7 +64,7 @@ final class LeadershipCheck {
         String topic = led.topic().name();
         PartitionMembers members = led.topic().partitions().get(partition).members();
         Claim claim = new Claim(members, new HashSet<>(Set.of(broker.nodeId())));
-        if (claim.isConfirmed()) {
+        if (claim.isConfirmed() || isWithoutPartner(members)) {
             return;
         }
         unconfirmed.put(new TopicPartition(topic, partition), claim);
@@ -77,6 +77,15 @@ final class LeadershipCheck {
                 .filter(node -> node != broker.nodeId())
                 .distinct()
                 .forEach(node -> questionsTo(node, topic).add(question));
+    }
+
+    /** No other leader can commit while the other member of a pair is fenced. This one steps down before it can be fenced itself. */
+    private boolean isWithoutPartner(PartitionMembers members) {
+        return !broker.isCutOff()
+                && members.current().size() == 2
+                && members.next().isEmpty()
+                && members.current().stream()
+                        .allMatch(member -> broker.image().isLive(member.node()) == (member.node() == broker.nodeId()));
     }
 
     private List<OffsetForLeaderPartition> questionsTo(int node, String topic) {

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.UUID;
+import java.util.function.IntPredicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -72,10 +73,11 @@ class RedundancyTest {
                 .orElse(inSync().getFirst());
         Map<Integer, LedPartition.Follower> followers = new HashMap<>();
         complete.forEach(node -> followers.put(node, new LedPartition.Follower(true, true, false, 0, 0)));
+        IntPredicate isBehind = node -> !complete.contains(node);
         do {
             long generation = partition().members().generation();
             LedPartition led = new LedPartition(1, generation, true, followers);
-            if (IsrChange.of(partition(), leader, led, cluster.image::isLive, node -> !complete.contains(node))
+            if (IsrChange.of(partition(), leader, led, new IsrChange.Peers(cluster.image::isLive, isBehind, isBehind))
                     instanceof IsrChange.Change change) {
                 cluster.apply(new MetadataCommand.ChangeMembers(
                         List.of(new MembersChange(topic, 0, generation, change.kind(), change.nodes()))));

@@ -162,7 +162,10 @@ final class PartitionRule {
      * down or on a full disk may have records that the others lack.
      */
     private Cause withoutCommits(int majority, int required) {
-        if (hasMajority(majority)) {
+        if (lacksSecondCopy() && leader != null) {
+            return Cause.MIN_INSYNC_REPLICAS;
+        }
+        if (hasMajority(majority) && !lacksSecondCopy()) {
             return required > majority ? Cause.MIN_INSYNC_REPLICAS : Cause.NO_LEADER;
         }
         if (count(replica -> replica.state() == DOWN) > 0) {
@@ -184,6 +187,15 @@ final class PartitionRule {
                 .next()
                 .map(next -> left >= majority && 2 * countLeft(next.voters()) > next.members())
                 .orElse(left >= majority || partition.members() == 2 && left == 1);
+    }
+
+    /** Whether a pair needs both members and has no learner to take in, so that it waits for the one that is down. */
+    private boolean lacksSecondCopy() {
+        return partition.members() == 2
+                && topic.minInsyncReplicas() > 1
+                && countLeft(partition.voters()) == 1
+                && countLeft(Set.copyOf(partition.replicas())) == 1
+                && count(replica -> replica.voter() && replica.state() == DOWN) == 1;
     }
 
     private long countLeft(Set<Integer> voters) {

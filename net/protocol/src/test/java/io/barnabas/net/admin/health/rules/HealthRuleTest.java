@@ -50,6 +50,17 @@ class HealthRuleTest {
     }
 
     @Test
+    void aPairThatNeedsTwoCopiesWaitsForItsNode() {
+        Scene.Topic pair =
+                scene.topic("pair", 1, 2).set("min.insync.replicas", "2").leaderless();
+        scene.down(2);
+        assertThat(scene.health("pair").cause()).isEqualTo(Cause.NODES_DOWN);
+
+        pair.set("min.insync.replicas", "1");
+        assertThat(scene.health("pair").cause()).as("node 1 goes on alone").isEqualTo(Cause.NO_LEADER);
+    }
+
+    @Test
     void manyStoppedReplicasOfANodeAreOneFindingWithOneCommand() {
         List<Scene.Topic> topics = IntStream.range(0, 100)
                 .mapToObj(i -> scene.topic("t" + i, 3, 1, 2).stopped(2, "the journal was damaged"))
