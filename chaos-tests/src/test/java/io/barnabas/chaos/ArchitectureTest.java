@@ -48,7 +48,7 @@ class ArchitectureTest {
             assembly  | node                  | node.recovery node.data node.settings node.rules
                       | node.container        | node.data node.settings
                       | node.recovery         | node.data node.settings
-                      | node.data             | node.settings
+                      | node.data             | node.settings node.rules
                       | node.settings         |
                       | node.rules            |
             features  | feature.share         | feature.console feature.schema

@@ -16,6 +16,7 @@ import io.barnabas.metadata.rules.image.ConfigResource;
 import io.barnabas.metadata.rules.image.Coordinator;
 import io.barnabas.metadata.rules.image.CoordinatorPlacement;
 import io.barnabas.metadata.rules.image.DeletedTopics;
+import io.barnabas.metadata.rules.image.DiskMarks;
 import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.GroupShards;
 import io.barnabas.metadata.rules.image.HistoryIds;
@@ -73,7 +74,8 @@ final class ImageCodec {
             @Tag(21) List<Link> links,
             @Tag(22) List<UUID> deletedTopics,
             @Tag(120) Optional<HistoryIds> history,
-            @Tag(140) Optional<ClusterDefaults> defaults) {}
+            @Tag(140) Optional<ClusterDefaults> defaults,
+            @Tag(141) Optional<DiskMarks> diskMarks) {}
 
     /** The stored form of a {@link BalanceState}. */
     record Balance(
@@ -143,7 +145,8 @@ final class ImageCodec {
                 List.copyOf(image.links().all()),
                 image.deletedTopics().ids(),
                 Optional.of(image.history()).filter(history -> !history.equals(HistoryIds.FIRST)),
-                Optional.of(image.defaults()).filter(ClusterDefaults::isStored)));
+                Optional.of(image.defaults()).filter(ClusterDefaults::isStored),
+                Optional.of(image.diskMarks()).filter(marks -> !marks.equals(DiskMarks.NONE))));
     }
 
     static byte[] encode(Snapshot snapshot) {
@@ -177,6 +180,7 @@ final class ImageCodec {
                 .withDeletedTopics(new DeletedTopics(snapshot.deletedTopics()))
                 .withHistory(snapshot.history().orElse(HistoryIds.FIRST))
                 .withDefaults(snapshot.defaults().orElse(ClusterDefaults.NONE))
+                .withDiskMarks(snapshot.diskMarks().orElse(DiskMarks.NONE))
                 .withLinks(Links.of(snapshot.links()))
                 .withBalance(snapshot.balance().map(Balance::state).orElse(BalanceState.NONE));
     }

@@ -31,6 +31,7 @@ import io.barnabas.metadata.rules.image.ClusterDefaults;
 import io.barnabas.metadata.rules.image.ConfigResource;
 import io.barnabas.metadata.rules.image.Coordinator;
 import io.barnabas.metadata.rules.image.CoordinatorPlacement;
+import io.barnabas.metadata.rules.image.DiskMarks;
 import io.barnabas.metadata.rules.image.Endpoint;
 import io.barnabas.metadata.rules.image.HistoryIds;
 import io.barnabas.metadata.rules.image.Link;
@@ -348,6 +349,7 @@ class GoldenMetadataTest {
                     "BeginHistory." + cause.getClass().getSimpleName(), new MetadataCommand.BeginHistory(-7, cause));
         }
         commands.put("ReportDefaults", new MetadataCommand.ReportDefaults(1, 7, nodeFile(), List.of(1, 2)));
+        commands.put("ReportDiskMarks", new MetadataCommand.ReportDiskMarks(1, 7, Map.of(ID, 9L)));
         commands.put("InitCluster.AtLevel", new MetadataCommand.InitClusterAtLevel("cluster", 2));
         commands.put(
                 "RecoverPartition.CanHaveFailed", new MetadataCommand.RecoverPartition(ID, 1, 2, Map.of(3, 7L), true));
@@ -497,6 +499,8 @@ class GoldenMetadataTest {
                         Set.of(2),
                         Set.of(ID)));
         samples.add(new GoldenBytes.Sample("Image.Defaults", agreed, ImageCodec.encode(agreed), ImageCodec::decode));
+        MetadataImage marked = image().withFeatureLevel(11).withDiskMarks(DiskMarks.NONE.with(1, Map.of(ID, 9L)));
+        samples.add(new GoldenBytes.Sample("Image.DiskMarks", marked, ImageCodec.encode(marked), ImageCodec::decode));
         MetadataImage linked = image().withFeatureLevel(8).withLink(LINK);
         samples.add(new GoldenBytes.Sample("Image.Link", linked, ImageCodec.encode(linked), ImageCodec::decode));
         MetadataImage truncated = image().withFeatureLevel(8)

@@ -43,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Truncates committed records of real replicas, as the reversal of a link does. */
@@ -225,9 +226,9 @@ class CommittedTruncationTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {0, 8})
-    void committedRecordsThatALeaderWithAnOutdatedDiskLacksAreSetAside(int startOffset) throws Exception {
-        try (LocalHosts hosts = new LocalHosts(directory, 3, FlushMode.SYNC)) {
+    @CsvSource({"SYNC, 0", "SYNC, 8", "ASYNC, 0", "ASYNC, 8"})
+    void committedRecordsThatALeaderWithAnOutdatedDiskLacksAreKept(FlushMode flush, int startOffset) throws Exception {
+        try (LocalHosts hosts = new LocalHosts(directory, 3, flush)) {
             UUID partition = hosts.create("t", SMALL);
             write(hosts.leader(partition), "old", 6);
             soon().until(() -> replica(hosts, 3, partition).offsets().highWatermark() == 6);
@@ -259,6 +260,18 @@ class CommittedTruncationTest {
 
             hosts.start(1);
 
+            if (flush == FlushMode.SYNC) {
+                soon().untilAsserted(() -> assertThat(
+                                replica(hosts, 1, partition).status().failure())
+                        .get()
+                        .asString()
+                        .contains("old copy"));
+                assertThat(replica(hosts, 1, partition).offsets().logEndOffset())
+                        .isEqualTo(12);
+                assertThat(hosts.host(1).setAside().list()).isEmpty();
+                return;
+            }
+            // With log.flush=async a loss of power has the same effect, so the replica goes on.
             soon().until(() -> replica(hosts, 1, partition).offsets().highWatermark() == 7);
             assertThat(hosts.host(1).setAside().list()).singleElement().satisfies(kept -> {
                 assertThat(kept.reason()).isEqualTo(SetAsideLog.Reason.DIVERGED);

@@ -8,6 +8,7 @@ import io.barnabas.metadata.rules.group.GroupRecord;
 import io.barnabas.metadata.rules.image.ClusterDefaults;
 import io.barnabas.metadata.rules.image.ConfigResource;
 import io.barnabas.metadata.rules.image.Coordinator;
+import io.barnabas.metadata.rules.image.DiskMarks;
 import io.barnabas.metadata.rules.image.Endpoint;
 import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
@@ -139,6 +140,19 @@ public sealed interface MetadataCommand {
             @Tag(2) long epoch,
             @Tag(3) ClusterDefaults.NodeFile file,
             @Tag(4) List<Integer> voters) implements MetadataCommand {}
+
+    /**
+     * Reports the {@link DiskMarks} that are durable in a node's directories. Refused when the epoch is stale. Needs {@link
+     * FeatureLevels.Feature#DISK_MARKS}.
+     */
+    @Tag(141)
+    record ReportDiskMarks(
+            @Tag(1) int nodeId, @Tag(2) long epoch, @Tag(3) Map<UUID, Long> marks) implements MetadataCommand {
+
+        public ReportDiskMarks {
+            marks = Map.copyOf(marks);
+        }
+    }
 
     /** Forgets a node that is gone for good. Refused while a partition names it as replica. */
     @Tag(6)

@@ -52,6 +52,7 @@ public final class MetadataRules {
             case MetadataCommand.NodeCaughtUp caughtUp -> caughtUp(image, caughtUp);
             case MetadataCommand.ReportDefaults report ->
                 ofKnown(image, report.nodeId(), report.epoch(), _ -> DefaultsRules.report(image, report, index));
+            case MetadataCommand.ReportDiskMarks report -> reportDiskMarks(image, report);
             case MetadataCommand.UnregisterNode unregister -> unregisterNode(image, unregister, index);
             case MetadataCommand.ReserveNodeId reserve -> NodeIdRules.reserve(image, reserve);
             case MetadataCommand.PrepareOffsetsTopic prepare -> prepareOffsetsTopic(image, prepare);
@@ -172,6 +173,17 @@ public final class MetadataRules {
 
     private static Outcome caughtUp(MetadataImage image, MetadataCommand.NodeCaughtUp caughtUp) {
         return ofKnown(image, caughtUp.nodeId(), caughtUp.epoch(), node -> done(image.withNode(node.withCaughtUp())));
+    }
+
+    private static Outcome reportDiskMarks(MetadataImage image, MetadataCommand.ReportDiskMarks report) {
+        if (!image.has(FeatureLevels.Feature.DISK_MARKS)) {
+            return refuse(Refusal.INVALID_REQUEST, "the cluster's feature level does not support disk marks");
+        }
+        return ofKnown(
+                image,
+                report.nodeId(),
+                report.epoch(),
+                node -> done(image.withDiskMarks(image.diskMarks().with(node.id(), report.marks()))));
     }
 
     /** Returns the outcome of a change, or a refusal if the node is not registered with that epoch. */

@@ -19,7 +19,7 @@ public enum StateKind {
 
     NODES(
             "Nodes, coordinators and their epochs",
-            "index nodes coordinators",
+            "index nodes coordinators diskMarks",
             "All nodes register again. Their epochs are indexes of the metadata log, which skips 10 billion "
                     + "entries.",
             "The cluster keeps its own.") {

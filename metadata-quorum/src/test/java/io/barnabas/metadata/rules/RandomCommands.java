@@ -45,7 +45,7 @@ public final class RandomCommands {
 
     /** The next command; {@code image} lends it ids, names and epochs that exist. */
     public MetadataCommand next(MetadataImage image) {
-        return switch (random.nextInt(43)) {
+        return switch (random.nextInt(44)) {
             case 0 ->
                 new MetadataCommand.InitClusterAtLevel(
                         random.nextInt(4) == 0 ? text() : CLUSTER, random.nextInt(1, FeatureLevels.NEWEST + 1));
@@ -137,6 +137,9 @@ public final class RandomCommands {
                         new ClusterDefaults.NodeFile(
                                 Map.of(StoredDefault.MIN_INSYNC_REPLICAS, Integer.toString(node())), Set.of()),
                         List.of(node()));
+            case 43 ->
+                new MetadataCommand.ReportDiskMarks(
+                        node(), epoch(image), Map.of(new UUID(0, node()), random.nextLong(1, 9)));
             case 26 ->
                 new MetadataCommand.ChangeQuotas(List.of(new MetadataCommand.QuotaChange(
                         new QuotaEntity(Map.of("user", maybe(text()), "client-id", maybe(text()))),

@@ -72,6 +72,11 @@ public final class LogMetrics {
         journalBytes.add(bytes);
     }
 
+    /** Returns a count that grows whenever records are made durable. */
+    public long durableWrites() {
+        return journalEntries.sum() + segmentSync.snapshot().count();
+    }
+
     /** Counts a frame to another node that carries {@code messages} replication messages. */
     public void frameSent(int messages) {
         framesSent.increment();

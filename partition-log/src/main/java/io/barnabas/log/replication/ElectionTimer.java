@@ -52,7 +52,7 @@ final class ElectionTimer implements ElectionRule.Surroundings {
                 driver.handle(new Event.LeaderLost());
             }
             case DISCOVER_LEADER -> driver.handle(new Event.DiscoverLeader());
-            case START_ELECTION -> driver.handle(new Event.StartElection());
+            case START_ELECTION -> driver.handle(rule.startElection());
             case STEP_DOWN_WITHOUT_MAJORITY -> driver.handle(new Event.StepDown());
             case RESIGN_FOR_DISK -> resign("its disk does not respond");
             case RESIGN_FOR_STALL -> resign("its records do not reach enough replicas");

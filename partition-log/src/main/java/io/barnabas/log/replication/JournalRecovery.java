@@ -133,9 +133,7 @@ final class JournalRecovery implements ReplicaLog.Replay {
                 damage);
         List<CompletableFuture<Void>> marked = new ArrayList<>();
         for (UUID id : directories.replicasOf(directory)) {
-            marked.add(RecoveryPoint.read(
-                            directories.recoveryPoint(id), point -> directories.storeRecoveryPoint(id, point))
-                    .lose("the journal of its log directory was damaged: " + damage));
+            marked.add(RecoveryPoint.lose(directories, id, "the journal of its log directory was damaged: " + damage));
         }
         for (CompletableFuture<Void> each : marked) {
             RecoveryPoint.await(each);

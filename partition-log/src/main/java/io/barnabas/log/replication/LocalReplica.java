@@ -295,6 +295,11 @@ final class LocalReplica implements DelegatingReplica, KeptReplica {
         return preference.isEmpty() ? 0 : remote.trimLimit();
     }
 
+    /** Whether committed records survive any loss of power, as they do not with {@code log.flush=async}. */
+    boolean syncsBeforeCommit() {
+        return environment.flushMode() == FlushMode.SYNC;
+    }
+
     /** The partition's nodes, the preferred leader first; empty before the metadata has told of the partition. */
     List<Integer> preference() {
         return preference;

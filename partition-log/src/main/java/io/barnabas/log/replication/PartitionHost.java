@@ -63,6 +63,12 @@ public interface PartitionHost extends AutoCloseable {
      */
     CompletableFuture<Void> repair(UUID partitionId);
 
+    /**
+     * Stops all replicas in a log directory until they are repaired or recovered, because they may lack acknowledged records. That is
+     * durable on return.
+     */
+    void stopReplicasIn(Path directory, String reason) throws IOException;
+
     /** Reads the log of a failed replica to find out what is left of it; empty when it has not failed or cannot be read. */
     default CompletableFuture<Optional<LogRemains>> remains(UUID partitionId) {
         return CompletableFuture.completedFuture(Optional.empty());

@@ -2,9 +2,11 @@ package io.barnabas.log.replication;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.barnabas.log.LostDataException;
+import io.barnabas.log.directory.LogDirectories;
 import io.barnabas.log.proto.DurableLog;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
@@ -115,6 +117,16 @@ final class RecoveryPoint {
     CompletableFuture<Void> lose(String reason) {
         reached = reached.toBuilder().setLoss(reason).build();
         return write();
+    }
+
+    /** As {@link #lose(String)}, for a log that is not open. */
+    static CompletableFuture<Void> lose(LogDirectories directories, UUID id, String reason) {
+        try {
+            return read(directories.recoveryPoint(id), point -> directories.storeRecoveryPoint(id, point))
+                    .lose(reason);
+        } catch (IOException e) {
+            return CompletableFuture.failedFuture(e);
+        }
     }
 
     /** @throws LostDataException when a loss was {@linkplain #lose noted} */

@@ -190,7 +190,7 @@ final class ReplicaDriver {
                         StoredReplicaCodec.encode(state.self().incarnation(), stored)));
     }
 
-    /** A leader lacks committed records only if disks have lost writes, as an outdated copy has. This may be their last copy. */
+    /** With {@code log.flush=async}, a leader can lack committed records after a loss of power. This may be their last copy. */
     private void truncateOrReset(long offset, boolean isReset, Supplier<CompletableFuture<Void>> removal) {
         steps.addFirst(new QueuedStep.Run(() -> {
             isTruncatingCommitted = replica.highWatermark() > offset;

@@ -277,6 +277,14 @@ public final class ReplicaHost implements PartitionHost {
     }
 
     @Override
+    public void stopReplicasIn(Path directory, String reason) throws IOException {
+        RecoveryPoint.await(CompletableFuture.allOf(directories.at(directory).stream()
+                .flatMap(found -> directories.replicasOf(found).stream())
+                .map(id -> lifecycle.lose(id, reason))
+                .toArray(CompletableFuture[]::new)));
+    }
+
+    @Override
     public CompletableFuture<Optional<LogRemains>> remains(UUID id) {
         LocalReplica replica = replicas.get(id);
         return replica == null || replica.status().failure().isEmpty()

@@ -6,6 +6,7 @@ import io.barnabas.log.replication.rules.ElectionRule;
 import io.barnabas.log.replication.rules.Event;
 import io.barnabas.log.replication.rules.Message;
 import io.barnabas.log.replication.rules.ReplicaId;
+import io.barnabas.log.replication.rules.ReplicaInvariants;
 import io.barnabas.log.replication.rules.ReplicaState.Following;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -49,8 +50,16 @@ final class ReplicaInbox {
      * @param release as {@link ReplicaNetwork.Receiver#received}
      */
     void receive(ReplicaId from, Message message, ByteBuffer rest, Runnable release) {
-        if (driver.stall().isSuspended()) {
+        if (driver.stall().isSuspended() || elections.ignores(message)) {
             release.run();
+            return;
+        }
+        if (ReplicaInvariants.dropsCommitted(driver.state(), message) && replica.syncsBeforeCommit()) {
+            release.run();
+            String reason = "has committed records that the leader on node " + from.node()
+                    + " lacks, because a node has started on an old copy of its disk"
+                    + " (first read docs/operate/clones.md)";
+            replica.fail(reason, null);
             return;
         }
         if (message instanceof Message.SteppedDown
@@ -65,10 +74,7 @@ final class ReplicaInbox {
                 && sent.startOffset() > driver.state().log().trimOffset()) {
             driver.updateTrimLimit();
         }
-        if (message instanceof Message.TimeoutNow && !replica.isElectable()) {
-            // Without its topic's settings a leader would take the local log for the whole one.
-            release.run();
-        } else if (message instanceof Message.Records sent && driver.space().skips(driver.state(), sent, rest)) {
+        if (message instanceof Message.Records sent && driver.space().skips(driver.state(), sent, rest)) {
             release.run();
             driver.handle(new Event.Received(from, withoutBatches(sent)));
         } else if (!rest.hasRemaining()) {

@@ -149,6 +149,16 @@ final class ReplicaLifecycle {
                                 : CompletableFuture.<Void>completedFuture(null)));
     }
 
+    /** Stops a replica, and notes for good that it may lack acknowledged records, so that it fails whenever it is opened. */
+    CompletableFuture<Void> lose(UUID id, String reason) {
+        Executor blocking = environment.blocking().of(id);
+        return runInOrder(
+                id,
+                () -> stop(replicas.get(id))
+                        .thenComposeAsync(_ -> RecoveryPoint.lose(environment.directories(), id, reason), blocking)
+                        .thenRunAsync(() -> opener.openFromDisk(id), blocking));
+    }
+
     CompletableFuture<Void> remove(UUID id, boolean erases) {
         specs.remove(id);
         return runInOrder(id, () -> moves.cancel(id).thenCompose(settled -> discard(id, erases)));

@@ -109,7 +109,9 @@ public final class FeatureLevels {
         PROTECTED_SCHEMAS(11, "protection of the topic _schemas"),
 
         /** The metadata has the {@link ClusterDefaults}, and with them new defaults for replicas begin. */
-        STORED_DEFAULTS(11, "two copies by default, and retention settings that no single node can change");
+        STORED_DEFAULTS(11, "two copies by default, and retention settings that no single node can change"),
+        /** The metadata has the {@link DiskMarks}, and data directories have a file with theirs. */
+        DISK_MARKS(11, "detection of nodes that start on an old copy of a disk");
 
         private final int level;
         private final String words;

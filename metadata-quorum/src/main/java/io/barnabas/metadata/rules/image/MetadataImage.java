@@ -38,6 +38,7 @@ import org.pcollections.TreePMap;
  * @param deletedTopics the topics that were deleted last
  * @param history the ids of the present history
  * @param defaults the defaults that delete or weaken, on which the nodes have agreed
+ * @param diskMarks the evidence by which a node recognizes an old copy of its disk
  */
 public record MetadataImage(
         long index,
@@ -56,7 +57,8 @@ public record MetadataImage(
         Links links,
         DeletedTopics deletedTopics,
         HistoryIds history,
-        ClusterDefaults defaults) {
+        ClusterDefaults defaults,
+        DiskMarks diskMarks) {
 
     /** Creates an image without users, access rules and quotas, and with the metric names that follow from its topics. */
     public MetadataImage(
@@ -86,7 +88,8 @@ public record MetadataImage(
                 Links.NONE,
                 DeletedTopics.NONE,
                 HistoryIds.FIRST,
-                ClusterDefaults.NONE);
+                ClusterDefaults.NONE,
+                DiskMarks.NONE);
     }
 
     private static PSortedMap<String, String> inMetrics(Collection<String> topics) {
@@ -217,7 +220,10 @@ public record MetadataImage(
     }
 
     public MetadataImage withoutNode(int id) {
-        return with(copy -> copy.nodes = nodes.minus(id));
+        return with(copy -> {
+            copy.nodes = nodes.minus(id);
+            copy.diskMarks = diskMarks.without(id);
+        });
     }
 
     public MetadataImage withTopic(TopicInfo topic) {
@@ -288,6 +294,10 @@ public record MetadataImage(
         return with(copy -> copy.defaults = next);
     }
 
+    public MetadataImage withDiskMarks(DiskMarks next) {
+        return with(copy -> copy.diskMarks = next);
+    }
+
     public MetadataImage withLinks(Links next) {
         return with(copy -> copy.links = next);
     }
@@ -321,6 +331,7 @@ public record MetadataImage(
         DeletedTopics deletedTopics = deletedTopics();
         HistoryIds history = history();
         ClusterDefaults defaults = defaults();
+        DiskMarks diskMarks = diskMarks();
 
         MetadataImage toImage() {
             return new MetadataImage(
@@ -340,7 +351,8 @@ public record MetadataImage(
                     links,
                     deletedTopics,
                     history,
-                    defaults);
+                    defaults,
+                    diskMarks);
         }
     }
 }

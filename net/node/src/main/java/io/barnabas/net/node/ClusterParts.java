@@ -37,7 +37,6 @@ import io.barnabas.net.raft.RegisteredPeers;
 import io.barnabas.net.raft.ReplicaLinks;
 import io.barnabas.tasks.Task;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -214,12 +213,13 @@ final class ClusterParts {
 
     Membership membership(
             DataDirectory directory,
+            UUID disks,
             MetadataQuorum quorum,
             PartitionHost host,
             ScheduledExecutorService control,
             NodeRecovery recovery)
             throws NodeStartException {
-        UUID disks = UUID.nameUUIDFromBytes(directory.id().getBytes(StandardCharsets.UTF_8));
+
         Membership member = new Membership(
                 quorum,
                 context.tasks(),

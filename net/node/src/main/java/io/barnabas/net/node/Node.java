@@ -53,7 +53,8 @@ public final class Node implements AutoCloseable {
      *
      * @param progress hears how the node finishes a recovery of the metadata quorum
      * @param starting is given the node before it starts, so that the start can be ended by {@link #close}. A node that hears
-     *     of a recovery, or that its log.flush is overruled, is closed, and another one starts in its place
+     *     of a recovery, finds an old copy of a disk, or has its log.flush overruled is closed, and another one starts in its
+     *     place
      */
     public static Node start(NodeConfig config, RecoveryProgress progress, Consumer<Node> starting)
             throws NodeStartException, InterruptedException {
@@ -67,7 +68,7 @@ public final class Node implements AutoCloseable {
             } catch (NodeStartException e) {
                 if (node.startup.isFlushOverruled()) {
                     flush = FlushMode.SYNC;
-                } else if (!node.isSuperseded) {
+                } else if (!node.isSuperseded && !node.startup.hasFoundOldDisk()) {
                     throw e;
                 }
             }

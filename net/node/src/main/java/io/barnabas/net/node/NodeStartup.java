@@ -62,6 +62,7 @@ final class NodeStartup {
     private final ClusterParts cluster;
     private final ClientParts clients;
     private boolean isFlushOverruled;
+    private boolean hasFoundOldDisk;
 
     /** Guarded by {@link #stopSteps}. */
     private boolean serving;
@@ -159,8 +160,12 @@ final class NodeStartup {
         Optional<String> moved = ChangedRaftAddress.of(config, quorum);
         moved.ifPresent(LOG::warn);
         obstacle = "the node is starting: " + moved.orElse(describeWait(recovery.identity()));
-        Membership member = cluster.membership(directories.metadata(), quorum, host, control, recovery);
+        DiskMarker marker = new DiskMarker(config.nodeId(), context.incarnation(), directories, quorum, host);
+        stopSteps.add("the marks of the data directories", marker::close);
+        Membership member =
+                cluster.membership(directories.metadata(), marker.storage(), quorum, host, control, recovery);
         await(member.reach());
+
         nodes.answer(new PeerRpcServer(
                 quorum, groups, led, answers, site::show, new JoinRequests(config, quorum)::answer, nodes::relay));
         // The ports are bound only when the quorum answers: clients whose connection is refused go to other nodes,
@@ -170,6 +175,11 @@ final class NodeStartup {
         }
         await(member.join(config.heartbeatInterval()));
         recovery.registered();
+        if (marker.stopOldCopies()) {
+            hasFoundOldDisk = true;
+            throw new NodeStartException("a disk is an old copy");
+        }
+        context.start(marker.task(), control);
         reportDefaults(broker, control);
         ClockPoll clocks = new ClockPoll(broker);
         clocks.awaitComparison();
@@ -208,7 +218,7 @@ final class NodeStartup {
         if (config.http().registry().isPresent()) {
             site.openRegistry(config.http().registry().get(), encrypted.first(), pages);
         }
-        stopSteps.add("leadership", () -> handOver(quorum, host, member));
+        stopSteps.add("leadership", () -> handOver(quorum, host, member, marker));
         stopSteps.add("the announcement of the stop", () -> services.events().announceStop(owner.stopCause()));
     }
 
@@ -232,6 +242,11 @@ final class NodeStartup {
     /** Whether the start has failed because the logs were opened with {@code log.flush=async}, which the cluster does not allow. */
     boolean isFlushOverruled() {
         return isFlushOverruled;
+    }
+
+    /** Whether the start has failed because the node has to register again, with the new id of a disk that is an old copy. */
+    boolean hasFoundOldDisk() {
+        return hasFoundOldDisk;
     }
 
     private static String describeWait(NodeIdentity identity) {
@@ -284,12 +299,12 @@ final class NodeStartup {
      * Transfers leadership before the listeners close, so that connected clients learn the new leaders from the answers they
      * get.
      */
-    private void handOver(MetadataQuorum quorum, PartitionHost host, Membership member) {
+    private void handOver(MetadataQuorum quorum, PartitionHost host, Membership member, DiskMarker marker) {
         if (owner.isSuperseded()) {
             return;
         }
         host.resignLeaderships().join();
-        member.leave().join();
+        CompletableFuture.allOf(marker.markStop(), member.leave()).join();
         quorum.resignLeadership().join();
     }
 }

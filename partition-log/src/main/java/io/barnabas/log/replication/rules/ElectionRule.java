@@ -5,10 +5,15 @@ import io.barnabas.log.replication.rules.ReplicaState.Leading;
 import java.util.List;
 import java.util.Set;
 import java.util.function.LongUnaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * Decides when one replica starts an election, and when it steps down as a leader that reaches no majority, whose disk stands
  * still, or that commits nothing. For one thread at a time.
+ *
+ * <p>A replica that has just been opened may be on an old copy of its disk, and so may the others. Their majority would then lack
+ * committed records. So a replica does not vote before its node has checked its disks. Until it has caught up, it also needs the
+ * pre-votes of all voters that are running, of which one with a longer log refuses.
  */
 public final class ElectionRule {
 
@@ -16,6 +21,9 @@ public final class ElectionRule {
     private static final long SECOND_NS = 1_000_000_000L;
 
     private static final long STALL_MEMORY_NS = 600 * SECOND_NS;
+
+    /** After so many elections, which take a few seconds, a running node whose replica has stopped no longer holds up the others. */
+    private static final int UNANIMOUS_ELECTIONS = 5;
 
     /** The step that is due. */
     public enum Decision {
@@ -37,7 +45,7 @@ public final class ElectionRule {
         /** Whether the replica leads and serves clients. */
         boolean isServing();
 
-        /** Whether the replica has the metadata's members and settings, without which it is no candidate. */
+        /** Whether the node has checked its disks, and has given the replica the metadata's members and settings. */
         boolean isElectable();
 
         /** The partition's nodes, the preferred leader first. */
@@ -80,6 +88,7 @@ public final class ElectionRule {
     private int stalls;
 
     private long electedNs;
+    private int unanimousElections = UNANIMOUS_ELECTIONS;
 
     /** @param randomBelow draws a number from zero to below its argument */
     public ElectionRule(
@@ -112,6 +121,28 @@ public final class ElectionRule {
         }
         backoff.electionStarted(clock.at(nowNs));
         return Decision.START_ELECTION;
+    }
+
+    /** Returns the event for a {@link Decision#START_ELECTION}. */
+    public Event.StartElection startElection() {
+        if (unanimousElections == 0) {
+            return new Event.StartElection();
+        }
+        unanimousElections--;
+        return new Event.StartElection(members().all().stream()
+                .filter(member -> members().isVoter(member) && replica.isAlive(member.node()) && !isReplaced(member))
+                .collect(Collectors.toUnmodifiableSet()));
+    }
+
+    private boolean isReplaced(ReplicaId member) {
+        return members().all().stream()
+                .anyMatch(other -> other.node() == member.node() && other.incarnation() > member.incarnation());
+    }
+
+    /** Whether the replica has to drop a message, because it takes no part in elections yet. */
+    public boolean ignores(Message message) {
+        return (message instanceof Message.VoteRequest || message instanceof Message.TimeoutNow)
+                && !replica.isElectable();
     }
 
     /** Whether the leader may still announce itself again. One that a change of members has removed never will. */
@@ -199,6 +230,7 @@ public final class ElectionRule {
     /** Notes that the replica has won an election. */
     public void elected(long nowNs) {
         electedNs = nowNs;
+        unanimousElections = 0;
     }
 
     /** Notes that nothing was outstanding until now, while no ticks came. */
@@ -220,6 +252,13 @@ public final class ElectionRule {
                 voteRequested(from, request);
             }
             case Message.VoteResponse _, Message.BeginEpoch _, Message.Follow _ -> clock.step();
+            case Message.Records records -> {
+                ReplicaState after = replica.state();
+                if (after.coversEarlierEpochs(after.highWatermark())
+                        && after.highWatermark() >= records.highWatermark()) {
+                    unanimousElections = 0;
+                }
+            }
             default -> {}
         }
     }

@@ -1,6 +1,7 @@
 package io.barnabas.log.replication.rules;
 
 import java.util.List;
+import java.util.Set;
 
 /** An input to {@link ReplicaRules}: a message, a timeout, or a change of the log or the metadata. */
 public sealed interface Event {
@@ -20,8 +21,17 @@ public sealed interface Event {
     /** The leader's node is dead or silent, or the leader has not announced itself again in time. */
     record LeaderLost() implements Event {}
 
-    /** This replica is to become a candidate. */
-    record StartElection() implements Event {}
+    /**
+     * This replica is to become a candidate.
+     *
+     * @param awaited the voters whose pre-votes it needs in addition to a majority
+     */
+    record StartElection(Set<ReplicaId> awaited) implements Event {
+
+        public StartElection() {
+            this(Set.of());
+        }
+    }
 
     /** This replica stops, or cannot continue as leader. */
     record StepDown() implements Event {}

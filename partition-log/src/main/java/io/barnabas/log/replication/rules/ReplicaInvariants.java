@@ -20,6 +20,23 @@ public final class ReplicaInvariants {
         }
     }
 
+    /**
+     * Whether a message would make a follower remove records that it knows to be committed. Its leader then lacks them, which Raft
+     * excludes unless disks have lost writes. A follower that is only behind the leader's log start loses nothing.
+     */
+    public static boolean dropsCommitted(ReplicaState state, Message message) {
+        if (!(message instanceof Message.BeginEpoch begin)
+                || begin.generation() != state.stored().members().generation()
+                || begin.epoch() < state.stored().currentEpoch()) {
+            return false;
+        }
+        long kept = state.stored()
+                .history()
+                .divergingOffset(begin.history(), state.log().endOffset());
+        return state.highWatermark()
+                > Math.max(kept, Math.max(begin.startOffset(), state.log().startOffset()));
+    }
+
     private static String ofState(ReplicaState state) {
         ReplicaState.Log log = state.log();
         int epoch = state.stored().currentEpoch();

@@ -132,9 +132,9 @@ public final class ReplicaRules {
                 }
             }
             case Event.LeaderLost lost -> leaderLost();
-            case Event.StartElection startElection -> {
+            case Event.StartElection(Set<ReplicaId> awaited) -> {
                 if (!(role instanceof Leading) && members().isVoter(self)) {
-                    startElection(Math.max(stored.currentEpoch(), highestSeenEpoch) + 1, true);
+                    startElection(Math.max(stored.currentEpoch(), highestSeenEpoch) + 1, true, awaited);
                 }
             }
             case Event.StepDown down -> {
@@ -235,7 +235,7 @@ public final class ReplicaRules {
                 if (epoch == stored.currentEpoch()
                         && role instanceof Following
                         && members().isVoter(self)) {
-                    startElection(epoch + 1, false);
+                    startElection(epoch + 1, false, Set.of());
                 }
             }
         }
@@ -244,14 +244,15 @@ public final class ReplicaRules {
     // Elections (Raft, 5.2, 5.4.1 and 9.6).
 
     /** A pre-vote comes first, and raises no epoch (thesis 9.6, KIP-996). The vote is durable before it counts (thesis 3.8). */
-    private void startElection(int epoch, boolean preVote) {
-        role = new Candidate(epoch, preVote, Set.of(self));
+    private void startElection(int epoch, boolean preVote, Set<ReplicaId> awaited) {
+        Candidate candidate = new Candidate(epoch, preVote, Set.of(self), awaited);
+        role = candidate;
         if (!preVote) {
             // Stored before any vote is requested: after a restart this replica must not vote for another in the same
             // epoch.
             store(stored.withEpoch(epoch));
         }
-        if (members().isMajority(self::equals)) {
+        if (candidate.hasWon(members())) {
             wonElection(epoch, preVote);
             return;
         }
@@ -311,15 +312,17 @@ public final class ReplicaRules {
         }
         Set<ReplicaId> votes = new HashSet<>(candidate.votes());
         votes.add(from);
-        role = new Candidate(candidate.epoch(), candidate.preVote(), Set.copyOf(votes));
-        if (members().isMajority(votes::contains)) {
+        Candidate counted =
+                new Candidate(candidate.epoch(), candidate.preVote(), Set.copyOf(votes), candidate.awaited());
+        role = counted;
+        if (counted.hasWon(members())) {
             wonElection(candidate.epoch(), candidate.preVote());
         }
     }
 
     private void wonElection(int epoch, boolean preVote) {
         if (preVote) {
-            startElection(epoch, false);
+            startElection(epoch, false, Set.of());
         } else {
             store(stored.withHistory(stored.history().begin(epoch, log.endOffset())));
             becomeLeader();

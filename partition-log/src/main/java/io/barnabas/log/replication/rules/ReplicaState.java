@@ -90,8 +90,17 @@ public record ReplicaState(
         static final Following NOBODY = new Following(Optional.empty(), Optional.empty(), true);
     }
 
-    /** The replica asks the voters for their votes. */
-    public record Candidate(int epoch, boolean preVote, Set<ReplicaId> votes) implements Role {}
+    /**
+     * The replica asks the voters for their votes.
+     *
+     * @param awaited as in {@link Event.StartElection}
+     */
+    public record Candidate(int epoch, boolean preVote, Set<ReplicaId> votes, Set<ReplicaId> awaited) implements Role {
+
+        boolean hasWon(Members members) {
+            return members.isMajority(votes::contains) && votes.containsAll(awaited);
+        }
+    }
 
     /**
      * The replica is the leader.

@@ -205,6 +205,11 @@ public final class DataDirectories implements AutoCloseable {
         return metadata;
     }
 
+    /** The directories that are not offline, the metadata directory first. */
+    public List<DataDirectory> opened() {
+        return List.copyOf(opened);
+    }
+
     /** The log directories in the order of {@code log.dirs}, the offline ones too. */
     public List<LogDirectoryConfig> logDirectories() {
         return List.copyOf(logDirectories);

@@ -31,6 +31,7 @@ import org.slf4j.LoggerFactory;
  *
  * <pre>
  *   meta.properties   cluster id, node id and the directory's own id, written by format; as version the feature level
+ *   disk-mark         see {@link DiskMarkFile}
  *   .lock             held by the process that has the directory open
  *   metadata/         Raft storage of the metadata quorum, in one of the directories
  *   metadata-*        beside it: see {@link IdentityFile}

@@ -158,6 +158,11 @@ public class FakeHost implements PartitionHost {
     }
 
     @Override
+    public void stopReplicasIn(Path directory, String reason) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
     public CompletableFuture<Void> handOver(UUID partitionId, int node) {
         return CompletableFuture.failedFuture(new IOException("nobody else is here"));
     }
