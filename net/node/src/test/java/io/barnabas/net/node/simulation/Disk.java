@@ -2,6 +2,7 @@ package io.barnabas.net.node.simulation;
 
 import io.barnabas.log.replication.rules.ReplicaId;
 import io.barnabas.log.replication.rules.StoredState;
+import io.barnabas.net.node.rules.OldDiskRule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -9,8 +10,7 @@ import java.util.UUID;
 /** The durable contents of a machine's disk, which has at most one replica. A record is its number. */
 final class Disk {
 
-    /** The disk's identity, which its copies share. */
-    UUID storage;
+    OldDiskRule.Mark mark;
 
     ReplicaId replica;
     StoredState stored;
@@ -18,8 +18,8 @@ final class Disk {
     long highWatermark;
     boolean needsRepair;
 
-    Disk(UUID storage) {
-        this.storage = storage;
+    Disk(UUID id) {
+        this.mark = new OldDiskRule.Mark(id, 0);
     }
 
     /** Removes the replica. */
@@ -32,7 +32,8 @@ final class Disk {
     }
 
     Disk snapshot() {
-        Disk copy = new Disk(storage);
+        Disk copy = new Disk(mark.directory());
+        copy.mark = mark;
         copy.replica = replica;
         copy.stored = stored;
         copy.records.addAll(records);

@@ -1,6 +1,7 @@
 package io.barnabas.net.node.simulation;
 
 import io.barnabas.log.replication.rules.Event;
+import java.util.Map;
 import java.util.UUID;
 
 /** A fault of one machine. Unless it says otherwise, it lasts until the scenario heals it. */
@@ -17,12 +18,18 @@ enum Fault {
     /** The metadata hangs too. */
     HUNG_ONLY_DISK,
     DAMAGED_REPLICA,
+    /** The node restarts with a file that asks for one copy and a short retention. */
+    WRONG_FILE,
     /** The node restarts on an empty disk. */
     LOST_DISK,
     /** The node restarts on a snapshot from before the operation. */
     OLD_DISK,
     /** The node restarts on a snapshot that is two seconds old. */
     RECENT_SNAPSHOT;
+
+    boolean losesRecords() {
+        return this == DAMAGED_REPLICA || this == LOST_DISK || this == OLD_DISK || this == RECENT_SNAPSHOT;
+    }
 
     boolean isSlowness() {
         return this == SLOW_SENDER || this == SLOW_RECEIVER || this == SLOW_DISK;
@@ -49,12 +56,21 @@ enum Fault {
                     machine.node.replica.stop();
                 }
             }
+            case WRONG_FILE ->
+                restart(
+                        cluster,
+                        machine,
+                        () -> machine.file = Map.of("min.insync.replicas", "1", "log.retention.ms", "1"));
             case LOST_DISK ->
                 restart(
                         cluster,
                         machine,
                         () -> cluster.replaceDisk(machine, new Disk(new UUID(cluster.time.nowMs(), machine.id))));
-            case OLD_DISK, RECENT_SNAPSHOT -> restart(cluster, machine, () -> cluster.replaceDisk(machine, snapshot));
+            case OLD_DISK -> restart(cluster, machine, () -> cluster.replaceDisk(machine, snapshot));
+            case RECENT_SNAPSHOT -> {
+                cluster.guarantees.reverted(machine, snapshot);
+                restart(cluster, machine, () -> cluster.replaceDisk(machine, snapshot));
+            }
         }
     }
 

@@ -1,10 +1,16 @@
 package io.barnabas.net.node.simulation;
 
+import io.barnabas.log.rules.LogConfig;
+import io.barnabas.net.common.config.TopicConfigs;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** Watches what leaders acknowledge, and throws a {@link Violation} as soon as an acknowledged record is not safe. */
 final class Guarantees {
+
+    private static final LogConfig.Retention RETENTION =
+            TopicConfigs.resolve(Map.of(), Map.of()).retention();
 
     private final SimulatedCluster cluster;
     private final int copies;
@@ -14,6 +20,9 @@ final class Guarantees {
 
     /** The newest epoch in which a record was acknowledged. */
     private int newestEpoch;
+
+    /** Whether a node has gone back to a snapshot that the metadata has no later mark for. */
+    private boolean isSnapshotUnmarked;
 
     /** @param copies the number of disks that must have a record when it is acknowledged */
     Guarantees(SimulatedCluster cluster, int copies) {
@@ -49,18 +58,40 @@ final class Guarantees {
         return offset < log.size() && log.get(offset).equals(acknowledged.get(offset));
     }
 
-    /** A leader of an older epoch may still become ready, but can commit nothing. */
-    void beginsToServe(Machine leader, int epoch, List<Integer> log) {
+    /** A leader of an older epoch may still be elected, but can commit nothing. */
+    void elected(Machine leader, int epoch, List<Integer> log) {
         if (epoch >= newestEpoch && !acknowledged.isEmpty() && !has(log, acknowledged.size() - 1)) {
-            throw new Violation(
-                    Violation.Kind.LOSS,
-                    "node " + leader.id + " leads with " + log.size() + " of " + acknowledged.size() + " records");
+            throw loss(leader, "leads with " + log.size() + " of " + acknowledged.size() + " records");
         }
     }
 
     void truncates(Machine follower, List<Integer> log, int endOffset) {
         if (endOffset < acknowledged.size() && has(log, endOffset)) {
             throw new Violation(Violation.Kind.LOSS, "node " + follower.id + " truncates offset " + endOffset);
+        }
+    }
+
+    private Violation loss(Machine leader, String what) {
+        boolean hasWitness = cluster.machines.stream()
+                .anyMatch(machine -> machine.isReachable()
+                        && !machine.disk.needsRepair
+                        && leader.node.isAlive(machine.id)
+                        && has(machine.disk.records, acknowledged.size() - 1));
+        return new Violation(
+                isSnapshotUnmarked && !hasWitness ? Violation.Kind.HIDDEN_OLD_DISK : Violation.Kind.LOSS,
+                "node " + leader.id + " " + what);
+    }
+
+    /** Notes that a node goes back to a snapshot that is only seconds old. An older one must always be recognized. */
+    void reverted(Machine machine, Disk snapshot) {
+        isSnapshotUnmarked |=
+                cluster.quorum.image().diskMarks().of(machine.id).getOrDefault(snapshot.mark.directory(), 0L)
+                        <= snapshot.mark.number();
+    }
+
+    void configured(Machine machine, LogConfig config) {
+        if (!config.retention().equals(RETENTION)) {
+            throw new Violation(Violation.Kind.LOSS, "node " + machine.id + " would delete by " + config.retention());
         }
     }
 }

@@ -1,18 +1,26 @@
 package io.barnabas.net.node.simulation;
 
+import io.barnabas.metadata.rules.image.ClusterDefaults;
+import io.barnabas.net.common.config.StoredDefaults;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.UUID;
 
 /** A machine, whose disk and link have a rate. Its fields are what faults change. */
 final class Machine {
 
+    private static final ClusterDefaults.NodeFile EMPTY_FILE = StoredDefaults.of(Map.of());
+
     final int id;
     private final SimulatedCluster cluster;
     private final Timeline time;
 
     Disk disk;
+
+    /** The contents of {@code node.properties}. */
+    Map<String, String> file = Map.of();
 
     /** The running process, or null. */
     SimulatedNode node;
@@ -59,6 +67,10 @@ final class Machine {
                 time.after(1, () -> cluster.processEnded(id));
             }
         }
+    }
+
+    ClusterDefaults.NodeFile reportedFile() {
+        return file.isEmpty() ? EMPTY_FILE : StoredDefaults.of(file);
     }
 
     boolean isReachable() {

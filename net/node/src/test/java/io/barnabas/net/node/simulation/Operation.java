@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 record Operation(String name, int replicationFactor, Consumer<Operator> steps) {
 
     /** One pause keeps a stopped node in the ISR, and the other does not. */
-    private static final List<Long> PAUSES_MS = List.of(1_000L, 12_000L);
+    private static final List<Long> PAUSES_MS = List.of(2_000L, 12_000L);
 
     private static final List<List<Integer>> ORDERS = List.of(
             List.of(1, 2, 3), List.of(1, 3, 2), List.of(2, 1, 3), List.of(2, 3, 1), List.of(3, 1, 2), List.of(3, 2, 1));

@@ -18,8 +18,13 @@ final class Operator {
         this.cluster = cluster;
     }
 
+    /** The last second is a step, so that a node which restarts after a fault comes up together with the next one. */
     void pause(long durationMs) {
-        cluster.time.run(durationMs);
+        cluster.time.run(durationMs - 1_000);
+        if (durationMs > 1_000) {
+            cluster.step(() -> "the pause ends in a second");
+        }
+        cluster.time.run(1_000);
     }
 
     void stop(int id) {

@@ -1,6 +1,7 @@
 package io.barnabas.net.node.simulation;
 
 import io.barnabas.metadata.rules.MetadataCommand;
+import io.barnabas.metadata.rules.image.PartitionMembers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,10 +23,16 @@ record Scenario(Setup setup, Operation operation, List<Injection> faults) {
     /** Long enough for two followers to leave the ISR for their lag, one after the other. */
     private static final long SLOWNESS_MS = 50_000;
 
-    private static final long TIMEOUT_MS = 60_000;
+    private static final long TIMEOUT_MS = 40_000;
 
-    /** @param hasOwnVoters as in {@link SimulatedQuorum} */
-    record Setup(long seed, boolean hasOwnVoters, int minInsyncReplicas) {}
+    /** A slow leader has to send its whole backlog before another can lead. */
+    private static final long BACKLOG_TIMEOUT_MS = 150_000;
+
+    /**
+     * @param hasOwnVoters as in {@link SimulatedQuorum}
+     * @param allowsOneCopy whether the topic has {@code min.insync.replicas=1}, and not the defaults
+     */
+    record Setup(long seed, boolean hasOwnVoters, boolean allowsOneCopy, Mistake mistake) {}
 
     record Injection(Fault fault, int node, long atMs) {}
 
@@ -34,8 +41,9 @@ record Scenario(Setup setup, Operation operation, List<Injection> faults) {
 
     /** Returns this operation with each single fault of each node, just after each of its steps. */
     static List<Scenario> withEachFault(Setup setup, Operation operation) {
-        SimulatedCluster cluster = new SimulatedCluster(setup);
-        new Scenario(setup, operation, List.of()).operate(cluster);
+        Setup faultless = new Setup(setup.seed(), setup.hasOwnVoters(), setup.allowsOneCopy(), Mistake.NONE);
+        SimulatedCluster cluster = new SimulatedCluster(faultless);
+        new Scenario(faultless, operation, List.of()).operate(cluster);
         List<Long> times = Stream.concat(
                         Stream.of(WARM_UP_MS - 1_000), cluster.stepsMs.stream().filter(atMs -> atMs >= WARM_UP_MS))
                 .distinct()
@@ -77,7 +85,7 @@ record Scenario(Setup setup, Operation operation, List<Injection> faults) {
                 -1,
                 -1,
                 List.of(replicas),
-                Map.of("min.insync.replicas", String.valueOf(setup.minInsyncReplicas()))));
+                setup.allowsOneCopy() ? Map.of("min.insync.replicas", "1") : Map.of()));
         cluster.time.run(WARM_UP_MS - 1_000);
         operation.steps().accept(new Operator(cluster));
     }
@@ -106,8 +114,9 @@ record Scenario(Setup setup, Operation operation, List<Injection> faults) {
         Injection only = faults.getFirst();
         if (only.fault().isSlowness()) {
             runTo(cluster, only.atMs() + SLOWNESS_MS);
-            boolean wasFast = awaitWrites(cluster, 4);
+            boolean wasFast = awaitWrites(cluster, 4, BACKLOG_TIMEOUT_MS);
             cluster.note(() -> "node " + only.node() + " fails");
+
             Fault.breakDown(cluster.machine(only.node()));
             requireAvailable(cluster);
             if (!wasFast) {
@@ -122,17 +131,28 @@ record Scenario(Setup setup, Operation operation, List<Injection> faults) {
         cluster.time.run(Math.max(0, atMs - cluster.time.nowMs()));
     }
 
-    private static void requireAvailable(SimulatedCluster cluster) {
-        if (!awaitWrites(cluster, Integer.MAX_VALUE)) {
-            throw new Violation(Violation.Kind.UNAVAILABLE, cluster.partition().toString());
+    private void requireAvailable(SimulatedCluster cluster) {
+        if (!awaitWrites(cluster, Integer.MAX_VALUE, TIMEOUT_MS)) {
+            throw stopped(cluster, Violation.Kind.UNAVAILABLE);
         }
     }
 
+    private Violation stopped(SimulatedCluster cluster, Violation.Kind kind) {
+        PartitionMembers members = cluster.partition().members();
+        boolean waits = !setup.allowsOneCopy()
+                && cluster.hadLearnerToTakeIn
+                && members.current().size() == 1
+                && faults.stream()
+                        .anyMatch(injection ->
+                                injection.node() == members.current().getFirst().node());
+        return new Violation(waits ? Violation.Kind.WAITS_FOR_ONLY_VOTER : kind, members.toString());
+    }
+
     /** Waits until a few new records are acknowledged, and at most so many wait. */
-    private static boolean awaitWrites(SimulatedCluster cluster, int mostWaiting) {
+    private static boolean awaitWrites(SimulatedCluster cluster, int mostWaiting, long timeoutMs) {
         int first = cluster.produced();
         return cluster.time.runUntil(
-                TIMEOUT_MS,
+                timeoutMs,
                 () -> cluster.guarantees.newest() > first + 2
                         && cluster.produced() - cluster.guarantees.newest() <= mostWaiting);
     }
@@ -145,8 +165,8 @@ record Scenario(Setup setup, Operation operation, List<Injection> faults) {
             operator.repair();
             return operator.isSettled();
         });
-        if (!isComplete || !awaitWrites(cluster, 4)) {
-            throw new Violation(Violation.Kind.NOT_HEALED, cluster.partition().toString());
+        if (!isComplete || !awaitWrites(cluster, 4, TIMEOUT_MS)) {
+            throw stopped(cluster, Violation.Kind.NOT_HEALED);
         }
     }
 }

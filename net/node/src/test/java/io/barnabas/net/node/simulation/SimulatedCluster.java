@@ -23,6 +23,7 @@ final class SimulatedCluster {
 
     final Timeline time = new Timeline();
     final SplittableRandom random;
+    final Mistake mistake;
     final List<Machine> machines = new ArrayList<>();
     final SimulatedQuorum quorum;
     final Guarantees guarantees;
@@ -33,12 +34,16 @@ final class SimulatedCluster {
     /** The times of the operator's steps, and of the changes of the partition and of the nodes in the metadata. */
     final List<Long> stepsMs = new ArrayList<>();
 
+    /** Whether a learner was live when the partition last went on with one voter. */
+    boolean hadLearnerToTakeIn;
+
     private final Deque<Supplier<String>> trace = new ArrayDeque<>();
     private int produced;
 
     SimulatedCluster(Scenario.Setup setup) {
         random = new SplittableRandom(setup.seed());
-        guarantees = new Guarantees(this, setup.minInsyncReplicas());
+        mistake = setup.mistake();
+        guarantees = new Guarantees(this, setup.allowsOneCopy() ? 1 : 2);
         for (int id = 1; id <= 4; id++) {
             machines.add(new Machine(id, this));
             disksEverUsed.add(machines.getLast().disk);
@@ -84,8 +89,16 @@ final class SimulatedCluster {
         MetadataImage after = quorum == null ? before : quorum.image();
         if (!before.partitionOf(PARTITION).equals(after.partitionOf(PARTITION))
                 || !before.nodes().equals(after.nodes())) {
-            step(command::toString);
+            step(() -> command instanceof MetadataCommand.RegisterNode register
+                    ? "node " + register.nodeId() + " registers"
+                    : command.toString());
         }
+        before.partitionOf(PARTITION)
+                .map(PartitionInfo::members)
+                .filter(members -> members.current().size() > 1
+                        && partition().members().current().size() == 1)
+                .ifPresent(members -> hadLearnerToTakeIn =
+                        members.learners().stream().anyMatch(learner -> before.isLive(learner.node())));
     }
 
     /** Notes a step at which faults are to be tried. */

@@ -13,13 +13,16 @@ import io.barnabas.metadata.rules.MetadataCommand.MembersChange;
 import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.PartitionInfo;
+import io.barnabas.metadata.rules.image.StoredDefault;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.broker.network.rules.NetworkState;
 import io.barnabas.net.broker.network.rules.RouteTable;
+import io.barnabas.net.common.config.NodeSettings;
 import io.barnabas.net.common.config.TopicConfigs;
 import io.barnabas.net.node.rules.IsrChange;
 import io.barnabas.net.node.rules.IsrRule;
 import io.barnabas.net.node.rules.IsrSchedule;
+import io.barnabas.net.node.rules.OldDiskRule;
 import io.barnabas.net.node.rules.ReconcilePlan;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -37,6 +40,7 @@ final class SimulatedNode implements IsrRule.Node {
     static final long PEER_TIMEOUT_MS = 1_000;
     private static final long LAG_TIME_NS = 10_000_000_000L;
     private static final long TRANSFER_TIMEOUT_MS = 3_000;
+    private static final long YIELD_TIMEOUT_MS = 120_000;
 
     /** The time from opening the replicas to the first request to the quorum. */
     private static final long START_MS = 600;
@@ -52,6 +56,7 @@ final class SimulatedNode implements IsrRule.Node {
     private final Set<Integer> responsive = new HashSet<>();
     private final IsrSchedule schedule;
     private final IsrRule isr;
+    private final OldDiskRule oldDisks;
 
     /** The replica, or null. */
     SimulatedReplica replica;
@@ -61,7 +66,17 @@ final class SimulatedNode implements IsrRule.Node {
     private long epoch = -1;
     private boolean isProposing;
     private boolean hasLeft;
+    private boolean isMarking;
     private long ticks;
+    private long heardMs;
+
+    /** The number of times that records were made durable. */
+    long writes;
+
+    /** The settings of the topic, and the defaults from which they were resolved. */
+    private LogConfig config;
+
+    private Map<StoredDefault, String> configDefaults;
 
     SimulatedNode(Machine machine, SimulatedCluster cluster) {
         this.machine = machine;
@@ -73,6 +88,7 @@ final class SimulatedNode implements IsrRule.Node {
         this.peers = new FailureDetector(PEER_TIMEOUT_MS, TICK_MS, time.nowMs());
         this.schedule = new IsrSchedule(machine.id, LAG_TIME_NS, time.nowNs());
         this.isr = new IsrRule(machine.id, this, schedule);
+        this.oldDisks = new OldDiskRule(machine.id, time.nowNs());
     }
 
     void start() {
@@ -110,8 +126,8 @@ final class SimulatedNode implements IsrRule.Node {
         peers.silent(time.nowMs()).forEach(this::lost);
         if (ticks % 5 == 0) {
             disk.sample(machine.pendingWrite());
-            if (isRegistered() && !hasLeft) {
-                cluster.quorum.heartbeat(machine, epoch);
+            if (isRegistered() && !hasLeft && cluster.quorum.heartbeat(machine, epoch)) {
+                heardMs = time.nowMs();
             }
         }
         if (cluster.quorum.serves(machine) && time.nowMs() - startedMs >= START_MS) {
@@ -182,14 +198,48 @@ final class SimulatedNode implements IsrRule.Node {
 
     // The metadata.
 
+    @SuppressWarnings("ReferenceEquality") // What a command has not touched is shared.
     private void followMetadata() {
-        if (!isRegistered()) {
+        if (!isRegistered() && !isMarking) {
             register();
         }
-        if (cluster.quorum.image().index() != image.index()) {
-            image = cluster.quorum.image();
+        if (!isRegistered()) {
+            return;
+        }
+        MetadataImage before = image;
+        image = cluster.quorum.image();
+        if (before.topics() != image.topics()
+                || before.nodes() != image.nodes()
+                || before.defaults() != image.defaults()) {
             reconcile();
         }
+        mark(false);
+        if (oldDisks.isUnreported(image, machine.disk.mark)) {
+            reportMark();
+        }
+    }
+
+    private void mark(boolean isStopping) {
+        if (!isMarking) {
+            oldDisks.next(image, List.of(machine.disk.mark), writes, isStopping, time.nowNs())
+                    .ifPresent(number -> {
+                        isMarking = true;
+                        write(() -> {
+                            machine.disk.mark = new OldDiskRule.Mark(machine.disk.mark.directory(), number);
+                            isMarking = false;
+                        });
+                    });
+        }
+    }
+
+    private void reportMark() {
+        OldDiskRule.Mark mark = machine.disk.mark;
+        cluster.quorum.apply(
+                new MetadataCommand.ReportDiskMarks(machine.id, epoch, Map.of(mark.directory(), mark.number())));
+    }
+
+    boolean isHeard() {
+        return isRegistered() && time.nowMs() - heardMs < SimulatedQuorum.SESSION_TIMEOUT_MS;
     }
 
     private void register() {
@@ -202,10 +252,29 @@ final class SimulatedNode implements IsrRule.Node {
                 "metadata-" + machine.id,
                 "partitions-" + machine.id,
                 Optional.empty(),
-                own.storage,
+                own.mark.directory(),
                 own.replica == null ? Map.of() : Map.of(SimulatedCluster.PARTITION, own.replica.incarnation()),
                 FeatureLevels.NEWEST));
+        if (oldDisks.isOldCopy(cluster.quorum.image(), own.mark) && cluster.mistake != Mistake.DISKS_ARE_NOT_CHECKED) {
+            stopOldCopy();
+            return;
+        }
         epoch = cluster.quorum.image().index();
+        heardMs = time.nowMs();
+        cluster.quorum.apply(
+                new MetadataCommand.ReportDefaults(machine.id, epoch, machine.reportedFile(), List.of(1, 2, 3)));
+    }
+
+    private void stopOldCopy() {
+        isMarking = true;
+        if (replica != null) {
+            replica.fail();
+        }
+        write(() -> {
+            machine.disk.mark = new OldDiskRule.Mark(new UUID(machine.id, cluster.random.nextLong()), 0);
+            machine.kill();
+            machine.start();
+        });
     }
 
     private void reconcile() {
@@ -221,7 +290,16 @@ final class SimulatedNode implements IsrRule.Node {
     }
 
     private LogConfig config(TopicInfo topic) {
-        return TopicConfigs.resolve(topic.configs(), Map.of());
+        if (!image.defaults().values().equals(configDefaults)) {
+            configDefaults = image.defaults().values();
+            config = TopicConfigs.resolve(
+                    topic.configs(),
+                    cluster.mistake == Mistake.NODE_FOLLOWS_ITS_OWN_FILE
+                            ? machine.file
+                            : NodeSettings.of(image, machine.id, machine.file).inForce());
+            cluster.guarantees.configured(machine, config);
+        }
+        return cluster.mistake == Mistake.ONE_COPY_IS_ENOUGH ? config.withMinInsyncReplicas(1) : config;
     }
 
     private void add(PartitionSpec spec) {
@@ -266,6 +344,12 @@ final class SimulatedNode implements IsrRule.Node {
         switch (isr.next(image, SimulatedCluster.PARTITION, partition, false, time.nowNs())) {
             case IsrChange.Rest _ -> {}
             case IsrChange.TransferLeadership(int to) -> replica.transferTo(to, TRANSFER_TIMEOUT_MS);
+            case IsrChange.YieldLeadership(int to) -> {
+                if (cluster.mistake != Mistake.SLOW_LEADER_STAYS) {
+                    isr.yields(SimulatedCluster.PARTITION, time.nowNs());
+                    replica.transferTo(to, YIELD_TIMEOUT_MS);
+                }
+            }
             case IsrChange.Renew _ -> throw new AssertionError("nothing is compacted");
             case IsrChange.Change change ->
                 propose(new MetadataCommand.ChangeMembers(List.of(new MembersChange(
@@ -289,6 +373,9 @@ final class SimulatedNode implements IsrRule.Node {
             return;
         }
         hasLeft = true;
+        if (isRegistered()) {
+            mark(true);
+        }
         propose(new MetadataCommand.FenceNode(machine.id, epoch));
         after(2 * TICK_MS, () -> {
             if (replica != null) {
@@ -304,8 +391,25 @@ final class SimulatedNode implements IsrRule.Node {
     }
 
     @Override
-    public boolean isStopped(UUID partitionId) {
-        return replica != null && (machine.disk.needsRepair || replica.isSuspended());
+    public boolean hasFailed(UUID partitionId) {
+        return replica != null && machine.disk.needsRepair;
+    }
+
+    @Override
+    public boolean isSuspended(UUID partitionId) {
+        return replica != null && replica.isSuspended();
+    }
+
+    @Override
+    public int minInsyncReplicas(MetadataImage at, TopicInfo topic) {
+        return cluster.mistake == Mistake.PAIR_SHRINKS_FOR_NOTHING
+                ? 1
+                : config(topic).minInsyncReplicas();
+    }
+
+    @Override
+    public boolean isTransferring(UUID partitionId) {
+        return replica != null && replica.isTransferring();
     }
 
     @Override

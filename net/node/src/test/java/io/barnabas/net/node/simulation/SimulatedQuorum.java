@@ -14,7 +14,7 @@ import io.barnabas.metadata.rules.image.NodeInfo;
  */
 final class SimulatedQuorum {
 
-    private static final long SESSION_TIMEOUT_MS = 3_000;
+    static final long SESSION_TIMEOUT_MS = 3_000;
 
     private final SimulatedCluster cluster;
     private final boolean hasOwnVoters;
@@ -60,10 +60,9 @@ final class SimulatedQuorum {
         return outcome;
     }
 
-    void heartbeat(Machine from, long epoch) {
-        if (serves(from)) {
-            liveness.heartbeat(image, from.id, epoch, cluster.time.nowMs());
-        }
+    /** Returns whether the heartbeat has arrived. */
+    boolean heartbeat(Machine from, long epoch) {
+        return serves(from) && liveness.heartbeat(image, from.id, epoch, cluster.time.nowMs());
     }
 
     private void judge() {

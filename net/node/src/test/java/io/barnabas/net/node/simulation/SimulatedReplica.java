@@ -172,11 +172,9 @@ final class SimulatedReplica implements ElectionRule.Surroundings, LeaderView.Sp
             case Effect.Elected _ -> {
                 term = new Term(log.size());
                 elections.elected(time.nowNs());
+                cluster.guarantees.elected(machine, epoch(), log);
             }
-            case Effect.Ready _ -> {
-                term.isServing = true;
-                cluster.guarantees.beginsToServe(machine, epoch(), log);
-            }
+            case Effect.Ready _ -> term.isServing = true;
             case Effect.LeadershipLost _ -> term = null;
             case Effect.ChangeCanEnd(long generation) -> term.changeCanEnd = generation;
         }
@@ -226,6 +224,7 @@ final class SimulatedReplica implements ElectionRule.Surroundings, LeaderView.Sp
             machine.disk.records.addAll(batch);
             machine.disk.highWatermark = highWatermark;
             isFlushing = false;
+            node.writes++;
             elections.diskMoves();
             handle(flushed);
             flush();
@@ -235,6 +234,9 @@ final class SimulatedReplica implements ElectionRule.Surroundings, LeaderView.Sp
     // Messages.
 
     private void send(ReplicaId to, Message message) {
+        if (term != null && message instanceof Message.BeginEpoch) {
+            term.feeds.remove(to.node());
+        }
         Feed feed = term == null ? null : term.feeds.get(to.node());
         // A high watermark travels behind the records, and the next frame has it too.
         if (!(message instanceof Message.Records) || feed == null || !feed.isBusy) {
@@ -262,12 +264,16 @@ final class SimulatedReplica implements ElectionRule.Surroundings, LeaderView.Sp
     }
 
     private void receive(ReplicaId from, Message message, List<Integer> payload) {
-        if (isSuspended || isStopped || (message instanceof Message.TimeoutNow && !isElectable())) {
+        if (isSuspended || isStopped || elections.ignores(message)) {
+            return;
+        }
+        if (ReplicaInvariants.dropsCommitted(state, message)) {
+            fail();
             return;
         }
         handle(new Event.Received(from, message), payload);
         elections.messageReceived(from, message);
-        if (message instanceof Message.Synced) {
+        if (message instanceof Message.Synced || message instanceof Message.Follow) {
             tryTransfer();
         }
     }
@@ -322,7 +328,11 @@ final class SimulatedReplica implements ElectionRule.Surroundings, LeaderView.Sp
                 case WAIT -> {}
                 case GIVE_UP_LEADER -> handle(new Event.LeaderLost());
                 case DISCOVER_LEADER -> handle(new Event.DiscoverLeader());
-                case START_ELECTION -> handle(new Event.StartElection());
+                case START_ELECTION ->
+                    handle(
+                            cluster.mistake == Mistake.RUNNING_VOTERS_ARE_NOT_AWAITED
+                                    ? new Event.StartElection()
+                                    : elections.startElection());
                 case STEP_DOWN_WITHOUT_MAJORITY -> handle(new Event.StepDown());
                 case RESIGN_FOR_DISK, RESIGN_FOR_STALL -> resignAtOnce();
             }
@@ -364,7 +374,7 @@ final class SimulatedReplica implements ElectionRule.Surroundings, LeaderView.Sp
     /** Stops the replica until an operator repairs it. */
     void fail() {
         stop();
-        machine.disk.needsRepair = true;
+        machine.disk.needsRepair = machine.disk.replica != null;
     }
 
     // The leader.
@@ -459,6 +469,11 @@ final class SimulatedReplica implements ElectionRule.Surroundings, LeaderView.Sp
     }
 
     @Override
+    public boolean isHeard() {
+        return node.isHeard();
+    }
+
+    @Override
     public long queueTurns() {
         return 0;
     }
@@ -470,7 +485,7 @@ final class SimulatedReplica implements ElectionRule.Surroundings, LeaderView.Sp
 
     @Override
     public boolean isFull(int other) {
-        return false;
+        return cluster.mistake == Mistake.LAG_BLAMES_THE_FOLLOWER && other != machine.id;
     }
 
     @Override

@@ -14,7 +14,15 @@ final class Violation extends RuntimeException {
         /** One slow node keeps the partition slow. */
         STAYS_SLOW,
         /** The ISR is not complete after the fault has ended. */
-        NOT_HEALED
+        NOT_HEALED,
+        /** A known limit: a loss through an old disk that neither the metadata nor a running replica could reveal. */
+        HIDDEN_OLD_DISK,
+        /** A known limit: a node was stopped, and its partner failed while it was the only voter and took in the third replica. */
+        WAITS_FOR_ONLY_VOTER;
+
+        boolean isKnownLimit() {
+            return this == HIDDEN_OLD_DISK || this == WAITS_FOR_ONLY_VOTER;
+        }
     }
 
     final Kind kind;
