@@ -34,7 +34,7 @@ class UpgradePagesIT {
         installPreviousRelease(site);
         site.cluster("", NODES);
         Machine node1 = site.machine("node1");
-        node1.run("barnabas topic create orders --partitions 3; seq 100 | barnabas produce orders");
+        node1.run("barnabas topic create orders --partitions 3 -r 3; seq 100 | barnabas produce orders");
 
         Walk upgrade = site.open("operate/upgrade.md#steps");
         Replacement install = new Replacement(
