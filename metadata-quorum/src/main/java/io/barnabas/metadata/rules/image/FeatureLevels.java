@@ -111,7 +111,10 @@ public final class FeatureLevels {
         /** The metadata has the {@link ClusterDefaults}, and with them new defaults for replicas begin. */
         STORED_DEFAULTS(11, "two copies by default, and retention settings that no single node can change"),
         /** The metadata has the {@link DiskMarks}, and data directories have a file with theirs. */
-        DISK_MARKS(11, "detection of nodes that start on an old copy of a disk");
+        DISK_MARKS(11, "detection of nodes that start on an old copy of a disk"),
+
+        /** A follower may refuse to trim a tiered log. A leader of an earlier release would wait for that before it serves. */
+        WITHHELD_TRIMS(11, "replicas that erase only the uploads that their own node has seen");
 
         private final int level;
         private final String words;

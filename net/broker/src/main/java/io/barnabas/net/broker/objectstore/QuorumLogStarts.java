@@ -31,6 +31,11 @@ public record QuorumLogStarts(MetadataQuorum quorum) implements TieredLogStarts 
     }
 
     @Override
+    public boolean allowsWithheldTrims() {
+        return quorum.image().has(FeatureLevels.Feature.WITHHELD_TRIMS);
+    }
+
+    @Override
     public OptionalLong known(String directory, int partition) {
         MetadataImage image = quorum.image();
         return StorageLayout.topicAt(image, directory)
