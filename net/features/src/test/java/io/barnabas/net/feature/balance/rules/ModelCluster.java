@@ -13,6 +13,7 @@ import io.barnabas.metadata.rules.image.Move;
 import io.barnabas.metadata.rules.image.PartitionIds;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.metadata.rules.image.TopicNames;
 import io.barnabas.net.admin.message.balance.BalanceSettings;
 import io.barnabas.net.admin.message.balance.BalanceSettings.Mode;
 import io.barnabas.net.admin.message.balance.NodeLoad;
@@ -98,7 +99,8 @@ final class ModelCluster {
 
     TopicInfo topic(String name, int partitions, int replicas, List<List<Integer>> on, Supplier<Figures> each) {
         UUID id = new UUID(ids.nextLong(), ids.nextLong());
-        apply(new MetadataCommand.CreateTopic(id, name, partitions, replicas, on, Map.of()));
+        Map<String, String> settings = name.equals(TopicNames.SCHEMAS) ? Map.of("cleanup.policy", "compact") : Map.of();
+        apply(new MetadataCommand.CreateTopic(id, name, partitions, replicas, on, settings));
         TopicInfo topic = image.topic(id).orElseThrow();
         topic.partitions().forEach(one -> figures.put(PartitionIds.of(id, one.partition()), each.get()));
         elect(topic.partitions().stream()
