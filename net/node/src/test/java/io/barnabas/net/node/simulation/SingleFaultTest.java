@@ -21,25 +21,33 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Tries ordinary operations with each single fault of each node at each step, and with random pairs of faults. The seed decides
  * the timing of the nodes.
  */
-@Tag("search")
 class SingleFaultTest {
 
     private final long seed = Seeds.draw();
 
-    /** The small bound tries every so many combinations. The step has no factor in common with the number of faults or nodes. */
     @Test
+    @Tag("cluster")
     void noSingleFaultLosesARecordOrStopsThePartition() {
-        List<Scenario> all = Stream.of(false, true)
+        requireNone(run(allCombinations()), kind -> !kind.isKnownLimit());
+    }
+
+    /** The step has no factor in common with the number of faults or nodes. */
+    @Test
+    void aSampleOfTheSingleFaultsLosesNoRecordAndStopsNoPartition() {
+        List<Scenario> all = allCombinations();
+        List<Scenario> sample = IntStream.iterate(0, i -> i < all.size(), i -> i + 101)
+                .mapToObj(all::get)
+                .toList();
+
+        requireNone(run(sample), kind -> !kind.isKnownLimit());
+    }
+
+    private List<Scenario> allCombinations() {
+        return Stream.of(false, true)
                 .map(hasOwnVoters -> new Scenario.Setup(seed, hasOwnVoters, false, Mistake.NONE))
                 .flatMap(setup ->
                         Operation.ALL.stream().flatMap(operation -> Scenario.withEachFault(setup, operation).stream()))
                 .toList();
-        int step = Seeds.bound(101, 1);
-        List<Scenario> tried = IntStream.iterate(0, i -> i < all.size(), i -> i + step)
-                .mapToObj(all::get)
-                .toList();
-
-        requireNone(run(tried), kind -> !kind.isKnownLimit());
     }
 
     @Test
@@ -53,6 +61,7 @@ class SingleFaultTest {
 
     /** Two faults may make the partition wait, and two that destroy disks may lose records. */
     @Test
+    @Tag("search")
     void twoFaultsLoseNoRecordUnlessBothDestroyDisks() {
         List<Scenario> pairs = LongStream.range(seed, seed + Seeds.count(Seeds.bound(100, 3_000)))
                 .mapToObj(SingleFaultTest::randomPair)
