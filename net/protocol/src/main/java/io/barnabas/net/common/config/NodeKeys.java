@@ -305,9 +305,9 @@ public final class NodeKeys {
 
     public static final Setting<Long> REPLICA_LAG_TIME_MAX_MS =
             REPLICATION.add("replica.lag.time.max.ms", longInteger(100), 10_000, """
-            Time after which a replica that lags, or whose node is down, is removed from the ISR. The partition
-            continues with the remaining replicas, even if more of them fail later. The replica rejoins the ISR when
-            it has caught up.""");
+            Time after which a replica that lags, or whose node is down, is removed from the ISR. The replica
+            rejoins the ISR when it has caught up. Lag never removes the last second copy. A leader that all of several
+            followers lag behind transfers its leadership.""");
     public static final Setting<Long> REPLICA_CATCHUP_BYTES_PER_SECOND =
             REPLICATION.add("replica.catchup.bytes.per.second", longInteger(0), 100 << 20, """
             Maximum total rate at which this node sends records to replicas that are new or far behind. 0 means no
