@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * The settings in a node's file that a new node of the same cluster needs too. Without them it would, for example, delete
- * records after the default retention time in a cluster that keeps them longer.
+ * The settings in a node's file that a new node of the same cluster needs too. Without them it would, for example, give
+ * topics other segments and numbers of partitions than the other nodes do.
  *
  * @param copied the settings that the new node takes over
  * @param withheld the names of those that the operator has to copy, since they are secret or depend on files
