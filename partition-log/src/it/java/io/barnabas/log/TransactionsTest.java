@@ -336,8 +336,9 @@ class TransactionsTest {
         AtomicReference<PartitionReplica> watched = new AtomicReference<>();
         List<Object> seen = new CopyOnWriteArrayList<>();
         SegmentFiles files = readingDuringTruncations(watched, seen);
+        // With SYNC, the follower would stop instead of truncating.
         try (LocalHosts hosts =
-                new LocalHosts(directory, 3, FlushMode.SYNC, id -> id == 1 ? files : SegmentFiles.direct())) {
+                new LocalHosts(directory, 3, FlushMode.ASYNC, id -> id == 1 ? files : SegmentFiles.direct())) {
             UUID partition = hosts.create("t", LogConfig.DEFAULT);
             write(hosts.leader(partition), 1, 0, 0, "aborted");
             awaitHighWatermark(hosts, partition, 1);
