@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 
 /**
  * Decides the {@link ClusterDefaults}. A value changes only when all registered nodes ask for the same one, whether they run or
- * not. The one other way is a dynamic setting of all nodes.
+ * not. The one other way is a dynamic setting of all nodes. A value that no node asks for any more gives way to a safer one, so
+ * that the cluster never deletes what every node would keep.
  *
  * <p>The first values have no predecessor to keep. They are the safest that any node asks for, and are provisional until all
  * registered nodes and all voters have reported. A node that joins before the first topic exists counts for them too.
@@ -95,7 +96,7 @@ final class DefaultsRules {
             Optional<String> stored =
                     Optional.ofNullable(image.defaults().values().get(setting));
             Optional<String> agreed = asked.size() == 1 ? asked.getFirst() : Optional.empty();
-            agreed.or(() -> takesSafest || stored.isEmpty()
+            agreed.or(() -> takesSafest || stored.isEmpty() || !asked.contains(stored)
                             ? Stream.concat(asked.stream(), Stream.of(stored))
                                     .flatMap(Optional::stream)
                                     .reduce(setting::safer)

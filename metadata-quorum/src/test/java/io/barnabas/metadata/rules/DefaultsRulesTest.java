@@ -16,6 +16,7 @@ import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.seeds.Seeds;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -80,7 +82,13 @@ class DefaultsRulesTest {
                                 dynamic.getOrDefault(new ConfigResource.AllNodes(), files.get(node))))
                         .distinct()
                         .toList();
-                expected = asked.size() == 1 ? asked.getFirst() : expected;
+                if (asked.size() == 1) {
+                    expected = asked.getFirst();
+                } else if (!asked.contains(expected)) {
+                    expected = Stream.concat(asked.stream(), Stream.of(expected))
+                            .max(Comparator.comparing(RETENTIONS::indexOf))
+                            .orElseThrow();
+                }
                 assertThat(stored(RETENTION_MS)).isEqualTo(expected);
                 assertThat(image.defaults().files().keySet()).isEqualTo(files.keySet());
             }
@@ -132,6 +140,21 @@ class DefaultsRulesTest {
     void theSaferValueDoesNotDependOnTheOrder(StoredDefault setting, String one, String other, String safer) {
         assertThat(setting.safer(one, other)).isEqualTo(safer);
         assertThat(setting.safer(other, one)).isEqualTo(safer);
+    }
+
+    @Test
+    void aShortRetentionEndsWithItsSettingAlthoughTheFilesDiffer() {
+        found(11);
+        VOTERS.forEach(node -> start(node, "2000"));
+        create("orders", 3, Map.of());
+        start(3, "3000");
+        ConfigResource nodes = new ConfigResource.AllNodes();
+        apply(new MetadataCommand.AlterConfigs(nodes, Map.of(RETENTION_MS.key(), "5"), List.of()));
+        assertThat(stored(RETENTION_MS)).isEqualTo("5");
+
+        apply(new MetadataCommand.AlterConfigs(nodes, Map.of(), List.of(RETENTION_MS.key())));
+
+        assertThat(stored(RETENTION_MS)).isEqualTo("3000");
     }
 
     @Test
