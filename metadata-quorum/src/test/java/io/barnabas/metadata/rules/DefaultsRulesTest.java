@@ -133,6 +133,7 @@ class DefaultsRulesTest {
             CLEANUP_POLICY     | compact,delete | delete | delete
             RETENTION_BYTES    | -1             | 5      | -1
             FLUSH              | async          | sync   | sync
+            TIMESTAMP_TYPE     | CreateTime     | LogAppendTime | LogAppendTime
             FLUSH_INTERVAL_MS  | 1000           | 50     | 50
             REPLICATION_FACTOR | auto           | 2      | auto
             REPLICATION_FACTOR | auto           | 3      | 3

@@ -39,7 +39,10 @@ public enum StoredDefault {
     @Tag(13)
     REPLICATION_FACTOR("default.replication.factor"),
     @Tag(14)
-    MIN_INSYNC_REPLICAS("min.insync.replicas");
+    MIN_INSYNC_REPLICAS("min.insync.replicas"),
+    /** Retention goes by the timestamps, and those of producers may be old. */
+    @Tag(15)
+    TIMESTAMP_TYPE("log.message.timestamp.type");
 
     /** The value of {@link #REPLICATION_FACTOR} that follows the size of the cluster. */
     public static final String AUTOMATIC = "auto";
@@ -65,6 +68,7 @@ public enum StoredDefault {
             case CLEANUP_POLICY ->
                 Optional.of(policies(value).distinct().sorted().collect(Collectors.joining(",")));
             case FLUSH -> Optional.of(value.toLowerCase(Locale.ROOT)).filter(List.of("sync", "async")::contains);
+            case TIMESTAMP_TYPE -> Optional.of(value).filter(List.of("CreateTime", "LogAppendTime")::contains);
             case REPLICATION_FACTOR -> value.equals(AUTOMATIC) ? Optional.of(value) : number(value);
             default -> number(value);
         };
@@ -81,6 +85,7 @@ public enum StoredDefault {
     private long safety(String value) {
         return switch (this) {
             case FLUSH -> value.equals("sync") ? 1 : 0;
+            case TIMESTAMP_TYPE -> value.equals("LogAppendTime") ? 1 : 0;
             case FLUSH_INTERVAL_MS -> -Long.parseLong(value);
             // The automatic factor lies between the usual one and the next lower one.
             case REPLICATION_FACTOR -> value.equals(AUTOMATIC) ? 2 * USUAL_REPLICAS - 1 : 2 * Long.parseLong(value);
