@@ -29,7 +29,8 @@ class ClusterDefaultsTest {
                 nodes.remove(id, "default.replication.factor");
             }
             nodes.change(3, Map.of("log.retention.hours", "-1", "log.flush", "async"));
-            nodes.startAll();
+            nodes.start(1, 2);
+            nodes.start(3);
             Admin admin = nodes.admin();
             awaitEverywhere(admin, "log.retention.ms", "-1", 1, 2);
             awaitEverywhere(admin, "log.flush", "sync", 1, 2, 3);

@@ -34,6 +34,8 @@ public final class Node implements AutoCloseable {
     /** Whether the node stops because it has heard of a recovery of the quorum; the next start decides whether it goes on. */
     private volatile boolean isSuperseded;
 
+    private volatile boolean startsAgain;
+
     private Node(NodeConfig config, FlushMode flush, RecoveryProgress progress) {
         this.config = config;
         this.startup = new NodeStartup(NodeContext.of(config, stopSteps), flush, progress, new EarlyStops());
@@ -94,7 +96,7 @@ public final class Node implements AutoCloseable {
         Node node = start(config, RecoveryProgress.NONE, stopOnSignal);
         onServing.run();
         node.awaitStopped();
-        while (node.isSuperseded) {
+        while (node.isSuperseded || node.startsAgain) {
             node = start(config, RecoveryProgress.NONE, stopOnSignal);
             node.awaitStopped();
         }
@@ -197,6 +199,14 @@ public final class Node implements AutoCloseable {
             close();
         }
 
+        @Override
+        public void startAgain() {
+            synchronized (stopSteps) {
+                startsAgain = !stopSteps.haveBegun();
+            }
+            Thread.ofPlatform().name("start-again").start(Node.this::close);
+        }
+
         /** Stops the node: without these files it can do nothing, or nothing that is safe. */
         @Override
         public void giveUp(String reason) {
@@ -208,6 +218,9 @@ public final class Node implements AutoCloseable {
 
         @Override
         public String stopCause() {
+            if (startsAgain) {
+                return "the cluster has log.flush=sync";
+            }
             return Objects.requireNonNullElse(
                     failure.get(), isSuperseded ? "a recovery began" : "a signal or a command stopped them");
         }

@@ -61,7 +61,7 @@ final class NodeStartup {
     private final Owner owner;
     private final ClusterParts cluster;
     private final ClientParts clients;
-    private boolean isFlushOverruled;
+    private volatile boolean isFlushOverruled;
     private boolean hasFoundOldDisk;
 
     /** Guarded by {@link #stopSteps}. */
@@ -77,6 +77,9 @@ final class NodeStartup {
 
         /** Stops the node because it has heard of a recovery of the quorum. */
         void giveWayToRecovery();
+
+        /** Stops the node in the usual way, and lets another one start in its place. */
+        void startAgain();
 
         /** Whether {@link #giveWayToRecovery} is the reason for the stop. */
         boolean isSuperseded();
@@ -230,16 +233,33 @@ final class NodeStartup {
             stopSteps.requireStarting();
             await(reporter.report());
         }
-        if (flush == FlushMode.ASYNC
-                && NodeKeys.LOG_FLUSH.in(broker.nodeSettings().inForce()).equals("sync")) {
-            LOG.warn("log.flush=async is ignored, because other nodes have log.flush=sync; starting again with sync");
-            isFlushOverruled = true;
+        if (checkFlush(broker)) {
             throw new NodeStartException("the cluster has log.flush=sync");
         }
         context.start(reporter.task(), control);
+        // The cluster may decide later: when an upgrade is finished, or its other founders report their files.
+        context.start(
+                new Task("checking log.flush", Duration.ofMillis(250), () -> {
+                    if (checkFlush(broker)) {
+                        owner.startAgain();
+                    }
+                }),
+                control);
     }
 
-    /** Whether the start has failed because the logs were opened with {@code log.flush=async}, which the cluster does not allow. */
+    /** Returns whether the cluster has overruled this node's {@code log.flush} since the last call. */
+    private boolean checkFlush(NodeBroker broker) {
+        if (flush == FlushMode.SYNC
+                || isFlushOverruled
+                || NodeKeys.LOG_FLUSH.in(broker.nodeSettings().inForce()).equals("async")) {
+            return false;
+        }
+        LOG.warn("log.flush=async is ignored, because other nodes have log.flush=sync; starting again with sync");
+        isFlushOverruled = true;
+        return true;
+    }
+
+    /** Whether the node stops because the logs were opened with {@code log.flush=async}, which the cluster does not allow. */
     boolean isFlushOverruled() {
         return isFlushOverruled;
     }

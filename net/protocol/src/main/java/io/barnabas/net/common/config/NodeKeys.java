@@ -227,7 +227,7 @@ public final class NodeKeys {
     public static final Setting<String> LOG_FLUSH = STORAGE.add("log.flush", word("sync", "async"), "sync", """
             Durability of a record when a write with acks=all is acknowledged. With 'sync', a majority of the replicas
             has written the record to disk (fsync). With 'async', a majority has the record in the page cache, as in
-            Kafka. A node uses 'async' only if all nodes had agreed on it when that node started.""");
+            Kafka. A node uses 'async' only if all nodes have agreed on it since that node started.""");
     public static final Setting<Long> LOG_FLUSH_INTERVAL_MS =
             STORAGE.add("log.flush.interval.ms", longInteger(1, Integer.MAX_VALUE), 1000, """
             Interval at which logs are synced to disk with log.flush=async.""");
