@@ -95,7 +95,7 @@
     <test.locale/>
     <!-- The tests that run, as JUnit's tag expressions. These are the first tier; the profiles cluster and long are the others. -->
     <included.tests/>
-    <excluded.tests>cluster | long | manual</excluded.tests>
+    <excluded.tests>cluster | long | manual | single-faults</excluded.tests>
     <!-- Whether the tests of the later tiers (src/it) and the benchmarks (src/jmh) stay uncompiled. -->
     <first.tier.only>true</first.tier.only>
     <!-- A module leaves the first tier to chaos-tests/first-tier, if that is part of the build. See "who-runs-the-tests". -->
@@ -1327,6 +1327,17 @@
         <test.node.java>-XX:TieredStopAtLevel=1</test.node.java>
       </properties>
     </profile>
+    <!-- The simulation of all single faults. Unlike other tests, it gains from the optimizing compiler. -->
+    <profile>
+      <id>single-faults</id>
+      <properties>
+        <!-- As in the second tier, so that nothing is compiled again after it. -->
+        <first.tier.only>false</first.tier.only>
+        <included.tests>single-faults</included.tests>
+        <excluded.tests/>
+        <test.quick.start/>
+      </properties>
+    </profile>
     <!-- The third tier: fuzzers, and long workloads under faults. -->
     <profile>
       <id>long</id>
@@ -1427,7 +1438,7 @@
     <profile>
       <id>quick</id>
       <properties>
-        <excluded.tests>cluster | long | manual | search</excluded.tests>
+        <excluded.tests>cluster | long | manual | search | single-faults</excluded.tests>
       </properties>
       <build>
         <plugins>

@@ -26,7 +26,7 @@ class SingleFaultTest {
     private final long seed = Seeds.draw();
 
     @Test
-    @Tag("cluster")
+    @Tag("single-faults")
     void noSingleFaultLosesARecordOrStopsThePartition() {
         requireNone(run(allCombinations()), kind -> !kind.isKnownLimit());
     }
