@@ -41,7 +41,7 @@ class TestTiersTest {
     private static final Pattern MODULE = Pattern.compile("<module>(.*)</module>");
 
     private static final Set<String> LATER_TIERS = Set.of("cluster", "long", "manual");
-    private static final Set<String> KNOWN_TAGS = Set.of("cluster", "long", "manual", "search");
+    private static final Set<String> KNOWN_TAGS = Set.of("cluster", "long", "manual", "search", "single-faults");
 
     /** The calls that start a Raft server, replicas, a node or the distribution, as the beginnings of their full names. */
     private static final List<String> STARTS = List.of(

@@ -12,10 +12,12 @@ import org.apache.kafka.clients.admin.CreateTopicsResult;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.config.ConfigResource;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The defaults of a cluster whose nodes have differing files. */
+@Tag("cluster")
 class ClusterDefaultsTest {
     private static final List<NewTopic> ORDERS = List.of(new NewTopic("orders", Optional.empty(), Optional.empty()));
 
