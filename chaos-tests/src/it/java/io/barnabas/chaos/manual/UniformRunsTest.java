@@ -191,6 +191,16 @@ class UniformRunsTest {
         }
     }
 
+    @Test
+    @Order(2)
+    void aRetentionOfOneNodeGetsAWarning() {
+        assertThat(run("config set node:1 log.retention.ms=10d --dry-run").err())
+                .contains("no effect unless all");
+        for (String change : List.of("nodes log.retention.ms=10d", "node:1 max.connections=2000")) {
+            assertThat(run("config set " + change + " --dry-run").err()).doesNotContain("Warning");
+        }
+    }
+
     /** The commands run side by side, since some wait for seconds. */
     @Test
     @Order(2)

@@ -4,6 +4,7 @@ import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Confirmation;
 import io.barnabas.net.common.config.DynamicKeys;
+import io.barnabas.net.common.config.StoredDefaults;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -46,8 +47,8 @@ public record ConfigChange(Map<String, String> set, List<String> unset) {
     }
 
     /**
-     * Returns a warning when this sets a topic's {@code min.insync.replicas} above its replication factor, or gives a setting of
-     * share groups to a group of another type.
+     * Returns a warning when this sets a topic's {@code min.insync.replicas} above its replication factor, gives a setting of
+     * share groups to a group of another type, or gives one node a setting that the cluster decides.
      *
      * @param newFactor the replication factor that the same command gives the topic
      */
@@ -61,6 +62,14 @@ public record ConfigChange(Map<String, String> set, List<String> unset) {
                     .filter(_ -> hasOtherType(cluster, admin, group))
                     .map(key -> "Warning: " + key + " has no effect, because " + group + " is not a share group."
                             + " Workers with a KafkaShareConsumer need a group id that is not in use.");
+        }
+        if (target.resource().type() == ConfigResource.Type.BROKER
+                && !target.resource().isDefault()) {
+            return set.keySet().stream()
+                    .filter(StoredDefaults::includes)
+                    .findFirst()
+                    .map(key -> "Warning: from feature level 11 on, a node's own " + key + " has no effect unless all"
+                            + " nodes have the same. Use 'barnabas config set nodes' instead.");
         }
         String value =
                 set.getOrDefault(TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG, "").strip();

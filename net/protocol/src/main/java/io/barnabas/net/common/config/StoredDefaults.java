@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Translates a node's settings into the values of {@link StoredDefault}, which have one name, unit and spelling each. */
 public final class StoredDefaults {
@@ -38,6 +39,12 @@ public final class StoredDefaults {
                 ? TopicConfigs.RETENTION_MS.text(Map.of(), settings)
                 : setting(stored.key()).text(settings, Map.of());
         return stored.normalize(text).orElseThrow();
+    }
+
+    /** Whether a setting of nodes decides one of the values. */
+    public static boolean includes(String key) {
+        return Stream.of(StoredDefault.values())
+                .anyMatch(stored -> keysOf(stored).contains(key));
     }
 
     /** Returns the names of the settings that decide a value. */
