@@ -214,7 +214,7 @@ public final class NodeKeys {
     public static final Setting<Integer> DEFAULT_REPLICATION_FACTOR =
             NEW_TOPICS.add("default.replication.factor", integer(1, Short.MAX_VALUE), 1, """
             Default replication factor of a new topic. With 3, a partition stays available when any one of its nodes
-            is down. If it is not set, default.replication.factor.auto applies.""");
+            is down. The default of 1 applies only with default.replication.factor.auto=false.""");
     public static final Setting<Boolean> DEFAULT_REPLICATION_FACTOR_AUTO =
             NEW_TOPICS.add("default.replication.factor.auto", bool(), true, """
             Whether the default replication factor follows the size of the cluster if default.replication.factor is
