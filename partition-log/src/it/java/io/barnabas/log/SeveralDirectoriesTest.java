@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.barnabas.log.PartitionReplica.Acks;
 import io.barnabas.log.directory.LogDirectoryStatus;
 import io.barnabas.log.replication.ReplicaHost;
+import io.barnabas.log.replication.rules.ReplicaId;
 import io.barnabas.log.rules.LogConfig;
 import io.barnabas.log.segment.SegmentFiles;
 import io.barnabas.log.upkeep.KeptReplica;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -262,6 +264,28 @@ class SeveralDirectoriesTest {
                     .containsExactly(other);
             append(hosts.leader(group), "b");
             assertThat(Batches.readAll(hosts.leader(group))).containsExactly("0=a", "1=b");
+        }
+    }
+
+    @Test
+    void aDiskThatReturnsAfterItsReplicaWasRepairedStopsThatReplica() throws Exception {
+        try (LocalHosts hosts = new LocalHosts(directory, 2, FlushMode.SYNC, 2, id -> SegmentFiles.direct())) {
+            UUID group = create(hosts, 1).getFirst();
+            hosts.leader(group).append(Batches.of("a"), Acks.MAJORITY).join();
+            Path disk = hosts.host(2).directoryOf(group).orElseThrow();
+            hosts.stop(2);
+            Path earlier = Files.move(disk, directory.resolve("earlier"));
+            hosts.start(2);
+            hosts.goAlone(group, new ReplicaId(1, 1), Set.of(new ReplicaId(2, 2)));
+            await().atMost(TIMEOUT)
+                    .until(() ->
+                            hosts.host(2).replica(group).orElseThrow().offsets().highWatermark() == 1);
+            assertThat(hosts.host(2).directoryOf(group)).contains(disk);
+            hosts.stop(2);
+            Utils.delete(disk.toFile());
+            Files.move(earlier, disk);
+
+            assertThat(failure(hosts.start(2), group)).contains("replaced");
         }
     }
 

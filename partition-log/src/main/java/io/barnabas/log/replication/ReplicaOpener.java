@@ -88,8 +88,11 @@ final class ReplicaOpener {
         LocalReplica replica = newReplica(id);
         try {
             StoredReplicaCodec.Stored stored = stored(id);
-            if (directories.incarnationOf(id).orElse(-1) < 0) {
+            long expected = directories.incarnationOf(id).orElse(-1);
+            if (expected < 0) {
                 directories.identify(id, stored.incarnation());
+            } else if (expected != stored.incarnation()) {
+                throw new LostDataException("its disk has the files of a replica that has been replaced since");
             }
             StoredState truncated = truncate(stored, replica);
             ReplicaLog.Opened opened = openLog(id, stored.incarnation(), replica);
