@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -44,7 +45,8 @@ final class DefaultsRules {
             awaited.addAll(report.voters());
             awaited.removeAll(files.keySet());
         }
-        MetadataImage next = decide(image.withDefaults(before.withFiles(files, awaited)), isProvisional || isFounder);
+        MetadataImage next =
+                decide(image.withDefaults(before.withFiles(files, awaited)), _ -> isProvisional || isFounder);
         if (!before.isStored()) {
             next = RelaxedPairs.begin(next);
         }
@@ -65,28 +67,34 @@ final class DefaultsRules {
         files.remove(node);
         Set<Integer> awaited = new HashSet<>(before.awaited());
         awaited.remove(node);
-        return reconsider(image.withDefaults(before.withFiles(files, awaited)));
+        return reconsider(image.withDefaults(before.withFiles(files, awaited)), _ -> false);
     }
 
-    /** Decides again after a change of dynamic settings. A value for all nodes holds even if one of them has its own. */
+    /**
+     * Decides again after a change of dynamic settings. A value for all nodes holds even if one of them has its own. When it is
+     * removed, no single node's file keeps it in force against safer ones.
+     */
     static MetadataImage altered(MetadataImage image, MetadataCommand.AlterConfigs alter) {
         Map<StoredDefault, String> values = new HashMap<>(image.defaults().values());
-        if (alter.resource() instanceof ConfigResource.AllNodes) {
+        boolean isForAll = alter.resource() instanceof ConfigResource.AllNodes;
+        if (isForAll) {
             values.replaceAll(
                     (setting, value) -> Optional.ofNullable(alter.set().get(setting.key()))
                             .flatMap(setting::normalize)
                             .orElse(value));
         }
-        return reconsider(image.withDefaults(image.defaults().withValues(values)));
+        return reconsider(
+                image.withDefaults(image.defaults().withValues(values)),
+                setting -> isForAll && alter.unset().contains(setting.key()));
     }
 
-    private static MetadataImage reconsider(MetadataImage image) {
+    private static MetadataImage reconsider(MetadataImage image, Predicate<StoredDefault> isUnset) {
         return image.defaults().isStored()
-                ? decide(image, !image.defaults().awaited().isEmpty())
+                ? decide(image, isUnset.or(_ -> !image.defaults().awaited().isEmpty()))
                 : image;
     }
 
-    private static MetadataImage decide(MetadataImage image, boolean takesSafest) {
+    private static MetadataImage decide(MetadataImage image, Predicate<StoredDefault> takesSafest) {
         Map<StoredDefault, String> values = new EnumMap<>(StoredDefault.class);
         for (StoredDefault setting : StoredDefault.values()) {
             List<Optional<String>> asked = image.nodes().keySet().stream()
@@ -96,7 +104,7 @@ final class DefaultsRules {
             Optional<String> stored =
                     Optional.ofNullable(image.defaults().values().get(setting));
             Optional<String> agreed = asked.size() == 1 ? asked.getFirst() : Optional.empty();
-            agreed.or(() -> takesSafest || stored.isEmpty() || !asked.contains(stored)
+            agreed.or(() -> takesSafest.test(setting) || stored.isEmpty() || !asked.contains(stored)
                             ? Stream.concat(asked.stream(), Stream.of(stored))
                                     .flatMap(Optional::stream)
                                     .reduce(setting::safer)

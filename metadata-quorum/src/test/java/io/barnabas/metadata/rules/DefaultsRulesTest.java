@@ -75,7 +75,8 @@ class DefaultsRulesTest {
             create("orders", 1, Map.of());
             String expected = "1000";
             for (int step = 0; step < 60; step++) {
-                expected = change(random, files, dynamic).orElse(expected);
+                Optional<String> forAll = change(random, files, dynamic);
+                expected = forAll.filter(value -> !value.isEmpty()).orElse(expected);
                 List<String> asked = files.keySet().stream()
                         .map(node -> dynamic.getOrDefault(
                                 new ConfigResource.Node(node),
@@ -84,7 +85,7 @@ class DefaultsRulesTest {
                         .toList();
                 if (asked.size() == 1) {
                     expected = asked.getFirst();
-                } else if (!asked.contains(expected)) {
+                } else if (!asked.contains(expected) || forAll.equals(Optional.of(""))) {
                     expected = Stream.concat(asked.stream(), Stream.of(expected))
                             .max(Comparator.comparing(RETENTIONS::indexOf))
                             .orElseThrow();
@@ -95,7 +96,7 @@ class DefaultsRulesTest {
         });
     }
 
-    /** Makes a random change to the cluster and to its model. Returns the value if it has set one for all nodes. */
+    /** Makes a random change to the cluster and to its model. Returns the value if it has set one for all nodes, or "" if it has unset it. */
     private Optional<String> change(
             SplittableRandom random, Map<Integer, String> files, Map<ConfigResource, String> dynamic) {
         int node = random.nextInt(1, 5);
@@ -110,6 +111,7 @@ class DefaultsRulesTest {
             case 1, 2, 3 -> {
                 apply(new MetadataCommand.AlterConfigs(resource, Map.of(), List.of(RETENTION_MS.key())));
                 dynamic.remove(resource);
+                return Optional.of("").filter(_ -> resource instanceof ConfigResource.AllNodes);
             }
             case 4 -> image.node(node).ifPresent(known -> apply(new MetadataCommand.FenceNode(node, known.epoch())));
             case 5 -> {
@@ -143,19 +145,20 @@ class DefaultsRulesTest {
         assertThat(setting.safer(other, one)).isEqualTo(safer);
     }
 
-    @Test
-    void aShortRetentionEndsWithItsSettingAlthoughTheFilesDiffer() {
+    @ParameterizedTest
+    @CsvSource({"3000, 3000", "5, 2000"})
+    void aShortRetentionEndsWithItsSettingAlthoughTheFilesDiffer(String third, String afterwards) {
         found(11);
         VOTERS.forEach(node -> start(node, "2000"));
         create("orders", 3, Map.of());
-        start(3, "3000");
+        start(3, third);
         ConfigResource nodes = new ConfigResource.AllNodes();
         apply(new MetadataCommand.AlterConfigs(nodes, Map.of(RETENTION_MS.key(), "5"), List.of()));
         assertThat(stored(RETENTION_MS)).isEqualTo("5");
 
         apply(new MetadataCommand.AlterConfigs(nodes, Map.of(), List.of(RETENTION_MS.key())));
 
-        assertThat(stored(RETENTION_MS)).isEqualTo("3000");
+        assertThat(stored(RETENTION_MS)).isEqualTo(afterwards);
     }
 
     @Test
