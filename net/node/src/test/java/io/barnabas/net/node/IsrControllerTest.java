@@ -192,6 +192,24 @@ class IsrControllerTest {
     }
 
     @Test
+    void aPairDoesNotShrinkForAThirdReplicaThatHasStopped() {
+        minInsyncReplicas = 2;
+        lead(1, 1, 2, 3);
+        host.slow.put(FIRST, 3);
+        host.changed.add(FIRST);
+        run(LAG_TIME.plusSeconds(2));
+        host.followerOffset = -1;
+        fence(2);
+        run(Duration.ofMinutes(2));
+        assertThat(voters(FIRST)).containsExactlyInAnyOrder(1, 2);
+
+        host.followerOffset = 0;
+        host.changed.add(FIRST);
+        run(Duration.ofSeconds(2));
+        assertThat(voters(FIRST)).containsExactly(1);
+    }
+
+    @Test
     void aPairShrinksAsSoonAsOneCopyIsAllowed() {
         minInsyncReplicas = 2;
         lead(10, 1, 2);

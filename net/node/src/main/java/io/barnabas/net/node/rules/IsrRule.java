@@ -4,6 +4,7 @@ import io.barnabas.log.replication.rules.LedPartition;
 import io.barnabas.metadata.rules.MetadataCommand.MembersChange;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.PartitionInfo;
+import io.barnabas.metadata.rules.image.ReplicaName;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.broker.network.rules.NetworkState;
 import io.barnabas.net.broker.network.rules.RouteTable;
@@ -126,9 +127,12 @@ public final class IsrRule {
                         < 2) {
             return step;
         }
+        // Only a leader sees that a learner has stopped, or has a full disk.
+        Optional<LedPartition> led = node.led(id);
         boolean hasLearner = partition.members().learners().stream()
-                .anyMatch(learner ->
-                        image.isLive(learner.node()) && partition.wanted().contains(learner.node()));
+                .map(ReplicaName::node)
+                .filter(learner -> image.isLive(learner) && partition.wanted().contains(learner))
+                .anyMatch(learner -> led.isEmpty() || led.get().follows(learner));
         return hasLearner && !schedule.waitsAfterStart(id, nowNs) ? step : new IsrChange.Rest();
     }
 
