@@ -184,7 +184,8 @@ final class ClusterModel {
                 isMeasured |= !host.volumes.isEmpty();
             }
         }
-        if (2 * working <= members.current().size()) {
+        // Either member of a pair has all records, and goes on without the other when it gets a new replica.
+        if (working < (members.current().size() == 2 ? 1 : members.current().size() / 2 + 1)) {
             return Freedom.OFFLINE;
         }
         // In a cluster without a bucket, nothing ever clears this mark of a recovered _schemas.

@@ -2,7 +2,6 @@ package io.barnabas.net.feature.balance.rules;
 
 import io.barnabas.metadata.rules.image.Move;
 import io.barnabas.metadata.rules.image.Move.Reason;
-import io.barnabas.metadata.rules.image.PartitionMembers;
 import io.barnabas.metadata.rules.image.TopicNames;
 import io.barnabas.net.admin.message.balance.BalanceReport.NodeState;
 import io.barnabas.net.admin.message.balance.BalanceReport.Obstacle.Kind;
@@ -136,12 +135,9 @@ final class Repairs {
 
     /** Whether a partition is without a majority until an operator starts a node or recovers it. */
     private boolean isBeyondRepair(Placed partition) {
-        PartitionMembers members = partition.info.members();
-        // One of two members goes on alone after a moment, and a node that is only away may come back.
+        // A node that is only away may come back.
         return partition.freedom == Freedom.OFFLINE
-                && replicas(partition).noneMatch(host -> host.state == NodeState.AWAY)
-                && !(members.current().size() == 2
-                        && members.voters().stream().anyMatch(node -> layout.works(partition, layout.host(node))));
+                && replicas(partition).noneMatch(host -> host.state == NodeState.AWAY);
     }
 
     /** Returns the nodes of the old and the new replicas of a partition. */

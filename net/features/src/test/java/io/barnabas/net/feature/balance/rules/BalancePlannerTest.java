@@ -116,6 +116,16 @@ class BalancePlannerTest {
     }
 
     @Test
+    void aPairIsHealedFromTheMemberThatIsLeft() {
+        cluster.nodes(1, 2, 3).topic("pair", 1, 2, List.of(List.of(1, 2)), () -> ONE_GB);
+        cluster.mode = Mode.HEAL;
+        cluster.kill(1);
+
+        assertThat(cluster.after(HEAL_AFTER_MS).settle())
+                .anyMatch(move -> move.reason() == Reason.HEAL && move.adding().equals(List.of(3)));
+    }
+
+    @Test
     void healingIsPromisedOnlyForReplicasThatHaveASourceAndATarget() {
         cluster.nodes(1, 2, 3, 4).topic("single", 1, 1, List.of(List.of(4)), () -> ONE_GB);
         cluster.topic("everywhere", 1, 4, List.of(List.of(1, 2, 3, 4)), () -> ONE_GB);
