@@ -171,6 +171,7 @@ class StandbyTest {
             STANDBY.succeed("link create sync --from " + SOURCE.secureAddress() + " --source-config " + login
                     + " --topic ^sync-");
             steps.checkFirstRound();
+            steps.checkProtectedSchemas();
             steps.checkChanges();
             steps.checkMissingRights();
             steps.checkFailoverAndWayBack();

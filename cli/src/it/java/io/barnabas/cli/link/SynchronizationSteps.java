@@ -222,6 +222,10 @@ record SynchronizationSteps(ClusterFixture source, ClusterFixture standby, Path 
         });
     }
 
+    void checkProtectedSchemas() {
+        assertThat(source.fail("topic delete _schemas --dry-run")).contains("schemas.delete.enable=true");
+    }
+
     /** Every link mirrors {@code _schemas}, so those of this test would be a conflict for the next one. */
     void cleanUp() {
         source.run("link delete sync-back --yes");

@@ -49,8 +49,9 @@ public final class OwnTopicRules {
                 .isPresent();
         return keepsPolicy || SchemasTopic.isCompacted(after)
                 ? Optional.empty()
-                : Optional.of("needs cleanup.policy=compact; a request that creates it, or replaces all its"
-                        + " settings, must include that");
+                : Optional.of(
+                        "needs cleanup.policy=compact, without delete; a request that creates it, or replaces all its"
+                                + " settings, must include that");
     }
 
     /** Deletes any topic, unless it is protected. The registry that follows a deleted one skips ids. */

@@ -72,6 +72,11 @@ final class TopicDeleteCommand extends ClientCommand implements Runnable {
         if (name.equals(Topic.GROUP_METADATA_TOPIC_NAME)) {
             throw new CommandFailedException(name + " is a read-only view of the groups, and cannot be deleted");
         }
+        if (name.equals("_schemas") && isProtected(admin, name)) {
+            throw new CommandFailedException(
+                    name + " cannot be deleted; to give up all schemas, run 'barnabas config set topic:" + name + " "
+                            + TopicConfigs.SCHEMAS_DELETE_ENABLE.name() + "=true' first");
+        }
         Schedules schedules = new Schedules(cluster, admin);
         Optional<String> target = schedules.targetOf(name);
         if (target.flatMap(schedules::isEnabled).orElse(false) && !isCopy(admin, name)) {
@@ -87,15 +92,26 @@ final class TopicDeleteCommand extends ClientCommand implements Runnable {
                         : "");
     }
 
-    /** The permission to delete a topic does not include that to see its settings. */
     private boolean mayHaveTable(Admin admin, String name) {
+        return visibleSetting(admin, name, TopicConfigs.TABLE_MODE.name())
+                .filter(mode -> mode.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG)
+                .isPresent();
+    }
+
+    private boolean isProtected(Admin admin, String name) {
+        return visibleSetting(admin, name, TopicConfigs.SCHEMAS_DELETE_ENABLE.name())
+                .filter(enable -> !Boolean.parseBoolean(enable.value()))
+                .isPresent();
+    }
+
+    /** The permission to delete a topic does not include that to see its settings. */
+    private Optional<ConfigEntry> visibleSetting(Admin admin, String name, String key) {
         try {
-            ConfigEntry mode = cluster.config(admin, new ConfigResource(ConfigResource.Type.TOPIC, name))
-                    .get(TopicConfigs.TABLE_MODE.name());
-            return mode != null && mode.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG;
+            return Optional.ofNullable(cluster.config(admin, new ConfigResource(ConfigResource.Type.TOPIC, name))
+                    .get(key));
         } catch (CommandFailedException e) {
             if (e.isCausedBy(AuthorizationException.class)) {
-                return false;
+                return Optional.empty();
             }
             throw e;
         }
