@@ -70,7 +70,9 @@ final class DiskMarker {
                         "{} is an old copy of this node's disk, so its replicas may lack acknowledged records and are stopped; see"
                                 + " docs/operate/clones.md#old-disks",
                         file.path());
-                host.stopReplicasIn(file.path(), "its disk is an old copy, such as a snapshot");
+                host.stopReplicasIn(
+                        file.path(),
+                        "its disk is an old copy, such as a snapshot (first read docs/operate/clones.md#old-disks)");
                 file.write(new Mark(UUID.randomUUID(), 0));
                 found = true;
             }
