@@ -411,8 +411,14 @@ public final class ClusterClient implements ClusterAccess {
 
     /** Describes all topics, in the order of their names. Those that are deleted meanwhile are left out. */
     public Map<String, TopicDescription> allTopics(Admin admin) {
-        Map<String, TopicDescription> topics = new TreeMap<>();
-        admin.describeTopics(get(admin.listTopics().names())).topicNameValues().forEach((name, topic) -> {
+        return new TreeMap<>(ofExistingTopics(
+                admin.describeTopics(get(admin.listTopics().names())).topicNameValues()));
+    }
+
+    /** Waits for an answer about each of some topics, and leaves out those that were deleted meanwhile. */
+    public <K, V> Map<K, V> ofExistingTopics(Map<K, KafkaFuture<V>> answers) {
+        Map<K, V> topics = new HashMap<>();
+        answers.forEach((name, topic) -> {
             try {
                 topics.put(name, get(topic));
             } catch (CommandFailedException e) {

@@ -46,13 +46,14 @@ record NewDefaults(ClusterClient cluster, Admin admin) {
     private List<String> pairs() {
         var names = cluster.get(
                 admin.listTopics(new ListTopicsOptions().listInternal(true)).names());
-        List<ConfigResource> pairs = cluster.get(admin.describeTopics(names).allTopicNames()).values().stream()
-                .filter(topic -> !topic.name().equals(Topic.GROUP_METADATA_TOPIC_NAME))
-                .filter(topic -> topic.partitions().stream()
-                        .anyMatch(partition -> partition.replicas().size() == 2))
-                .map(topic -> new ConfigResource(ConfigResource.Type.TOPIC, topic.name()))
-                .toList();
-        return cluster.get(admin.describeConfigs(pairs).all()).entrySet().stream()
+        List<ConfigResource> pairs =
+                cluster.ofExistingTopics(admin.describeTopics(names).topicNameValues()).values().stream()
+                        .filter(topic -> !topic.name().equals(Topic.GROUP_METADATA_TOPIC_NAME))
+                        .filter(topic -> topic.partitions().stream()
+                                .anyMatch(partition -> partition.replicas().size() == 2))
+                        .map(topic -> new ConfigResource(ConfigResource.Type.TOPIC, topic.name()))
+                        .toList();
+        return cluster.ofExistingTopics(admin.describeConfigs(pairs).values()).entrySet().stream()
                 .filter(topic -> followsDefault(topic.getValue()))
                 .map(topic -> topic.getKey().name())
                 .sorted()
