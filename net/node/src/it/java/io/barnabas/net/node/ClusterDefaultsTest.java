@@ -30,12 +30,10 @@ class ClusterDefaultsTest {
             for (int id = 1; id <= 3; id++) {
                 nodes.remove(id, "default.replication.factor");
             }
-            nodes.change(3, Map.of("log.retention.hours", "-1", "log.flush", "async"));
-            nodes.start(1, 2);
-            nodes.start(3);
+            nodes.change(3, Map.of("log.retention.hours", "-1"));
+            nodes.startAll();
             Admin admin = nodes.admin();
             awaitEverywhere(admin, "log.retention.ms", "-1", 1, 2);
-            awaitEverywhere(admin, "log.flush", "sync", 1, 2, 3);
             CreateTopicsResult created = admin.createTopics(ORDERS);
             assertThat(created.replicationFactor("orders").get()).isEqualTo(3);
             assertThat(created.config("orders").get().get("min.insync.replicas").value())
@@ -48,8 +46,9 @@ class ClusterDefaultsTest {
             nodes.start(1, 2);
             awaitEverywhere(admin, "log.retention.ms", "-1", 1, 2);
 
-            nodes.change(3, Map.of("log.retention.minutes", "60"));
+            nodes.change(3, Map.of("log.retention.minutes", "60", "log.flush", "async"));
             nodes.start(3);
+            awaitEverywhere(admin, "log.flush", "sync", 3);
             awaitEverywhere(admin, "log.retention.ms", null, 1, 2, 3);
             ConfigResource orders = new ConfigResource(ConfigResource.Type.TOPIC, "orders");
             assertThat(describe(admin, orders, "retention.ms").value()).isEqualTo("3600000");
