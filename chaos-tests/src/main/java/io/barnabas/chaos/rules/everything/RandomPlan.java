@@ -154,6 +154,26 @@ public record RandomPlan(
                 .orElseThrow();
     }
 
+    /** Whether each record of a topic must be on two disks before it is acknowledged, during the whole plan. */
+    public boolean keepsTwoCopies(String name) {
+        return !has(Feature.UPGRADE)
+                && topics.stream()
+                        .anyMatch(topic -> topic.name().equals(name)
+                                && topic.replicas().orElse(FIRST_NODES) > 1
+                                && topic.minInsync().orElse(2) > 1)
+                && steps.stream().noneMatch(step -> mayLeaveOneReplica(step, name));
+    }
+
+    private static boolean mayLeaveOneReplica(PlanStep step, String topic) {
+        return switch (step.action()) {
+            case MOVE -> step.topic().equals(topic) && step.nodes().size() == 1;
+            case SET_REPLICAS -> step.topic().equals(topic) && step.value().equals("1");
+            case RECOVER_PARTITIONS -> step.topic().equals(topic);
+            case RECOVER_QUORUM, FAIL_OVER, SWITCH_OVER -> true;
+            default -> false;
+        };
+    }
+
     /** Returns this plan with other steps, if that is valid. */
     Optional<RandomPlan> with(List<PlanStep> others) {
         return validationError(features, topics, others).isPresent()

@@ -109,7 +109,7 @@ public sealed interface Fact
      * @param uploaded the records in the primary cluster's bucket
      * @param elsewhere the records that the other cluster has
      * @param reduced the records of which the operator has removed a copy
-     * @param destroyed the records of which the operator has removed the last copy
+     * @param destroyed the records of which the operator has removed every copy that the settings require
      * @param producerIds the producer ids with which each key was stored
      * @param crashesMs the times at which a node was killed
      */

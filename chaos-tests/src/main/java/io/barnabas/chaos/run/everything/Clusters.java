@@ -3,7 +3,9 @@ package io.barnabas.chaos.run.everything;
 import io.barnabas.chaos.cluster.ChaosCluster;
 import io.barnabas.chaos.cluster.ChaosNode;
 import io.barnabas.chaos.cluster.ClusterPair;
+import io.barnabas.chaos.rules.everything.RandomPlan;
 import io.barnabas.chaos.rules.history.Fact;
+import io.barnabas.chaos.rules.history.Write;
 import io.barnabas.chaos.run.Commentary;
 import io.barnabas.chaos.run.load.Recorder;
 import java.io.IOException;
@@ -16,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** The cluster that the faults of a plan hit, and its standby if it has one. */
 record Clusters(Site first, Optional<Standby> standby, Path directory, Ledger ledger, Commentary commentary) {
@@ -62,7 +65,7 @@ record Clusters(Site first, Optional<Standby> standby, Path directory, Ledger le
     }
 
     /** Counts the copies. The nodes stay frozen, since a replica that moves could be missed on both disks. */
-    Fact.Stored countCopies() {
+    Fact.Stored countCopies(RandomPlan plan) {
         all().forEach(site -> site.cluster().nodes().forEach(ChaosNode::freeze));
         Set<String> elsewhere = new HashSet<>();
         for (Site site : all()) {
@@ -71,12 +74,16 @@ record Clusters(Site first, Optional<Standby> standby, Path directory, Ledger le
                 elsewhere.addAll(site.bucket().keys());
             }
         }
+        Set<String> doubled = ledger.placed()
+                .filter(write -> plan.keepsTwoCopies(write.topic()))
+                .map(Write::key)
+                .collect(Collectors.toSet());
         return new Fact.Stored(
                 primary().disks().count(),
                 primary().bucket().keys(),
                 elsewhere,
                 first.disks().reduced(),
-                first.disks().destroyed(),
+                first.disks().destroyed(doubled),
                 producerIds(),
                 all().stream()
                         .flatMap(site -> site.machines().crashesMs().stream())

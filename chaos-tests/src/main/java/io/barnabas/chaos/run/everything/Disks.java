@@ -125,9 +125,19 @@ final class Disks {
         destroyed.removeAll(kept);
     }
 
-    /** Returns the keys of the records whose last copy the operator has removed. */
-    Set<String> destroyed() {
-        return destroyed;
+    /**
+     * Returns the keys of the records whose last copy the operator has removed.
+     *
+     * @param doubled the keys that must have had a second copy, so that the loss of one disk does not explain their loss
+     */
+    Set<String> destroyed(Set<String> doubled) {
+        return destroyed.stream()
+                .filter(key -> !doubled.contains(key) || lostCopies(key) > 1)
+                .collect(Collectors.toSet());
+    }
+
+    private long lostCopies(String key) {
+        return taken.values().stream().filter(keys -> keys.contains(key)).count();
     }
 
     /** Notes the producer ids of the records that are on the disks now, before they are replaced or expire. */

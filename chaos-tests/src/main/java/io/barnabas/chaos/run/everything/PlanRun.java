@@ -206,7 +206,7 @@ public final class PlanRun {
                 .forEach(excuse ->
                         clusters.commentary().say("the checks allow for " + excuse.kind() + " in " + excuse.topic()));
         ledger.excuses.forEach(ledger::note);
-        ledger.note(clusters.countCopies());
+        ledger.note(clusters.countCopies(plan));
         ledger.note(new Fact.Checkpoint());
         clusters.all().forEach(site -> ledger.note(site.machines().unexplainedEnds()));
         Inspections.finish(

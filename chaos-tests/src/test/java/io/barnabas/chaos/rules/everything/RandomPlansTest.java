@@ -16,6 +16,8 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RandomPlansTest {
 
@@ -58,6 +60,30 @@ class RandomPlansTest {
                         .allMatch(topic -> topic.minInsync().isEmpty()
                                 && (topic.replicas().isEmpty() || plan.has(RandomPlan.Feature.UPGRADE))))
                 .hasSizeBetween(600, 800);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ''                      | kill nodes=1                          | true
+            replicas=2 min-insync=3 | move nodes=2,3 topic=orders           | true
+            ''                      | set-replicas topic=orders value=2     | true
+            ''                      | move nodes=2 topic=other              | true
+            replicas=1              | kill nodes=1                          | false
+            min-insync=1            | kill nodes=1                          | false
+            ''                      | move nodes=2 topic=orders             | false
+            ''                      | set-replicas topic=orders value=1     | false
+            ''                      | recover-partitions topic=orders       | false
+            ''                      | recover-quorum nodes=1                | false
+            """)
+    void aTopicKeepsTwoCopiesUnlessItsSettingsOrAStepAllowOne(String settings, String step, boolean expected) {
+        RandomPlan plan = PlanText.parse(List.of(
+                START.getFirst(),
+                "topic name=orders partitions=1 " + settings,
+                "topic name=other partitions=1",
+                "empty-mount nodes=1",
+                step));
+
+        assertThat(plan.keepsTwoCopies("orders")).isEqualTo(expected);
     }
 
     @Test
