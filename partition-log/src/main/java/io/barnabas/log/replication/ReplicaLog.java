@@ -174,12 +174,12 @@ final class ReplicaLog implements Closeable {
     static Opened open(Setting setting, SegmentLogConfig config, Replay replay, Owner owner) throws IOException {
         SegmentFiles files = setting.files();
         Path directory = setting.directory();
+        // Opening truncates at the first hole. Without the journal, the batches after it may be the last copies.
+        setting.recoveryPoint().requireNoLoss();
         Optional<String> fault = RepairMark.read(files, directory);
         if (fault.isPresent()) {
             throw new LostDataException("it was stopped earlier because it " + fault.get());
         }
-        // Opening truncates at the first hole. Without the journal, the batches after it may be the last copies.
-        setting.recoveryPoint().requireNoLoss();
         CompletableFuture<LogWriter> writer = new CompletableFuture<>();
         EvictedProducers evicted = EvictedProducers.open(
                 files,
