@@ -50,7 +50,10 @@ public record FewReplicas(int nodes, Map<String, IntSummaryStatistics> factors) 
         // With --all, a topic that has more replicas would lose some.
         boolean takesAll =
                 topics.size() > 1 && factors.values().stream().allMatch(replicas -> replicas.getMax() <= possible());
-        return "Add replicas with "
+        String opening = possible() == 2
+                ? "With min.insync.replicas=2, two replicas accept writes only while both run, so consider a third node. "
+                : "";
+        return opening + "Add replicas with "
                 + (takesAll
                         ? alter("--all", possible())
                         : Words.some(topics.stream()

@@ -82,7 +82,8 @@ final class PartitionFindings {
                 "If the former disk or directory still exists, put it back and restart its node. Otherwise " + recover;
             case MIN_INSYNC_REPLICAS ->
                 "Writes with acks=all are rejected until enough replicas are in sync. Start the nodes"
-                        + " that are down and repair the stopped replicas; " + describe;
+                        + " that are down and repair the stopped replicas; " + describe
+                        + ". If a node is permanently lost, see docs/operate/recover/partition-offline.md";
             case STALLED -> "Check the disks of " + nodes + " and the network between them; " + describe;
             case UPLOAD_BACKLOG -> "Writes resume when the uploads have caught up";
             case WRITES_FAIL ->

@@ -80,6 +80,17 @@ class RedundancyFindingsTest {
         assertThat(RedundancyFindings.of(layout(Set.of(3), pair))).isEmpty();
     }
 
+    @Test
+    void theAdviceOfTwoReplicasNamesTheirPrice() {
+        ClusterLayout.Topic single =
+                ClusterLayout.Topic.of("single", Map.of(), Map.of(), List.of(partition(0, List.of(1), 0)));
+
+        assertThat(RedundancyFindings.of(layout(Set.of(3), single)).getFirst().advice())
+                .contains("only while both run", "--replication-factor 2");
+        assertThat(RedundancyFindings.of(layout(Set.of(), single)).getFirst().advice())
+                .doesNotContain("both");
+    }
+
     private static ClusterLayout layout(Set<Integer> decommissioned, ClusterLayout.Topic topic) {
         Set<Integer> nodes = Set.of(1, 2, 3);
         return new ClusterLayout(
