@@ -22,7 +22,10 @@ public final class ElectionRule {
 
     private static final long STALL_MEMORY_NS = 600 * SECOND_NS;
 
-    /** After so many elections, which take a few seconds, a running node whose replica has stopped no longer holds up the others. */
+    /**
+     * After so many elections without a refusal, which take a few seconds, a running node whose replica has stopped no longer
+     * holds up the others. A voter that refuses always does.
+     */
     private static final int UNANIMOUS_ELECTIONS = 5;
 
     /** The step that is due. */
@@ -88,7 +91,8 @@ public final class ElectionRule {
     private int stalls;
 
     private long electedNs;
-    private int unanimousElections = UNANIMOUS_ELECTIONS;
+    private boolean hasCaughtUp;
+    private int electionsSinceRefusal;
 
     /** @param randomBelow draws a number from zero to below its argument */
     public ElectionRule(
@@ -125,10 +129,10 @@ public final class ElectionRule {
 
     /** Returns the event for a {@link Decision#START_ELECTION}. */
     public Event.StartElection startElection() {
-        if (unanimousElections == 0) {
+        if (hasCaughtUp || electionsSinceRefusal == UNANIMOUS_ELECTIONS) {
             return new Event.StartElection();
         }
-        unanimousElections--;
+        electionsSinceRefusal++;
         return new Event.StartElection(members().all().stream()
                 .filter(member -> members().isVoter(member) && replica.isAlive(member.node()) && !isReplaced(member))
                 .collect(Collectors.toUnmodifiableSet()));
@@ -230,7 +234,7 @@ public final class ElectionRule {
     /** Notes that the replica has won an election. */
     public void elected(long nowNs) {
         electedNs = nowNs;
-        unanimousElections = 0;
+        hasCaughtUp = true;
     }
 
     /** Notes that nothing was outstanding until now, while no ticks came. */
@@ -251,12 +255,18 @@ public final class ElectionRule {
                 clock.step();
                 voteRequested(from, request);
             }
-            case Message.VoteResponse _, Message.BeginEpoch _, Message.Follow _ -> clock.step();
+            case Message.VoteResponse vote -> {
+                clock.step();
+                if (!vote.granted()) {
+                    electionsSinceRefusal = 0;
+                }
+            }
+            case Message.BeginEpoch _, Message.Follow _ -> clock.step();
             case Message.Records records -> {
                 ReplicaState after = replica.state();
                 if (after.coversEarlierEpochs(after.highWatermark())
                         && after.highWatermark() >= records.highWatermark()) {
-                    unanimousElections = 0;
+                    hasCaughtUp = true;
                 }
             }
             default -> {}
