@@ -339,7 +339,7 @@ final class LeaderRole {
 
     /** Transfers leadership to the live member with the longest log; completes when done, or at once without one. */
     void resign(CompletableFuture<Void> done) {
-        Optional<ReplicaId> next = driver.state().mostComplete(environment.isAlive());
+        Optional<ReplicaId> next = driver.state().mostComplete(replica.preference(), environment.isAlive());
         if (next.isEmpty() || !leads()) {
             done.complete(null);
         } else {

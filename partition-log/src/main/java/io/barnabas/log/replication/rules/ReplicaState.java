@@ -1,6 +1,7 @@
 package io.barnabas.log.replication.rules;
 
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -177,12 +178,18 @@ public record ReplicaState(
         };
     }
 
-    /** Returns the live follower that has most of the leader's log; empty when there is none, or this replica does not lead. */
-    public Optional<ReplicaId> mostComplete(IntPredicate isAlive) {
+    /**
+     * Returns the live follower that has most of the leader's log; empty when there is none, or this replica does not lead.
+     *
+     * @param preference the partition's nodes, of which the first is chosen among equals
+     */
+    public Optional<ReplicaId> mostComplete(List<Integer> preference, IntPredicate isAlive) {
         return role instanceof Leading leading
                 ? stored.members().current().stream()
                         .filter(member -> !member.equals(self) && isAlive.test(member.node()))
-                        .max(Comparator.comparingLong(member -> leading.synced().getOrDefault(member, -1L)))
+                        .max(Comparator.<ReplicaId>comparingLong(
+                                        member -> leading.synced().getOrDefault(member, -1L))
+                                .thenComparingInt(member -> -preference.indexOf(member.node())))
                 : Optional.empty();
     }
 

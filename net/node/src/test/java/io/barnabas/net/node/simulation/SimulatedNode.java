@@ -361,7 +361,7 @@ final class SimulatedNode implements IsrRule.Node {
     void stop() {
         if (replica != null && replica.isServing()) {
             replica.state()
-                    .mostComplete(this::isAlive)
+                    .mostComplete(replica.preference(), this::isAlive)
                     .ifPresent(to -> replica.transferTo(to.node(), TRANSFER_TIMEOUT_MS));
         }
         leaveAfterTransfer();
