@@ -75,6 +75,7 @@ final class Guarantees {
         boolean hasWitness = cluster.machines.stream()
                 .anyMatch(machine -> machine.isReachable()
                         && !machine.disk.needsRepair
+                        && !machine.isDiskHung
                         && leader.node.isAlive(machine.id)
                         && has(machine.disk.records, acknowledged.size() - 1));
         return new Violation(

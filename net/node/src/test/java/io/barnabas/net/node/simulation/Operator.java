@@ -72,17 +72,25 @@ final class Operator {
     /** Repairs the replicas that have stopped, as {@code barnabas partition repair} does. */
     void repair() {
         for (Machine machine : cluster.machines) {
-            PartitionInfo partition = cluster.partition();
-            boolean isCurrent = machine.disk.replica != null
-                    && partition
-                            .members()
-                            .nameOn(machine.id)
-                            .filter(name -> name.incarnation() == machine.disk.replica.incarnation())
-                            .isPresent();
-            if (machine.disk.needsRepair && isCurrent) {
+            if (needsRepair(machine)) {
                 request(new MetadataCommand.RenewReplica(SimulatedCluster.TOPIC, 0, machine.id));
             }
         }
+    }
+
+    /** Whether the partition still has a replica that has stopped. */
+    boolean isRepairDue() {
+        return cluster.machines.stream().anyMatch(this::needsRepair);
+    }
+
+    private boolean needsRepair(Machine machine) {
+        return machine.disk.needsRepair
+                && machine.disk.replica != null
+                && cluster.partition()
+                        .members()
+                        .nameOn(machine.id)
+                        .filter(name -> name.incarnation() == machine.disk.replica.incarnation())
+                        .isPresent();
     }
 
     /** Whether all wanted replicas are in the ISR, and no other. */

@@ -151,21 +151,26 @@ record Scenario(Setup setup, Operation operation, List<Injection> faults) {
     /** Waits until a few new records are acknowledged, and at most so many wait. */
     private static boolean awaitWrites(SimulatedCluster cluster, int mostWaiting, long timeoutMs) {
         int first = cluster.produced();
-        return cluster.time.runUntil(
-                timeoutMs,
-                () -> cluster.guarantees.newest() > first + 2
-                        && cluster.produced() - cluster.guarantees.newest() <= mostWaiting);
+        return cluster.time.runUntil(timeoutMs, () -> hasWritten(cluster, first, mostWaiting));
+    }
+
+    private static boolean hasWritten(SimulatedCluster cluster, int first, int mostWaiting) {
+        return cluster.guarantees.newest() > first + 2
+                && cluster.produced() - cluster.guarantees.newest() <= mostWaiting;
     }
 
     private void heal(SimulatedCluster cluster) {
         cluster.note(() -> "the faults end");
         faults.forEach(injection -> Fault.heal(cluster.machine(injection.node())));
         Operator operator = new Operator(cluster);
-        boolean isComplete = cluster.time.runUntil(TIMEOUT_MS, () -> {
+        // A slow link has booked its frames ahead.
+        boolean hasBacklog = faults.size() > 1 && faults.stream().anyMatch(one -> one.fault() == Fault.SLOW_SENDER);
+        int first = cluster.produced();
+        boolean isHealed = cluster.time.runUntil(hasBacklog ? BACKLOG_TIMEOUT_MS : TIMEOUT_MS, () -> {
             operator.repair();
-            return operator.isSettled();
+            return operator.isSettled() && !operator.isRepairDue() && hasWritten(cluster, first, 4);
         });
-        if (!isComplete || !awaitWrites(cluster, 4, TIMEOUT_MS)) {
+        if (!isHealed) {
             throw stopped(cluster, Violation.Kind.NOT_HEALED);
         }
     }

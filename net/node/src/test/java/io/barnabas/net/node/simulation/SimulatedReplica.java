@@ -302,9 +302,11 @@ final class SimulatedReplica implements ElectionRule.Surroundings, LeaderView.Sp
         });
     }
 
+    /** A node closes its connections to a silent one, so that both sides learn that messages may be lost. */
     void connected(int other) {
         for (ReplicaId member : state.stored().members().all()) {
             if (member.node() == other) {
+                handle(new Event.Disconnected(member));
                 handle(new Event.Connected(member));
             }
         }

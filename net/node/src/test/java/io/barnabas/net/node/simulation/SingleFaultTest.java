@@ -59,15 +59,15 @@ class SingleFaultTest {
         requireNone(run(slow), _ -> true);
     }
 
-    /** Two faults may make the partition wait, and two that destroy disks may lose records. */
+    /** Two faults may make the partition wait until they have ended, and two that destroy disks may lose records. */
     @Test
     @Tag("search")
-    void twoFaultsLoseNoRecordUnlessBothDestroyDisks() {
+    void twoFaultsHealWithoutALossUnlessBothDestroyDisks() {
         List<Scenario> pairs = LongStream.range(seed, seed + Seeds.count(Seeds.bound(100, 3_000)))
                 .mapToObj(SingleFaultTest::randomPair)
                 .toList();
 
-        requireNone(run(pairs), kind -> kind == Violation.Kind.LOSS || kind == Violation.Kind.TOO_FEW_COPIES);
+        requireNone(run(pairs), kind -> !kind.isKnownLimit());
     }
 
     private static Scenario randomPair(long seed) {
