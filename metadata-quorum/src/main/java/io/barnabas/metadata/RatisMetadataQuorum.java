@@ -129,10 +129,6 @@ public final class RatisMetadataQuorum implements MetadataQuorum {
         if (isMember()) {
             files.dropOldSegments(LOG_BYTES_AT_START);
             files.check(RaftServerConfigKeys.Log.Appender.bufferByteLimit(raft), hasOtherVoters);
-            // At a start, Ratis keeps this number of segments in memory, whatever their size.
-            files.newestSegmentsWithin(
-                            RaftServerConfigKeys.Log.segmentCacheSizeMax(raft).getSize())
-                    .ifPresent(count -> RaftServerConfigKeys.Log.setSegmentCacheNumMax(raft, count));
             stored.requireConfiguration();
             builder.setGroup(AdmissionSteps.firstGroup(config, mark));
         }

@@ -30,6 +30,10 @@ class ReplacedRatisClassesTest {
     private static final Map<String, String> ORIGINALS = Map.of(
             "org/apache/ratis/server/impl/DivisionPropertiesImpl",
             "f1722c2cf55fbc6aefcd794e9154f78bd6055f2fefbd0b90acc922d9a57121af",
+            "org/apache/ratis/server/raftlog/segmented/CacheInvalidationPolicy",
+            "c674a21e1b0f0276a3314e00ed1e15e8404a9f4e7417b7332b81693a0a5b0922",
+            "org/apache/ratis/server/raftlog/segmented/LogSegment",
+            "155536c6b0ad745b2332541374cab7207ccc2ab72ed3ad7b8e00bb6f002f009f",
             "org/apache/ratis/util/AtomicFileOutputStream",
             "c89e04d9d5e989e6ebeda0ebb1769585dc9f6d8c954382752a7f2afd04a27077",
             "org/apache/ratis/util/AwaitForSignal",

@@ -44,7 +44,10 @@ public final class RaftSettings {
     private static final int METADATA_SNAPSHOT_EVERY = 10_000;
     private static final int METADATA_PRESERVED_ENTRIES = 5_000;
 
-    /** The most that the metadata log takes of the heap: the cached segments, and the open one. */
+    /** Ratis checks this limit when it closes a segment. It has room for that segment and the next one. */
+    private static final long METADATA_SEGMENT_CACHE_BYTES = 20 << 20;
+
+    /** The heap for the metadata log: cached segments, entries that wait to be applied, and the results for repeated proposals. */
     static final long METADATA_CACHE_BYTES = 8L * METADATA_ENTRY_BYTES;
 
     private RaftSettings() {}
@@ -52,12 +55,11 @@ public final class RaftSettings {
     /** Returns the Ratis properties of the metadata server. */
     public static RaftProperties metadata(NodeConfig.Raft config) {
         RaftProperties raft = common(config.metadataElection(), METADATA_ENTRY_BYTES);
-        Log.setSegmentSizeMax(raft, SizeInBytes.valueOf(2L * METADATA_ENTRY_BYTES));
+        Log.setSegmentSizeMax(raft, SizeInBytes.valueOf(METADATA_ENTRY_BYTES));
         RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(raft, true);
         RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(raft, METADATA_SNAPSHOT_EVERY);
         Log.Appender.setSnapshotChunkSizeMax(raft, SizeInBytes.valueOf("1MB"));
-        // Group commits make large entries; followers that are not far behind need few segments.
-        cacheUpTo(raft, 6L * METADATA_ENTRY_BYTES);
+        cacheUpTo(raft, METADATA_SEGMENT_CACHE_BYTES);
         // A dead voter must not keep the others from purging; it takes a snapshot when it comes back.
         Log.setPurgeUptoSnapshotIndex(raft, true);
         Log.setPurgePreservationLogNum(raft, METADATA_PRESERVED_ENTRIES);
