@@ -14,10 +14,15 @@ import io.barnabas.log.tier.rules.TieredRetention;
 import io.barnabas.tasks.Callbacks;
 import java.io.IOException;
 import java.util.List;
+import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongPredicate;
+import java.util.stream.Collectors;
 
 /**
  * Deletes local segments that are beyond the local retention, once the store is known to have their records. Four things
@@ -126,18 +131,19 @@ final class LocalRetention {
     private void release(Manifest manifest, long wanted) throws IOException {
         long deadlineNs = System.nanoTime() + Math.max(LogUploader.STEP_NS, CHECKS_PER_LISTING * listingNs);
         long localStart = Math.max(local.offsets().localStartOffset(), releasedTo);
-        long checkedTo = Math.max(localStart, manifest.startOffset());
-        long start = localStart;
-        for (SegmentFacts segment : local.segments().facts()) {
-            if (segment.nextOffset() > wanted || start > localStart && System.nanoTime() - deadlineNs > 0) {
-                break;
-            }
-            checkedTo = check(manifest, checkedTo, segment.nextOffset());
-            if (checkedTo < segment.nextOffset()) {
-                break;
-            }
-            start = Math.max(start, segment.nextOffset());
+        NavigableSet<Long> ends = local.segments().facts().stream()
+                .map(SegmentFacts::nextOffset)
+                .filter(end -> end > localStart && end <= wanted)
+                .collect(Collectors.toCollection(TreeSet::new));
+        if (ends.isEmpty()) {
+            return;
         }
+        long checkedTo = check(
+                manifest,
+                Math.max(localStart, manifest.startOffset()),
+                ends.last(),
+                reached -> reached < ends.first() || System.nanoTime() - deadlineNs < 0);
+        long start = Objects.requireNonNullElse(ends.floor(checkedTo), localStart);
         if (start > localStart) {
             CompletableFuture<TrimOutcome> trim = beginTrim(manifest, localStart, start);
             releasedTo = start;
@@ -151,12 +157,21 @@ final class LocalRetention {
 
     /** Checks the objects between two offsets, and returns the offset up to which they are intact. */
     long check(Manifest manifest, long fromOffset, long toOffset) throws IOException {
+        return check(manifest, fromOffset, toOffset, _ -> true);
+    }
+
+    /** @param goesOn is given the offset that the checks have reached */
+    private long check(Manifest manifest, long fromOffset, long toOffset, LongPredicate goesOn) throws IOException {
         long checkedTo = fromOffset;
-        for (RemoteSegment segment : manifest.between(fromOffset, toOffset)) {
-            if (segment.fromOffset() > checkedTo || !checks.check(segment)) {
-                break;
+        List<RemoteSegment> segments = manifest.between(fromOffset, toOffset);
+        for (int done = 0; done < segments.size() && (done == 0 || goesOn.test(checkedTo)); ) {
+            for (boolean isIntact : checks.checkFirst(segments.subList(done, segments.size()))) {
+                RemoteSegment segment = segments.get(done++);
+                if (segment.fromOffset() > checkedTo || !isIntact) {
+                    return checkedTo;
+                }
+                checkedTo = segment.toOffset();
             }
-            checkedTo = segment.toOffset();
         }
         return checkedTo;
     }

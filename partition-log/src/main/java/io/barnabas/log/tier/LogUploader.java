@@ -13,12 +13,14 @@ import io.barnabas.log.segment.ScratchSegment;
 import io.barnabas.log.tier.rules.Manifest;
 import io.barnabas.log.tier.rules.RemoteSegment;
 import io.barnabas.log.tier.rules.SweepRule;
+import io.barnabas.log.tier.rules.TransferWindow;
 import io.barnabas.log.tier.rules.UploadRule;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /** Uploads the local records that follow the manifest's end or fill its holes, and lists them there. One thread uploads at a time. */
 final class LogUploader {
@@ -29,6 +31,7 @@ final class LogUploader {
     private final ManifestWriter writer;
     private final SegmentUploader uploader;
     private final TieredStorage node;
+    private final TransferWindow window = new TransferWindow();
 
     /** The transactions that were open when the partition ended; empty until then. */
     private volatile List<AbortedTransaction> cutOff = List.of();
@@ -85,6 +88,10 @@ final class LogUploader {
 
     /** Returns the offsets that are to be uploaded now; empty when none are. */
     Optional<OffsetRange> due(Manifest manifest, long intervalMs) throws IOException {
+        return dueAfter(manifest, local.config().tiering().isUrgent() ? 0 : intervalMs);
+    }
+
+    private Optional<OffsetRange> dueAfter(Manifest manifest, long intervalMs) throws IOException {
         Offsets offsets = local.offsets();
         long end = manifest.endOffset();
         long stable = Math.max(unconfirmedEnd, cutOff.isEmpty() ? offsets.lastStableOffset() : offsets.highWatermark());
@@ -100,25 +107,15 @@ final class LogUploader {
                 Math.min(segment.nextOffset(), stable),
                 local.segments().bytesToSegmentEnd(end),
                 index + 1 < all.size() && segment.nextOffset() <= stable);
-        return UploadRule.next(manifest, tail, tiering.isUrgent() ? 0 : intervalMs, node.nowMs());
+        return UploadRule.next(manifest, tail, intervalMs, node.nowMs());
     }
 
     /** Uploads what is due for a while, and lists it in the manifest. Returns whether anything was uploaded. */
     boolean upload(long intervalMs) throws IOException {
-        long begunNs = System.nanoTime();
         Manifest before = writer.claimed();
         List<StoredPartition.Indexed> uploaded = new ArrayList<>();
         try {
-            Manifest draft = before;
-            do {
-                Optional<StoredPartition.Indexed> next = uploadNext(draft, intervalMs);
-                if (next.isEmpty()) {
-                    break;
-                }
-                uploaded.add(next.get());
-                node.uploading().used(next.get().segment().recordBytes());
-                draft = draft.with(next.get().segment(), List.of());
-            } while (System.nanoTime() - begunNs < STEP_NS);
+            send(before, intervalMs, uploaded::add);
         } finally {
             // Also after a failure: with a store that fails now and then, no step might end without one.
             list(before, uploaded);
@@ -126,15 +123,42 @@ final class LogUploader {
         return !uploaded.isEmpty();
     }
 
-    private Optional<StoredPartition.Indexed> uploadNext(Manifest manifest, long intervalMs) throws IOException {
-        Optional<OffsetRange> due = due(manifest, intervalMs);
+    /** Sends the segments of a backlog at the same time. A part of an open segment waits for the others, and so gets larger. */
+    private void send(Manifest before, long intervalMs, Consumer<StoredPartition.Indexed> uploaded) throws IOException {
+        long begunNs = System.nanoTime();
+        StoreCalls<SegmentUploader.Prepared, StoredPartition.Indexed> calls =
+                new StoreCalls<>(window, LogUploader::sendAndClose);
+        try {
+            Manifest draft = before;
+            do {
+                Optional<SegmentUploader.Prepared> next = calls.hasRoom()
+                        ? prepareNext(draft, calls.isEmpty() ? due(draft, intervalMs) : dueAfter(draft, Long.MAX_VALUE))
+                        : Optional.empty();
+                if (next.isPresent()) {
+                    calls.start(next.get());
+                    RemoteSegment segment = next.get().segment();
+                    draft = draft.with(segment, List.of());
+                    node.uploading().used(segment.recordBytes());
+                } else if (calls.isEmpty()) {
+                    return;
+                } else {
+                    uploaded.accept(calls.take());
+                }
+            } while (System.nanoTime() - begunNs < STEP_NS);
+        } finally {
+            calls.takeAll(uploaded);
+        }
+    }
+
+    private Optional<SegmentUploader.Prepared> prepareNext(Manifest manifest, Optional<OffsetRange> due)
+            throws IOException {
         if (due.isEmpty()) {
             return Optional.empty();
         }
         OffsetRange range = canMerge(manifest, due.get().from())
                 ? due.get()
                 : new OffsetRange(manifest.endOffset(), due.get().to());
-        return upload(range);
+        return prepare(range);
     }
 
     /** Whether the segments from an offset on may be replaced by the local records. */
@@ -144,19 +168,41 @@ final class LogUploader {
                 .sum();
         // A compaction that was cut off has left remote segments that are smaller than their local records. A log that
         // was salvaged has fewer records than they, and must not take their place.
-        return local.segments().bytesToSegmentEnd(fromOffset) <= UploadRule.MAX_BYTES
+        return local.segments().bytesToSegmentEnd(fromOffset) <= window.bytes()
                 && local.bytesBetween(fromOffset, manifest.endOffset()) >= listed;
     }
 
     private Optional<StoredPartition.Indexed> upload(OffsetRange range) throws IOException {
-        try (BatchRegion batches = local.segments().region(range.from(), range.to(), UploadRule.MAX_BYTES)) {
+        Optional<SegmentUploader.Prepared> prepared = prepare(range);
+        if (prepared.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(StoreCalls.map(List.of(prepared.get()), window, LogUploader::sendAndClose)
+                .getFirst());
+    }
+
+    /** The caller passes the result to {@link #sendAndClose}. */
+    private Optional<SegmentUploader.Prepared> prepare(OffsetRange range) throws IOException {
+        BatchRegion batches = local.segments().region(range.from(), range.to(), window.bytes());
+        SegmentUploader.Prepared prepared = null;
+        try {
             List<AbortedTransaction> aborted = new ArrayList<>(local.aborted(range.from(), range.to()));
             aborted.addAll(cutOff);
-            if (batches.sizeInBytes() == 0 || local.offsets().localStartOffset() > range.from()) {
-                // A trim may have taken aborted transactions with it.
-                return Optional.empty();
+            // A trim may have taken aborted transactions with it.
+            if (batches.sizeInBytes() > 0 && local.offsets().localStartOffset() <= range.from()) {
+                prepared = uploader.prepare(range.from(), batches, aborted);
             }
-            return Optional.of(uploader.upload(range.from(), batches, aborted));
+            return Optional.ofNullable(prepared);
+        } finally {
+            if (prepared == null) {
+                batches.close();
+            }
+        }
+    }
+
+    private static StoredPartition.Indexed sendAndClose(SegmentUploader.Prepared prepared) throws IOException {
+        try (BatchRegion _ = prepared.batches()) {
+            return prepared.send();
         }
     }
 
@@ -233,8 +279,9 @@ final class LogUploader {
     private static Manifest plus(Manifest manifest, List<StoredPartition.Indexed> uploaded) {
         Manifest longer = manifest;
         for (StoredPartition.Indexed one : uploaded) {
-            // The log start may have passed the segment meanwhile.
-            if (one.segment().toOffset() > longer.endOffset()) {
+            // The log start may have passed the segment meanwhile. One that follows a failed upload is left to the
+            // sweeper.
+            if (one.segment().toOffset() > longer.endOffset() && one.segment().fromOffset() <= longer.endOffset()) {
                 longer = longer.with(one.segment(), one.index().epochs());
             }
         }

@@ -3,9 +3,9 @@ package io.barnabas.log.tier;
 import io.barnabas.log.tier.rules.Manifest;
 import io.barnabas.log.tier.rules.RemoteSegment;
 import io.barnabas.log.tier.rules.SegmentName;
+import io.barnabas.log.tier.rules.TransferWindow;
 import java.io.IOException;
 import java.util.Comparator;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +23,7 @@ final class ObjectChecks {
     private static final Logger LOG = LoggerFactory.getLogger(ObjectChecks.class);
 
     private final StoredPartition stored;
+    private final TransferWindow window = new TransferWindow();
     private final Set<RemoteSegment> queued = ConcurrentHashMap.newKeySet();
     private final Set<SegmentName> intact = ConcurrentHashMap.newKeySet();
     private final Map<SegmentName, String> damaged = new ConcurrentHashMap<>();
@@ -37,8 +38,16 @@ final class ObjectChecks {
         this.stored = stored;
     }
 
-    /** Checks an object now, and returns whether it is intact. Fails when the object cannot be read. */
-    boolean check(RemoteSegment segment) throws IOException {
+    /**
+     * Checks objects now, and returns for each whether it is intact. Fails when one cannot be read. For one thread at a time.
+     *
+     * @param segments of which only the first are checked: as many as can be at the same time
+     */
+    List<Boolean> checkFirst(List<RemoteSegment> segments) throws IOException {
+        return StoreCalls.map(segments.subList(0, Math.min(segments.size(), window.calls())), window, this::check);
+    }
+
+    private boolean check(RemoteSegment segment) throws IOException {
         intact.remove(segment.name());
         try {
             stored.verify(segment);
@@ -68,10 +77,10 @@ final class ObjectChecks {
 
     /** Checks queued objects until a deadline. */
     void checkQueued(long deadlineNs) throws IOException {
-        for (Iterator<RemoteSegment> next = queued.iterator(); next.hasNext() && System.nanoTime() - deadlineNs < 0; ) {
-            RemoteSegment segment = next.next();
-            next.remove();
-            check(segment);
+        while (hasQueued() && System.nanoTime() - deadlineNs < 0) {
+            List<RemoteSegment> some = queued.stream().limit(window.calls()).toList();
+            some.forEach(queued::remove);
+            checkFirst(some);
         }
     }
 

@@ -4,27 +4,24 @@ import io.barnabas.log.AbortedTransaction;
 import io.barnabas.log.rules.BatchHeader;
 import io.barnabas.log.segment.Compactable;
 import io.barnabas.log.tier.rules.Manifest;
-import io.barnabas.log.tier.rules.RemoteIndex;
 import io.barnabas.log.tier.rules.RemoteSegment;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** Reads the batches of a manifest's segments in order, a chunk at a time and past the cache. For one thread; blocks. */
 public final class RemoteBatches implements Compactable.Reader {
     private final StoredPartition stored;
     private final Manifest manifest;
+    private final ChunkDownloads downloads;
     private long nextOffset;
-    private StoredPartition.@Nullable Indexed last;
     private List<AbortedTransaction> aborted = List.of();
 
     /** Creates a reader that begins at the log start offset. */
     public RemoteBatches(StoredPartition stored, Manifest manifest) {
         this.stored = stored;
         this.manifest = manifest;
+        this.downloads = new ChunkDownloads(stored, manifest);
         this.nextOffset = manifest.startOffset();
     }
 
@@ -46,32 +43,24 @@ public final class RemoteBatches implements Compactable.Reader {
     /** Passes over holes. After a failure the call may be repeated. */
     @Override
     public ByteBuffer next(long upperOffset) throws IOException {
+        return next(upperOffset, 0);
+    }
+
+    /** As {@link #next(long)}, for a reader that goes on up to {@code aheadTo}: its next chunks are downloaded meanwhile. */
+    public ByteBuffer next(long upperOffset, long aheadTo) throws IOException {
         for (RemoteSegment segment : manifest.from(nextOffset)) {
             long from = Math.max(nextOffset, segment.fromOffset());
             if (from >= upperOffset) {
                 break;
             }
-            RemoteIndex index = indexOf(segment);
-            Optional<RemoteIndex.Chunk> chunk = index.chunkAt(from);
-            if (chunk.isPresent()) {
-                ByteArrayOutputStream bytes =
-                        StoredPartition.bufferFor(chunk.get().sizeInBytes());
-                stored.read(segment, chunk.get(), bytes);
-                ByteBuffer batches = between(ByteBuffer.wrap(bytes.toByteArray()), segment, from, upperOffset);
-                if (batches.hasRemaining()) {
-                    aborted = index.abortedWithin(from, nextOffset);
-                    return batches;
-                }
+            ChunkDownloads.Download chunk = downloads.at(segment, from, aheadTo);
+            ByteBuffer batches = between(chunk.bytes(), segment, from, upperOffset);
+            if (batches.hasRemaining()) {
+                aborted = chunk.index().abortedWithin(from, nextOffset);
+                return batches;
             }
         }
         return ByteBuffer.allocate(0);
-    }
-
-    private RemoteIndex indexOf(RemoteSegment segment) throws IOException {
-        if (last == null || !last.segment().equals(segment)) {
-            last = new StoredPartition.Indexed(segment, stored.index(segment));
-        }
-        return last.index();
     }
 
     private ByteBuffer between(ByteBuffer chunk, RemoteSegment segment, long from, long upperOffset)

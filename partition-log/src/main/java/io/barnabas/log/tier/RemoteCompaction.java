@@ -11,6 +11,7 @@ import io.barnabas.log.segment.ScratchSegment;
 import io.barnabas.log.tier.rules.AbortedLookup;
 import io.barnabas.log.tier.rules.Manifest;
 import io.barnabas.log.tier.rules.RemoteSegment;
+import io.barnabas.log.tier.rules.TransferWindow;
 import io.barnabas.log.tier.rules.UploadRule;
 import java.io.IOException;
 import java.io.Reader;
@@ -157,11 +158,13 @@ final class RemoteCompaction implements CleanableLog, Compactable {
 
     @Override
     public long records(long fromOffset, long toOffset) throws IOException {
-        long records = 0;
-        for (RemoteSegment segment : manifest().between(fromOffset, toOffset)) {
-            records += stored.index(segment).records();
-        }
-        return records;
+        return StoreCalls.map(
+                        manifest().between(fromOffset, toOffset),
+                        new TransferWindow(),
+                        segment -> stored.index(segment).records())
+                .stream()
+                .mapToLong(Long::longValue)
+                .sum();
     }
 
     @Override
@@ -177,7 +180,7 @@ final class RemoteCompaction implements CleanableLog, Compactable {
 
             @Override
             public ByteBuffer next(long upperOffset) throws IOException {
-                ByteBuffer piece = batches.next(upperOffset);
+                ByteBuffer piece = batches.next(upperOffset, upperOffset);
                 aborted = new AbortedLookup(batches.aborted());
                 return piece;
             }

@@ -3,6 +3,7 @@ package io.barnabas.log.tier;
 import io.barnabas.log.AbortedTransaction;
 import io.barnabas.log.segment.BatchRegion;
 import io.barnabas.log.tier.rules.RemoteIndex;
+import io.barnabas.log.tier.rules.RemoteSegment;
 import io.barnabas.log.tier.rules.SegmentName;
 import java.io.IOException;
 import java.util.Collection;
@@ -33,25 +34,58 @@ final class SegmentUploader {
      */
     StoredPartition.Indexed upload(long baseOffset, BatchRegion batches, Collection<AbortedTransaction> aborted)
             throws IOException {
+        return prepare(baseOffset, batches, aborted).send();
+    }
+
+    /** As {@link #upload}, up to the transfer. The caller calls {@link Prepared#send}, which frees the temporary file. */
+    Prepared prepare(long baseOffset, BatchRegion batches, Collection<AbortedTransaction> aborted) throws IOException {
         RemoteIndex.Builder builder = new RemoteIndex.Builder(aborted);
-        try (UploadFilters filters = new UploadFilters(node, local, baseOffset)) {
+        UploadFilters filters = new UploadFilters(node, local, baseOffset);
+        try {
             batches.scan(node.decompression(), (header, batch, maxTimestamp) -> {
                 builder.add(header, batch, maxTimestamp);
                 filters.add(header, batch);
             });
-            return upload(baseOffset, batches, filters, builder.build().with(filters.finish()));
+            RemoteIndex index = builder.build().with(filters.finish());
+            return new Prepared(nameOf(baseOffset, index), batches, filters, index);
+        } catch (IOException | RuntimeException e) {
+            filters.close();
+            throw e;
         }
     }
 
-    private StoredPartition.Indexed upload(
-            long baseOffset, BatchRegion batches, UploadFilters filters, RemoteIndex index) throws IOException {
-        SegmentName name = nameOf(baseOffset, index);
-        unlisted.add(name);
-        try {
-            return stored.upload(name, batches, filters::shards, index);
-        } catch (IOException | RuntimeException e) {
-            unlisted.remove(name);
-            throw e;
+    /** Checked batches with their index and their name. */
+    final class Prepared {
+        private final SegmentName name;
+        private final BatchRegion batches;
+        private final UploadFilters filters;
+        private final RemoteIndex index;
+
+        private Prepared(SegmentName name, BatchRegion batches, UploadFilters filters, RemoteIndex index) {
+            this.name = name;
+            this.batches = batches;
+            this.filters = filters;
+            this.index = index;
+        }
+
+        BatchRegion batches() {
+            return batches;
+        }
+
+        /** Returns the segment as the manifest will list it. */
+        RemoteSegment segment() {
+            return StoredPartition.indexed(name, batches.sizeInBytes(), RemoteCodec.encode(index).length, index)
+                    .segment();
+        }
+
+        StoredPartition.Indexed send() throws IOException {
+            unlisted.add(name);
+            try (filters) {
+                return stored.upload(name, batches, filters::shards, index);
+            } catch (IOException | RuntimeException e) {
+                unlisted.remove(name);
+                throw e;
+            }
         }
     }
 

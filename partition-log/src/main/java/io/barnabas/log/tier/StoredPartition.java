@@ -10,6 +10,7 @@ import io.barnabas.log.tier.rules.PagedSegments;
 import io.barnabas.log.tier.rules.RemoteIndex;
 import io.barnabas.log.tier.rules.RemoteSegment;
 import io.barnabas.log.tier.rules.SegmentName;
+import io.barnabas.log.tier.rules.TransferWindow;
 import io.barnabas.log.tier.rules.UploadRule;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -183,12 +184,13 @@ public record StoredPartition(ObjectStore store, String directory) {
 
     /** Downloads a whole segment, and checks the checksums of its batches and its index. */
     void verify(RemoteSegment segment) throws IOException {
-        for (RemoteIndex.Chunk chunk : index(segment).chunks()) {
+        StoreCalls.map(index(segment).chunks(), new TransferWindow(), chunk -> {
             read(segment, chunk, OutputStream.nullOutputStream());
-        }
+            return chunk;
+        });
     }
 
-    private static Indexed indexed(SegmentName name, int recordBytes, int indexBytes, RemoteIndex index) {
+    static Indexed indexed(SegmentName name, int recordBytes, int indexBytes, RemoteIndex index) {
         return new Indexed(
                 new RemoteSegment(
                         name,

@@ -93,9 +93,9 @@ public final class TieredStorage implements AutoCloseable {
         this.directories = directories;
         this.decompression = decompression;
         this.retentionCheckMs = retentionCheckMs;
-        // A thread of its own: a store that hangs must not hold up the compaction of other topics.
+        // Threads of its own: a store that hangs must not hold up the compaction of other topics.
         this.cleaner = new CleanerThread(
-                1,
+                MachineSize.HERE.compactionThreads(),
                 cleaning,
                 decompression,
                 () -> toClean.get().stream()

@@ -3,6 +3,8 @@ package io.barnabas.log.tier.rules;
 import io.barnabas.log.rules.OffsetRange;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -90,6 +92,27 @@ public final class SweepRule {
     /** Returns the end of all uploads that the store shows. Its manifest may be older than its objects. */
     public static long uploadedEnd(Manifest manifest, Collection<SegmentName> objects) {
         return unlisted(manifest, objects).mapToLong(SegmentName::nextOffset).reduce(manifest.endOffset(), Math::max);
+    }
+
+    /**
+     * Returns the objects whose uploads have overtaken one that is unfinished. They follow the first offset beyond a manifest's end
+     * that no object holds. If they are more than a leader sends at a time, an object was lost instead, and none is returned.
+     */
+    public static Set<SegmentName> aheadOfUploads(long endOffset, Collection<SegmentName> objects) {
+        long reached = endOffset;
+        Set<SegmentName> ahead = new HashSet<>();
+        for (SegmentName name : objects.stream()
+                .sorted(Comparator.comparingLong(SegmentName::baseOffset))
+                .toList()) {
+            if (name.baseOffset() <= reached) {
+                reached = Math.max(reached, name.nextOffset());
+            } else {
+                ahead.add(name);
+            }
+        }
+        return ahead.stream().map(SegmentName::baseOffset).distinct().count() < TransferWindow.MAX_CALLS
+                ? ahead
+                : Set.of();
     }
 
     /** Returns a manifest without the placeholders for which an object has returned. {@link #fillings} then closes their holes. */

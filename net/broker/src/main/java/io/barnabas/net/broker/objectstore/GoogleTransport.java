@@ -27,14 +27,12 @@ import org.jspecify.annotations.Nullable;
  * has stopped reading, so each such upload would hold a thread for as long as its connection lasts.
  */
 final class GoogleTransport extends HttpTransport {
-    private static final int CONNECTIONS = 50;
-
     private static final CloseableHttpClient CLIENT = HttpClients.custom()
             .useSystemProperties()
             .setConnectionManager(PoolingHttpClientConnectionManagerBuilder.create()
                     .useSystemProperties()
-                    .setMaxConnTotal(2 * CONNECTIONS)
-                    .setMaxConnPerRoute(CONNECTIONS)
+                    .setMaxConnTotal(2 * HttpStore.CONNECTIONS)
+                    .setMaxConnPerRoute(HttpStore.CONNECTIONS)
                     .setDefaultConnectionConfig(ConnectionConfig.custom()
                             .setConnectTimeout(Timeout.of(HttpStore.CONNECT_TIMEOUT))
                             .setSocketTimeout(Timeout.of(HttpStore.READ_TIMEOUT))

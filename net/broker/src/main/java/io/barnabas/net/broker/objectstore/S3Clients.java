@@ -31,6 +31,7 @@ final class S3Clients {
         S3ClientBuilder builder = S3Client.builder()
                 // Unlike the JDK's HttpURLConnection, this client can abort a request whose server has stopped reading.
                 .httpClientBuilder(Apache5HttpClient.builder()
+                        .maxConnections(HttpStore.CONNECTIONS)
                         .connectionTimeout(HttpStore.CONNECT_TIMEOUT)
                         .socketTimeout(HttpStore.READ_TIMEOUT))
                 .credentialsProvider(credentials)

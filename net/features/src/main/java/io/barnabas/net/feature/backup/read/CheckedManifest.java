@@ -63,6 +63,9 @@ record CheckedManifest(
         unreadable.keySet().forEach(segment -> spare.remove(segment.name()));
         spare.removeIf(name -> name.nextOffset() > then.endOffset()
                 && (isBeforeRecovery || name.leaderEpoch() < now.stamp().leaderEpoch()));
+        if (found.isPresent()) {
+            spare.removeAll(SweepRule.aheadOfUploads(then.endOffset(), spare));
+        }
         long end = spare.stream().mapToLong(SegmentName::nextOffset).max().orElse(0);
         Manifest intact = SweepRule.withoutSuperseded(then.without(unreadable::containsKey), spare);
         Manifest filled = directory.fill(intact.reaching(end), spare);

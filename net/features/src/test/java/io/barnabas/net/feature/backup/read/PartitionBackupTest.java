@@ -117,6 +117,20 @@ class PartitionBackupTest {
         assertThat(backup.gaps()).isEmpty();
     }
 
+    @Test
+    void anUploadThatHasOvertakenAnUnfinishedOneIsNotRestored() throws IOException {
+        upload(0, 2, 8);
+        Manifest listed = manifest;
+        upload(2, 4, 8);
+        upload(6, 8, 8);
+        Files.write(root.resolve(stored.directory() + "manifest"), RemoteBytes.of(listed));
+
+        PartitionBackup backup = new PartitionBackup(stored, OptionalLong.empty(), 0, false);
+
+        assertThat(offsets(backup.reader(0))).containsExactly(0L, 1L, 2L, 3L);
+        assertThat(backup.gaps()).containsExactly(new Gap(4, 8, Gap.Kind.EXPECTED, "not uploaded"));
+    }
+
     /** Replaces offsets 0 to 3 with the last of them, later than all timestamps. */
     private void compact(BiFunction<Manifest, RemoteSegment, Manifest> listing) throws IOException {
         Manifest before = manifest;
