@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.barnabas.cli.conditions.HostRights;
 import io.barnabas.cli.shared.ClusterClient;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

@@ -1,5 +1,7 @@
 package io.barnabas.chaos.cluster;
 
+import io.barnabas.cli.conditions.HostCommandException;
+import io.barnabas.cli.conditions.HostRights;
 import java.nio.file.Path;
 import java.util.Optional;
 

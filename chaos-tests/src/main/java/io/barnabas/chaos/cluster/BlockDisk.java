@@ -1,5 +1,7 @@
 package io.barnabas.chaos.cluster;
 
+import io.barnabas.cli.conditions.HostCommand;
+import io.barnabas.cli.conditions.HostCommandException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,10 @@
 package io.barnabas.chaos.cluster;
 
+import io.barnabas.cli.conditions.HostCommand;
+import io.barnabas.cli.conditions.HostCommandException;
+import io.barnabas.cli.conditions.HostRights;
+import io.barnabas.cli.conditions.Namespaces;
+import io.barnabas.cli.conditions.Network;
 import io.barnabas.cli.local.LocalCluster;
 import io.barnabas.cli.local.NodeWait;
 import io.barnabas.cli.shared.ClientSettings;

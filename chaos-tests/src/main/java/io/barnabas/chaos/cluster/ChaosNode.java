@@ -1,5 +1,8 @@
 package io.barnabas.chaos.cluster;
 
+import io.barnabas.cli.conditions.HostCommand;
+import io.barnabas.cli.conditions.HostCommandException;
+import io.barnabas.cli.conditions.Network;
 import io.barnabas.cli.local.LocalCluster;
 import io.barnabas.cli.local.NodeProcess;
 import io.barnabas.cli.shared.FileTree;

@@ -1,5 +1,8 @@
 package io.barnabas.chaos.cluster;
 
+import io.barnabas.cli.conditions.DelayLine;
+import io.barnabas.cli.conditions.HostCommandException;
+import io.barnabas.cli.conditions.Namespaces;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

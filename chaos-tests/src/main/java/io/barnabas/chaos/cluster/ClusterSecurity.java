@@ -1,5 +1,6 @@
 package io.barnabas.chaos.cluster;
 
+import io.barnabas.cli.conditions.HostCommandException;
 import io.barnabas.cli.secure.JoinToken;
 import io.barnabas.cli.secure.NodeSecurity;
 import io.barnabas.cli.secure.SettingsText;

@@ -1,5 +1,7 @@
 package io.barnabas.chaos.cluster;
 
+import io.barnabas.cli.conditions.HostCommandException;
+import io.barnabas.cli.conditions.Libc;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;

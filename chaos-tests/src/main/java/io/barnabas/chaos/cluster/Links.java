@@ -1,8 +1,9 @@
 package io.barnabas.chaos.cluster;
 
-import io.barnabas.chaos.rules.plan.Fault;
-import io.barnabas.chaos.rules.plan.Link;
-import io.barnabas.chaos.rules.plan.LinkCondition;
+import io.barnabas.cli.conditions.Network;
+import io.barnabas.cli.conditions.rules.Delay;
+import io.barnabas.cli.conditions.rules.Link;
+import io.barnabas.cli.conditions.rules.LinkCondition;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -42,7 +43,7 @@ public final class Links {
     }
 
     /** Delays and drops the packets of all nodes and clients; empty ends that. */
-    public synchronized void setDelay(Optional<Fault.Delay> delay) {
+    public synchronized void setDelay(Optional<Delay> delay) {
         network.setDelay(delay);
     }
 

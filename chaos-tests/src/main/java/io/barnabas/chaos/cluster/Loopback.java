@@ -1,8 +1,9 @@
 package io.barnabas.chaos.cluster;
 
-import io.barnabas.chaos.rules.plan.Fault;
-import io.barnabas.chaos.rules.plan.Link;
-import io.barnabas.chaos.rules.plan.LinkCondition;
+import io.barnabas.cli.conditions.Network;
+import io.barnabas.cli.conditions.rules.Delay;
+import io.barnabas.cli.conditions.rules.Link;
+import io.barnabas.cli.conditions.rules.LinkCondition;
 import io.barnabas.cli.local.ReservedPorts;
 import java.util.List;
 import java.util.Optional;
@@ -52,7 +53,7 @@ final class Loopback implements Network {
     }
 
     @Override
-    public void setDelay(Optional<Fault.Delay> delay) {
+    public void setDelay(Optional<Delay> delay) {
         throw new UnsupportedOperationException("there is no delay on the loopback");
     }
 

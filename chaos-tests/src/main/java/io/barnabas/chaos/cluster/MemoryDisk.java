@@ -1,5 +1,6 @@
 package io.barnabas.chaos.cluster;
 
+import io.barnabas.cli.conditions.HostCommand;
 import java.nio.file.Path;
 
 /** A disk on a tmpfs, for hosts without loop devices. */

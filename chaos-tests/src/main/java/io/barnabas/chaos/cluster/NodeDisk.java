@@ -1,5 +1,7 @@
 package io.barnabas.chaos.cluster;
 
+import io.barnabas.cli.conditions.HostCommand;
+import io.barnabas.cli.conditions.RunTag;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;

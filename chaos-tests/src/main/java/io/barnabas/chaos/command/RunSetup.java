@@ -1,6 +1,6 @@
 package io.barnabas.chaos.command;
 
-import io.barnabas.chaos.cluster.HostRights;
+import io.barnabas.cli.conditions.HostRights;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

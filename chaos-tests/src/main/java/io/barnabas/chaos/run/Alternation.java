@@ -1,6 +1,6 @@
 package io.barnabas.chaos.run;
 
-import io.barnabas.chaos.cluster.HostCommandException;
+import io.barnabas.cli.conditions.HostCommandException;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;

@@ -1,7 +1,6 @@
 package io.barnabas.chaos.run;
 
 import io.barnabas.chaos.cluster.ChaosCluster;
-import io.barnabas.chaos.cluster.HostCommandException;
 import io.barnabas.chaos.rules.check.Convergence;
 import io.barnabas.chaos.rules.check.Findings;
 import io.barnabas.chaos.rules.check.Judgement;
@@ -10,6 +9,7 @@ import io.barnabas.chaos.rules.plan.Fault;
 import io.barnabas.chaos.rules.plan.Victim;
 import io.barnabas.chaos.run.load.Recorder;
 import io.barnabas.cli.balance.BalancerClient;
+import io.barnabas.cli.conditions.HostCommandException;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.net.admin.message.balance.BalanceReport;

@@ -1,10 +1,10 @@
 package io.barnabas.chaos.run;
 
 import io.barnabas.chaos.cluster.ChaosCluster;
-import io.barnabas.chaos.cluster.HostCommandException;
 import io.barnabas.chaos.rules.check.Findings;
 import io.barnabas.chaos.rules.check.Judgement;
 import io.barnabas.chaos.rules.check.Place;
+import io.barnabas.cli.conditions.HostCommandException;
 import io.barnabas.net.common.text.Causes;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,12 +1,12 @@
 package io.barnabas.chaos.run;
 
 import io.barnabas.chaos.cluster.ChaosCluster;
-import io.barnabas.chaos.cluster.HostCommandException;
 import io.barnabas.chaos.rules.check.Findings;
 import io.barnabas.chaos.rules.check.Inspection;
 import io.barnabas.chaos.rules.check.Judgement;
 import io.barnabas.chaos.rules.check.Place;
 import io.barnabas.chaos.run.load.Recorder;
+import io.barnabas.cli.conditions.HostCommandException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -2,12 +2,13 @@ package io.barnabas.chaos.run;
 
 import io.barnabas.chaos.cluster.ChaosCluster;
 import io.barnabas.chaos.cluster.ChaosNode;
-import io.barnabas.chaos.cluster.HostCommandException;
 import io.barnabas.chaos.rules.plan.Fault;
-import io.barnabas.chaos.rules.plan.Link;
-import io.barnabas.chaos.rules.plan.LinkCondition;
 import io.barnabas.chaos.rules.plan.Victim;
 import io.barnabas.chaos.run.load.Recorder;
+import io.barnabas.cli.conditions.HostCommandException;
+import io.barnabas.cli.conditions.rules.Delay;
+import io.barnabas.cli.conditions.rules.Link;
+import io.barnabas.cli.conditions.rules.LinkCondition;
 import io.barnabas.net.common.text.Causes;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -202,7 +203,7 @@ final class Nemesis {
                 links(recorded, Link.between(ids, others), new LinkCondition.Slow(slow.kilobitsPerSecond()));
             case Fault.Partial partial -> links(recorded, partial.direction().links(ids, others), partial.condition());
             case Fault.Delay delay -> {
-                cluster.links().setDelay(Optional.of(delay));
+                cluster.links().setDelay(Optional.of(new Delay(delay.roundTrip(), delay.lossPercent())));
                 yield () -> cluster.links().setDelay(Optional.empty());
             }
             case Fault.Flap flap -> {

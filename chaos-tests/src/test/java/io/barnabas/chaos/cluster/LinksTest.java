@@ -2,9 +2,10 @@ package io.barnabas.chaos.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.chaos.rules.plan.Fault;
-import io.barnabas.chaos.rules.plan.Link;
-import io.barnabas.chaos.rules.plan.LinkCondition;
+import io.barnabas.cli.conditions.Network;
+import io.barnabas.cli.conditions.rules.Delay;
+import io.barnabas.cli.conditions.rules.Link;
+import io.barnabas.cli.conditions.rules.LinkCondition;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -92,7 +93,7 @@ class LinksTest {
         }
 
         @Override
-        public void setDelay(Optional<Fault.Delay> delay) {}
+        public void setDelay(Optional<Delay> delay) {}
 
         @Override
         public void close() {}

@@ -3,11 +3,12 @@ package io.barnabas.chaos.rules.plan;
 import static io.barnabas.chaos.rules.plan.Fault.Direction.FROM;
 import static io.barnabas.chaos.rules.plan.Fault.Direction.TO;
 import static io.barnabas.chaos.rules.plan.Fault.Direction.TO_AND_FROM;
-import static io.barnabas.chaos.rules.plan.LinkCondition.Port.METADATA;
-import static io.barnabas.chaos.rules.plan.LinkCondition.Port.REPLICATION;
+import static io.barnabas.cli.conditions.rules.LinkCondition.Port.METADATA;
+import static io.barnabas.cli.conditions.rules.LinkCondition.Port.REPLICATION;
 
 import io.barnabas.chaos.rules.plan.Fault.Direction;
 import io.barnabas.chaos.rules.plan.Scenario.Span;
+import io.barnabas.cli.conditions.rules.LinkCondition;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

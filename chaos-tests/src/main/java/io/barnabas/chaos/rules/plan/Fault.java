@@ -1,5 +1,7 @@
 package io.barnabas.chaos.rules.plan;
 
+import io.barnabas.cli.conditions.rules.Link;
+import io.barnabas.cli.conditions.rules.LinkCondition;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Set;

@@ -1,8 +1,8 @@
 package io.barnabas.chaos.run.everything;
 
 import io.barnabas.chaos.cluster.ChaosCluster;
-import io.barnabas.chaos.cluster.HostCommand;
 import io.barnabas.chaos.rules.everything.RandomPlan;
+import io.barnabas.cli.conditions.HostCommand;
 import io.barnabas.cli.shared.FileTree;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,11 +1,11 @@
-package io.barnabas.chaos.cluster;
+package io.barnabas.cli.conditions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.barnabas.chaos.rules.plan.Fault;
-import io.barnabas.chaos.rules.plan.Link;
-import io.barnabas.chaos.rules.plan.LinkCondition;
+import io.barnabas.cli.conditions.rules.Delay;
+import io.barnabas.cli.conditions.rules.Link;
+import io.barnabas.cli.conditions.rules.LinkCondition;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -58,13 +58,13 @@ class NamespacesTest {
         Duration roundTrip = Duration.ofMillis(400);
         try (Namespaces network = Namespaces.create(2)) {
             for (int from : new int[] {CLIENT, 1}) {
-                network.setDelay(Optional.of(new Fault.Delay(roundTrip, 0)));
+                network.setDelay(Optional.of(new Delay(roundTrip, 0)));
                 long begun = System.nanoTime();
                 assertArrives(network, from, connect(network, 2, 0));
                 assertThat(Duration.ofNanos(System.nanoTime() - begun))
                         .isGreaterThan(roundTrip.multipliedBy(3).dividedBy(4));
 
-                network.setDelay(Optional.of(new Fault.Delay(Duration.ZERO, 100)));
+                network.setDelay(Optional.of(new Delay(Duration.ZERO, 100)));
                 assertLost(network, from, connect(network, 2, 0));
                 network.setDelay(Optional.empty());
                 assertArrives(network, from, connect(network, 2, 0));

@@ -1,8 +1,8 @@
-package io.barnabas.chaos.cluster;
+package io.barnabas.cli.conditions;
 
-import io.barnabas.chaos.rules.plan.Fault;
-import io.barnabas.chaos.rules.plan.Link;
-import io.barnabas.chaos.rules.plan.LinkCondition;
+import io.barnabas.cli.conditions.rules.Delay;
+import io.barnabas.cli.conditions.rules.Link;
+import io.barnabas.cli.conditions.rules.LinkCondition;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.time.Duration;
@@ -27,7 +27,7 @@ import java.util.TreeSet;
  *
  * <p>For a delay, all IP packets are redirected to a {@link DelayLine} before they enter the bridge.
  */
-final class Namespaces implements Network {
+public final class Namespaces implements Network {
 
     private static final String SPACES = "/var/run/netns/";
     private static final String SPACE = "barnabas-chaos-";
@@ -62,7 +62,7 @@ final class Namespaces implements Network {
      *
      * @throws HostCommandException when the host does not allow it
      */
-    static Namespaces create(int nodes) {
+    public static Namespaces create(int nodes) {
         removeLeftovers();
         Namespaces made = new Namespaces(RunTag.next(), nodes, freeSubnet());
         try {
@@ -205,7 +205,7 @@ final class Namespaces implements Network {
     }
 
     @Override
-    public void setDelay(Optional<Fault.Delay> delay) {
+    public void setDelay(Optional<Delay> delay) {
         Map<String, String> entrances = new HashMap<>(Map.of(bridge(), "egress"));
         for (int node = 1; node <= nodes; node++) {
             entrances.put(veth(node), "ingress");

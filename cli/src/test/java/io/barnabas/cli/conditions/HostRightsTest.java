@@ -1,4 +1,4 @@
-package io.barnabas.chaos.cluster;
+package io.barnabas.cli.conditions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;

@@ -1,4 +1,4 @@
-package io.barnabas.chaos.cluster;
+package io.barnabas.cli.conditions;
 
 /** The failure of a host command. The message has its command line, its exit code and its output. */
 public final class HostCommandException extends RuntimeException {

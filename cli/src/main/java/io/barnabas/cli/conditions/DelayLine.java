@@ -1,6 +1,6 @@
-package io.barnabas.chaos.cluster;
+package io.barnabas.cli.conditions;
 
-import io.barnabas.chaos.rules.plan.Fault;
+import io.barnabas.cli.conditions.rules.Delay;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
  * carries the frames from one to the other after a delay, so the kernel needs no netem. While the line is cut, frames are dropped
  * and the sender's kernel is not notified.
  */
-final class DelayLine implements AutoCloseable {
+public final class DelayLine implements AutoCloseable {
 
     private static final int TYPE = 12;
     private static final short IPV4 = 0x0800;
@@ -58,7 +58,7 @@ final class DelayLine implements AutoCloseable {
      * @param delay the delay in each direction
      * @throws HostCommandException when the host has no TAP devices
      */
-    DelayLine(Duration delay) {
+    public DelayLine(Duration delay) {
         this.quality = new Quality(delay.toNanos(), 0, 0);
         this.near = TapDevice.create();
         try {
@@ -70,7 +70,7 @@ final class DelayLine implements AutoCloseable {
     }
 
     /** Lets the nodes of two networks reach each other. */
-    void connect(Namespaces first, Namespaces second) {
+    public void connect(Namespaces first, Namespaces second) {
         first.attach(near.name(), second);
         second.attach(far.name(), first);
         carry(near, far, subnet(second));
@@ -91,12 +91,12 @@ final class DelayLine implements AutoCloseable {
     }
 
     /** Sets the delay, with a jitter of a quarter, and the loss. */
-    void set(Fault.Delay delay) {
+    void set(Delay delay) {
         long oneWayNs = delay.roundTrip().toNanos() / 2;
         quality = new Quality(oneWayNs, oneWayNs / 4, delay.lossPercent());
     }
 
-    void setCut(boolean cut) {
+    public void setCut(boolean cut) {
         this.cut = cut;
     }
 

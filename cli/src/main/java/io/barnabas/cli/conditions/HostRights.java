@@ -1,4 +1,4 @@
-package io.barnabas.chaos.cluster;
+package io.barnabas.cli.conditions;
 
 import java.io.IOException;
 import java.nio.file.Files;

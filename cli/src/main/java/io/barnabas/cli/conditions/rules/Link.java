@@ -1,4 +1,4 @@
-package io.barnabas.chaos.rules.plan;
+package io.barnabas.cli.conditions.rules;
 
 import java.util.LinkedHashSet;
 import java.util.Set;

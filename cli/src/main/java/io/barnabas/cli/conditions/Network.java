@@ -1,8 +1,8 @@
-package io.barnabas.chaos.cluster;
+package io.barnabas.cli.conditions;
 
-import io.barnabas.chaos.rules.plan.Fault;
-import io.barnabas.chaos.rules.plan.Link;
-import io.barnabas.chaos.rules.plan.LinkCondition;
+import io.barnabas.cli.conditions.rules.Delay;
+import io.barnabas.cli.conditions.rules.Link;
+import io.barnabas.cli.conditions.rules.LinkCondition;
 import java.util.List;
 import java.util.Optional;
 
@@ -28,7 +28,7 @@ public interface Network extends AutoCloseable {
     void set(Link link, Optional<LinkCondition> condition);
 
     /** Delays and drops the packets of all nodes and clients; empty ends that. */
-    void setDelay(Optional<Fault.Delay> delay);
+    void setDelay(Optional<Delay> delay);
 
     /** Removes the network. The processes in it must have ended. */
     @Override

@@ -1,4 +1,4 @@
-package io.barnabas.chaos.cluster;
+package io.barnabas.cli.conditions;
 
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -11,18 +11,18 @@ import java.util.regex.Pattern;
  * @param pid the process of the run
  * @param ordinal a number that is unique within that process
  */
-record RunTag(long pid, int ordinal) {
+public record RunTag(long pid, int ordinal) {
 
     private static final Pattern TEXT = Pattern.compile("(\\d+)x(\\d+)");
     private static final AtomicInteger LAST = new AtomicInteger();
 
     /** Returns a new tag of this process. */
-    static RunTag next() {
+    public static RunTag next() {
         return new RunTag(ProcessHandle.current().pid(), LAST.incrementAndGet());
     }
 
     /** Finds a tag anywhere in a name. */
-    static Optional<RunTag> in(String name) {
+    public static Optional<RunTag> in(String name) {
         Matcher matcher = TEXT.matcher(name);
         return matcher.find()
                 ? Optional.of(new RunTag(Long.parseLong(matcher.group(1)), Integer.parseInt(matcher.group(2))))
@@ -30,7 +30,7 @@ record RunTag(long pid, int ordinal) {
     }
 
     /** Returns whether the process of the run has ended. */
-    boolean isDead() {
+    public boolean isDead() {
         return ProcessHandle.of(pid).filter(ProcessHandle::isAlive).isEmpty();
     }
 

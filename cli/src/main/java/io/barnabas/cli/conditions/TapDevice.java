@@ -1,4 +1,4 @@
-package io.barnabas.chaos.cluster;
+package io.barnabas.cli.conditions;
 
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;

@@ -1,4 +1,4 @@
-package io.barnabas.chaos.cluster;
+package io.barnabas.cli.conditions;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -21,7 +21,7 @@ public final class HostCommand {
      *
      * @throws HostCommandException when it fails, cannot be run, or times out
      */
-    static String run(List<String> words, Duration timeout) {
+    public static String run(List<String> words, Duration timeout) {
         try {
             ProcessBuilder builder = new ProcessBuilder(words)
                     .redirectErrorStream(true)
@@ -50,7 +50,7 @@ public final class HostCommand {
     }
 
     /** Returns the command line that runs a program with additional environment variables, in the same process. */
-    static List<String> with(Map<String, String> environment, Path program) {
+    public static List<String> with(Map<String, String> environment, Path program) {
         List<String> words = new ArrayList<>();
         if (!environment.isEmpty()) {
             words.add("env");
@@ -65,7 +65,7 @@ public final class HostCommand {
     }
 
     /** Runs a command and returns whether it succeeded. For steps that may have been done already. */
-    static boolean attempt(String... words) {
+    public static boolean attempt(String... words) {
         try {
             run(words);
             return true;
