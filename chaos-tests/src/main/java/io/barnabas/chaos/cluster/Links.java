@@ -1,6 +1,7 @@
 package io.barnabas.chaos.cluster;
 
 import io.barnabas.cli.conditions.Network;
+import io.barnabas.cli.conditions.rules.Conditions;
 import io.barnabas.cli.conditions.rules.Delay;
 import io.barnabas.cli.conditions.rules.Link;
 import io.barnabas.cli.conditions.rules.LinkCondition;
@@ -34,6 +35,11 @@ public final class Links {
         Map<Link, LinkCondition> imposed = faults.computeIfAbsent(fault, f -> new HashMap<>());
         links.forEach(link -> imposed.put(link, condition));
         settle();
+    }
+
+    /** Gives all links the round trip and rate that they have without a fault. */
+    public synchronized void impose(Conditions conditions) {
+        network.impose(conditions);
     }
 
     /** Removes the conditions that a fault has imposed. */

@@ -1,6 +1,8 @@
 package io.barnabas.chaos.cluster;
 
+import io.barnabas.cli.conditions.HostCommandException;
 import io.barnabas.cli.conditions.Network;
+import io.barnabas.cli.conditions.rules.Conditions;
 import io.barnabas.cli.conditions.rules.Delay;
 import io.barnabas.cli.conditions.rules.Link;
 import io.barnabas.cli.conditions.rules.LinkCondition;
@@ -45,6 +47,13 @@ final class Loopback implements Network {
     @Override
     public List<String> inside(int node, List<String> words) {
         return words;
+    }
+
+    @Override
+    public void impose(Conditions conditions) {
+        if (conditions.roundTripMs() > 0 || conditions.linkMbit() > 0) {
+            throw new HostCommandException("the links cannot be slowed down: " + why);
+        }
     }
 
     @Override

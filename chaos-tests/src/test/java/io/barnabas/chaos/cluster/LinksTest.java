@@ -3,6 +3,7 @@ package io.barnabas.chaos.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.cli.conditions.Network;
+import io.barnabas.cli.conditions.rules.Conditions;
 import io.barnabas.cli.conditions.rules.Delay;
 import io.barnabas.cli.conditions.rules.Link;
 import io.barnabas.cli.conditions.rules.LinkCondition;
@@ -91,6 +92,9 @@ class LinksTest {
         public void set(Link link, Optional<LinkCondition> condition) {
             condition.ifPresentOrElse(present -> now.put(link, present), () -> now.remove(link));
         }
+
+        @Override
+        public void impose(Conditions conditions) {}
 
         @Override
         public void setDelay(Optional<Delay> delay) {}

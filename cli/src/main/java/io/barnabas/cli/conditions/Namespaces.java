@@ -1,5 +1,6 @@
 package io.barnabas.cli.conditions;
 
+import io.barnabas.cli.conditions.rules.Conditions;
 import io.barnabas.cli.conditions.rules.Delay;
 import io.barnabas.cli.conditions.rules.Link;
 import io.barnabas.cli.conditions.rules.LinkCondition;
@@ -14,6 +15,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * A network in which each node has its own network namespace with one end of a veth pair. The other ends are attached
@@ -26,6 +29,9 @@ import java.util.TreeSet;
  * always reach all nodes.
  *
  * <p>For a delay, all IP packets are redirected to a {@link DelayLine} before they enter the bridge.
+ *
+ * <p>Lasting {@link Conditions} use the same means for the packets between nodes: the line, and one more rate-limited class,
+ * which has all packets that no fault selects.
  */
 public final class Namespaces implements Network {
 
@@ -45,11 +51,20 @@ public final class Namespaces implements Network {
     /** The id of a rate-limited class is this number plus the sender's id, written in hexadecimal. */
     private static final int FIRST_NARROW_CLASS = 0x10;
 
+    private static final String NARROW = "1:3";
+    private static final int NARROW_PRIORITY = 300;
+
+    /** A narrow link drops the packets that would have to wait for longer. */
+    private static final int QUEUE_MS = 50;
+
+    private static final int MIN_QUEUE_BYTES = 32 << 10;
+
     private final RunTag tag;
     private final int nodes;
     private final String subnet;
     private final Map<Link, LinkCondition> filtered = new HashMap<>();
     private Optional<DelayLine> line = Optional.empty();
+    private boolean hasLastingDelay;
 
     private Namespaces(RunTag tag, int nodes, String subnet) {
         this.tag = tag;
@@ -205,25 +220,67 @@ public final class Namespaces implements Network {
     }
 
     @Override
+    public void impose(Conditions conditions) {
+        // The clients' address is in the upper half of the subnet.
+        String ofNodes = subnet + ".0/25";
+        if (conditions.roundTripMs() > 0) {
+            DelayLine loop =
+                    openLine(Duration.ofMillis(conditions.roundTripMs()).dividedBy(2));
+            hasLastingDelay = true;
+            for (int node = 1; node <= nodes; node++) {
+                redirect(veth(node), "ingress", "ip dst " + ofNodes, loop);
+            }
+        }
+        if (conditions.linkMbit() > 0) {
+            long queueBytes = Math.max(MIN_QUEUE_BYTES, conditions.linkBytesPerSecond() * QUEUE_MS / 1_000);
+            for (int node = 1; node <= nodes; node++) {
+                String device = "dev " + veth(node);
+                // The burst makes up for a timer that fires late.
+                String burst = Long.toString(queueBytes / 10);
+                tc("class add " + device + " parent 1: classid " + NARROW + " htb rate " + conditions.linkMbit()
+                        + "mbit burst " + burst + " cburst " + burst + " quantum 60000");
+                tc("qdisc add " + device + " parent " + NARROW + " handle 3: bfifo limit " + queueBytes);
+                tc("filter add " + device + " parent 1: protocol ip prio " + NARROW_PRIORITY + " u32 match ip src "
+                        + ofNodes + " flowid " + NARROW);
+            }
+        }
+    }
+
+    /** Returns the bytes that a node has received from the others since its link got a rate, with the headers of packets. */
+    public long receivedBytes(int node) {
+        String statistics = HostCommand.run("tc", "-s", "class", "show", "dev", veth(node), "classid", NARROW);
+        Matcher sent = Pattern.compile("Sent (\\d+) bytes").matcher(statistics);
+        if (!sent.find()) {
+            throw new HostCommandException("the link of node " + node + " has no rate");
+        }
+        return Long.parseLong(sent.group(1));
+    }
+
+    @Override
     public void setDelay(Optional<Delay> delay) {
+        if (hasLastingDelay) {
+            throw new IllegalStateException("the line is in use for the round trip of the conditions");
+        }
         Map<String, String> entrances = new HashMap<>(Map.of(bridge(), "egress"));
         for (int node = 1; node <= nodes; node++) {
             entrances.put(veth(node), "ingress");
         }
         entrances.keySet().forEach(device -> HostCommand.attempt("tc", "qdisc", "del", "dev", device, "clsact"));
         delay.ifPresent(present -> {
-            DelayLine loop = line.orElseGet(this::openLine);
+            DelayLine loop = line.orElseGet(() -> openLine(Duration.ZERO));
             loop.set(present);
-            entrances.forEach((device, side) -> {
-                tc("qdisc add dev " + device + " clsact");
-                tc("filter add dev " + device + " " + side
-                        + " protocol ip u32 match u32 0 0 action mirred egress redirect dev " + loop.entrance());
-            });
+            entrances.forEach((device, side) -> redirect(device, side, "u32 0 0", loop));
         });
     }
 
-    private DelayLine openLine() {
-        DelayLine loop = new DelayLine(Duration.ZERO);
+    private static void redirect(String device, String side, String match, DelayLine loop) {
+        tc("qdisc add dev " + device + " clsact");
+        tc("filter add dev " + device + " " + side + " protocol ip u32 match " + match
+                + " action mirred egress redirect dev " + loop.entrance());
+    }
+
+    private DelayLine openLine(Duration delay) {
+        DelayLine loop = new DelayLine(delay);
         line = Optional.of(loop);
         ip("link set " + loop.entrance() + " up");
         attach(loop.exit());

@@ -1,5 +1,6 @@
 package io.barnabas.cli.conditions;
 
+import io.barnabas.cli.conditions.rules.Conditions;
 import io.barnabas.cli.conditions.rules.Delay;
 import io.barnabas.cli.conditions.rules.Link;
 import io.barnabas.cli.conditions.rules.LinkCondition;
@@ -23,6 +24,13 @@ public interface Network extends AutoCloseable {
 
     /** Returns the command line that runs a command in a node's network. */
     List<String> inside(int node, List<String> words);
+
+    /**
+     * Gives the links between the nodes their round trip and rate, once and for good.
+     *
+     * @throws HostCommandException when the host does not allow it
+     */
+    void impose(Conditions conditions);
 
     /** Sets the condition of a link; empty means healthy. */
     void set(Link link, Optional<LinkCondition> condition);

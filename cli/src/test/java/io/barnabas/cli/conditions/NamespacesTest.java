@@ -3,6 +3,7 @@ package io.barnabas.cli.conditions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.barnabas.cli.conditions.rules.Conditions;
 import io.barnabas.cli.conditions.rules.Delay;
 import io.barnabas.cli.conditions.rules.Link;
 import io.barnabas.cli.conditions.rules.LinkCondition;
@@ -69,6 +70,26 @@ class NamespacesTest {
                 network.setDelay(Optional.empty());
                 assertArrives(network, from, connect(network, 2, 0));
             }
+        }
+    }
+
+    @Test
+    void lastingConditionsSlowOnlyTheNodesDownAndOutlastAFault() {
+        assumeTrue(Files.isWritable(Path.of("/dev/net/tun")));
+        try (Namespaces network = Namespaces.create(2)) {
+            network.impose(new Conditions(200, 1, 0, 0));
+            network.set(LINK, Optional.of(new LinkCondition.Cut()));
+            assertLost(network, 1, connect(network, 2, 0));
+            network.set(LINK, Optional.empty());
+
+            long before = network.receivedBytes(2);
+            assertArrives(network, CLIENT, connect(network, 2, 0));
+            assertThat(network.receivedBytes(2)).isEqualTo(before);
+
+            long begun = System.nanoTime();
+            assertArrives(network, 1, connect(network, 2, 0));
+            assertThat(Duration.ofNanos(System.nanoTime() - begun)).isGreaterThan(Duration.ofMillis(200));
+            assertThat(network.receivedBytes(2)).isGreaterThan(before);
         }
     }
 
