@@ -1,5 +1,6 @@
 package io.barnabas.chaos.rules.everything;
 
+import io.barnabas.cli.conditions.rules.Conditions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -22,6 +23,7 @@ public final class PlanText {
         lines.add("cluster seed=" + plan.seed() + " codec=" + plan.codec() + " max-value-bytes=" + plan.maxValueBytes()
                 + " balance=" + plan.balanceMode()
                 + (plan.aging().isScaled() ? " day-seconds=" + plan.aging().daySeconds() : "")
+                + (plan.conditions().isNone() ? "" : " " + plan.conditions().text())
                 + field("features", joined(plan.features().stream().sorted().map(PlanText::word))));
         for (PlanTopic topic : plan.topics()) {
             lines.add("topic name=" + topic.name() + " partitions=" + topic.partitions()
@@ -103,10 +105,11 @@ public final class PlanText {
         int maxValueBytes = line.number("max-value-bytes");
         String balance = line.required("balance");
         Aging aging = line.fields.containsKey("day-seconds") ? new Aging(line.number("day-seconds")) : Aging.NONE;
+        Conditions conditions = Conditions.of(name -> line.optionalNumber(name).orElse(0));
         Set<RandomPlan.Feature> features = line.list("features")
                 .map(word -> constant(RandomPlan.Feature.values(), word))
                 .collect(Collectors.toSet());
-        return steps -> new RandomPlan(seed, codec, maxValueBytes, balance, aging, features, topics, steps);
+        return steps -> new RandomPlan(seed, codec, maxValueBytes, balance, aging, conditions, features, topics, steps);
     }
 
     private static PlanTopic topic(Line line) {

@@ -1,5 +1,6 @@
 package io.barnabas.chaos.rules.everything;
 
+import io.barnabas.cli.conditions.rules.Conditions;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -11,6 +12,7 @@ import java.util.Set;
  * @param seed selects the records and the pages that survive a power cut
  * @param maxValueBytes the limit of the random sizes of records
  * @param balanceMode the value of {@code balance.mode}
+ * @param conditions those of the cluster that the faults hit
  */
 public record RandomPlan(
         long seed,
@@ -18,6 +20,7 @@ public record RandomPlan(
         int maxValueBytes,
         String balanceMode,
         Aging aging,
+        Conditions conditions,
         Set<Feature> features,
         List<PlanTopic> topics,
         List<PlanStep> steps) {
@@ -38,7 +41,9 @@ public record RandomPlan(
         /** The nodes start with an earlier release. */
         UPGRADE,
         /** All clusters have TLS, SCRAM and ACLs. */
-        SECURE
+        SECURE,
+        /** Each node has four lanes, and a load takes a share of the links until all replicas are in sync again. */
+        BUSY
     }
 
     public RandomPlan {
@@ -48,6 +53,9 @@ public record RandomPlan(
         requireOneOf("codec", codec, CODECS);
         requireOneOf("balance", balanceMode, balanceModes(features));
         requireWithin("max-value-bytes", maxValueBytes, 0, MAX_VALUE_BYTES);
+        if (features.contains(Feature.BUSY) && conditions.linkMbit() == 0) {
+            throw new IllegalArgumentException("the feature 'busy' needs the field link-mbit");
+        }
         Optional<String> validationError = validationError(features, topics, steps);
         if (validationError.isPresent()) {
             throw new IllegalArgumentException(validationError.get());
@@ -178,6 +186,7 @@ public record RandomPlan(
     Optional<RandomPlan> with(List<PlanStep> others) {
         return validationError(features, topics, others).isPresent()
                 ? Optional.empty()
-                : Optional.of(new RandomPlan(seed, codec, maxValueBytes, balanceMode, aging, features, topics, others));
+                : Optional.of(new RandomPlan(
+                        seed, codec, maxValueBytes, balanceMode, aging, conditions, features, topics, others));
     }
 }

@@ -1,5 +1,6 @@
 package io.barnabas.chaos.rules.everything;
 
+import io.barnabas.cli.conditions.rules.Conditions;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -120,7 +121,7 @@ public final class RandomPlans {
     }
 
     public static RandomPlan of(long seed) {
-        return TablePlans.draw(SecurePlans.draw(new RandomPlans(seed, false).draw(seed)));
+        return BusyPlans.draw(TablePlans.draw(SecurePlans.draw(new RandomPlans(seed, false).draw(seed))));
     }
 
     /** Returns a plan that begins with an upgrade from an earlier release. */
@@ -160,6 +161,7 @@ public final class RandomPlans {
                 any(VALUE_BYTES),
                 any(RandomPlan.balanceModes(features)),
                 ages ? FAST_AGING : Aging.NONE,
+                Conditions.NONE,
                 features,
                 topics,
                 steps);

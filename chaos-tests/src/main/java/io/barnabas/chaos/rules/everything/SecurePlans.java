@@ -48,6 +48,7 @@ final class SecurePlans {
                 plan.maxValueBytes(),
                 plan.balanceMode(),
                 plan.aging(),
+                plan.conditions(),
                 features,
                 plan.topics(),
                 steps);

@@ -33,6 +33,7 @@ final class TablePlans {
                 plan.maxValueBytes(),
                 plan.balanceMode(),
                 plan.aging(),
+                plan.conditions(),
                 plan.features(),
                 topics,
                 steps);

@@ -18,6 +18,9 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 
 /** A shared directory as remote storage or for tables, which can be unmounted. For one thread. */
 final class Bucket {
+    /** The name of the directory for remote storage. */
+    static final String NAME = "bucket";
+
     private final Path directory;
     private Optional<String> storageId = Optional.empty();
     private boolean hasClone;

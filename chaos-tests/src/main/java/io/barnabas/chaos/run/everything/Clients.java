@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -45,7 +46,9 @@ final class Clients implements AutoCloseable {
         SCHEMA_WRITER,
         QUEUE_WORKER,
         REVOKED_READER,
-        END_OFFSET_READER
+        END_OFFSET_READER,
+        /** Is never paused. */
+        BUSY_LOAD
     }
 
     static final int CONSUMER_TIMEOUT_MS = 15_000;
@@ -74,12 +77,14 @@ final class Clients implements AutoCloseable {
 
     private final RandomPlan plan;
     private final Clusters clusters;
+    private final Optional<BusyLoad> load;
     private final BootstrapName name;
     private final SplittableRandom seeds;
     private final List<Runner> runners = new ArrayList<>();
     private volatile boolean arePaused;
 
-    Clients(RandomPlan plan, Clusters clusters) throws IOException {
+    Clients(RandomPlan plan, Clusters clusters, Optional<BusyLoad> load) throws IOException {
+        this.load = load;
         this.plan = plan;
         this.clusters = clusters;
         this.seeds = new SplittableRandom(plan.seed());
@@ -148,6 +153,10 @@ final class Clients implements AutoCloseable {
                     SchemaWriter.NAME,
                     () -> new SchemaWriter(clusters.primary().cluster(), ledger, random)));
         }
+        load.ifPresent(busy -> {
+            runners.add(new Runner(Role.BUSY_LOAD, "the busy producer", () -> busy.new Writer()));
+            runners.add(new Runner(Role.BUSY_LOAD, "the busy group", () -> busy.new Committer()));
+        });
         resume();
     }
 
@@ -269,16 +278,20 @@ final class Clients implements AutoCloseable {
                     this::run, task -> Thread.ofPlatform().daemon().start(task));
         }
 
+        boolean isPaused() {
+            return arePaused && role != Role.BUSY_LOAD;
+        }
+
         void run() {
             try {
                 while (!mustStop) {
-                    if (arePaused) {
+                    if (isPaused()) {
                         Thread.sleep(RESTART_PAUSE);
                         continue;
                     }
                     mustRestart = false;
                     try (Client instance = clients.get()) {
-                        while (!mustStop && !mustRestart && !arePaused) {
+                        while (!mustStop && !mustRestart && !isPaused()) {
                             instance.step();
                         }
                     } catch (KafkaException | ExecutionException | IllegalStateException e) {

@@ -68,7 +68,8 @@ final class FinalReader {
                 Clients.Role.PRODUCER,
                 Clients.Role.APPLICATION,
                 Clients.Role.SCHEMA_WRITER,
-                Clients.Role.END_OFFSET_READER);
+                Clients.Role.END_OFFSET_READER,
+                Clients.Role.BUSY_LOAD);
         try (LogReader reader = clusters.primary().reader(ledger, isCommitted)) {
             failures.addAll(new PassingClients(plan, clusters).writeToAll(names::contains));
             readPositions(reader.admin());

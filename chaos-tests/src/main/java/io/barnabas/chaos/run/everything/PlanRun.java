@@ -14,6 +14,8 @@ import io.barnabas.chaos.run.ChaosRun;
 import io.barnabas.chaos.run.load.Inspections;
 import io.barnabas.chaos.run.load.Journal;
 import io.barnabas.chaos.run.load.Recorder;
+import io.barnabas.cli.conditions.HostCommandException;
+import io.barnabas.cli.conditions.SlowStorage;
 import io.barnabas.net.common.text.Causes;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -32,6 +34,7 @@ public final class PlanRun {
 
     private static final int DISK_MB = 512;
     private static final int SINGLE_DISK_MB = 1024;
+    private static final int BUSY_LANES = 4;
     private static final Duration GROWTH = Duration.ofSeconds(90);
 
     /**
@@ -97,6 +100,8 @@ public final class PlanRun {
             Recorder recorder = new Recorder(System::nanoTime, journal);
             recorder.started("everything", plan.seed(), RandomPlan.FIRST_NODES, System.currentTimeMillis());
             run.start(directory, recorder, tell);
+        } catch (HostCommandException e) {
+            throw new IllegalStateException(Causes.message(e), e);
         }
         return Promises.examine(Journal.of(file)).tried();
     }
@@ -106,14 +111,14 @@ public final class PlanRun {
         ChaosCluster.Options first = firstCluster(directory);
         if (!plan.has(RandomPlan.Feature.STANDBY)) {
             try (ChaosCluster cluster = ChaosCluster.start(first, _ -> {})) {
-                grow(cluster);
+                prepare(cluster);
                 runOn(Clusters.of(cluster, directory, recorder, tell));
                 return;
             }
         }
         ChaosCluster.Options second = singleNode(directory.resolve(Standby.NAME));
         try (ClusterPair pair = ClusterPair.start(first, second, Duration.ZERO, _ -> {})) {
-            grow(pair.first());
+            prepare(pair.first());
             runOn(Clusters.of(pair, directory, recorder, tell));
         }
     }
@@ -129,6 +134,11 @@ public final class PlanRun {
         if (plan.has(RandomPlan.Feature.GROWN) && earlier.isPresent()) {
             all.putIfAbsent("default.replication.factor", Integer.toString(RandomPlan.FIRST_NODES));
         }
+        if (plan.has(RandomPlan.Feature.BUSY)) {
+            all.putIfAbsent("num.lanes", Integer.toString(BUSY_LANES));
+        }
+        SlowStorage storage =
+                SlowStorage.build(plan.conditions(), directory, Optional.of(directory.resolve(Bucket.NAME)));
         return new ChaosCluster.Options(
                 home,
                 directory,
@@ -143,9 +153,14 @@ public final class PlanRun {
                     if (node > 0 && plan.has(Action.WRONG_CLOCK)) {
                         environment.putAll(new NodeClock(directory, node).environment());
                     }
-                    return environment;
+                    return node > 0 ? storage.addTo(environment) : environment;
                 },
                 trustStore);
+    }
+
+    private void prepare(ChaosCluster cluster) throws InterruptedException {
+        cluster.links().impose(plan.conditions());
+        grow(cluster);
     }
 
     /** Adds nodes to a cluster that has begun with one, and waits until they are voters. */
@@ -174,8 +189,10 @@ public final class PlanRun {
         Ledger ledger = clusters.ledger();
 
         OtherClusters others = new OtherClusters(plan, clusters, this::singleNode);
+        Optional<BusyLoad> load =
+                plan.has(RandomPlan.Feature.BUSY) ? Optional.of(new BusyLoad(plan, clusters)) : Optional.empty();
         try (others;
-                Clients clients = new Clients(plan, clusters)) {
+                Clients clients = new Clients(plan, clusters, load)) {
             FailingJobs jobs = new FailingJobs(clusters);
             Topics topics = new Topics(plan, clusters, clients);
             CaReplacement ca = new CaReplacement(clusters.first(), ledger);
@@ -186,7 +203,7 @@ public final class PlanRun {
             Revocations revocations = new Revocations(plan, clusters);
             revocations.prepare();
             new Operator(plan, clusters, clients, topics, others, jobs, ca).run();
-            if (clusters.heal(topics)) {
+            if (load.isPresent() ? load.get().checkHealing(topics) : clusters.heal(topics)) {
                 if (clusters.hasFailedOver()) {
                     clients.restartAll();
                 }

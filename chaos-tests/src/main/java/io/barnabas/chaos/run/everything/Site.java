@@ -32,8 +32,8 @@ record Site(
         Machines machines = new Machines(cluster, ledger, commentary);
         Disks disks = new Disks(cluster);
         Terminal terminal = new Terminal(cluster, directory.resolve("commands"), commentary);
-        Bucket bucket =
-                new Bucket(Files.createDirectories(directory.resolve("bucket")).toAbsolutePath());
+        Bucket bucket = new Bucket(
+                Files.createDirectories(directory.resolve(Bucket.NAME)).toAbsolutePath());
         return new Site(
                 cluster,
                 machines,

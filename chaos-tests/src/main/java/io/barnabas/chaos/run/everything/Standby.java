@@ -3,6 +3,7 @@ package io.barnabas.chaos.run.everything;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.barnabas.chaos.cluster.ClusterPair;
 import io.barnabas.chaos.rules.everything.PlanStep;
+import io.barnabas.chaos.rules.everything.RandomPlan;
 import io.barnabas.chaos.rules.history.Excuse;
 import io.barnabas.chaos.rules.history.Write;
 import io.barnabas.cli.shared.ClientSettings;
@@ -68,8 +69,10 @@ final class Standby {
     }
 
     /** Creates the link, and waits until it is current. */
-    void create() throws InterruptedException {
+    void create(RandomPlan plan) throws InterruptedException {
         String command = "link create " + NAME + " --from " + first.cluster().bootstrap()
+                // The short retention of this topic would overtake a link that is interrupted.
+                + (plan.has(RandomPlan.Feature.BUSY) ? " --topic ^(?!" + BusyLoad.TOPIC + "$)" : "")
                 + first.terminal().loginOption("--source-config", Users.LINK);
         long deadlineMs = ledger.nowMs() + TIMEOUT.toMillis();
         int exit;

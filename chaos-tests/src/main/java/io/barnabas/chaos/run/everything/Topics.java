@@ -94,6 +94,9 @@ final class Topics {
         if (plan.has(Action.REJECT_JOBS)) {
             insist(clusters.first(), FailingJobs::create);
         }
+        if (plan.has(RandomPlan.Feature.BUSY)) {
+            insist(clusters.first(), BusyLoad::create);
+        }
         clients.start();
         if (!plan.topicsWith(PlanTopic.Feature.LATE).isEmpty()) {
             Thread.sleep(HEAD_START);
@@ -112,7 +115,7 @@ final class Topics {
         }
         // The logins of the clients are over by now, which keep a small machine busy.
         if (clusters.standby().isPresent()) {
-            clusters.standby().get().create();
+            clusters.standby().get().create(plan);
         }
         insist(
                 clusters.first(),

@@ -141,6 +141,18 @@ class RandomPlansTest {
     }
 
     @Test
+    void aThirdOfThePlansWithoutAnUpgradeAreBusyWhetherSecureOrNot() {
+        List<RandomPlan> all = plans(2_000);
+        assertThat(all)
+                .allSatisfy(
+                        plan -> assertThat(plan.conditions().isNone()).isNotEqualTo(plan.has(RandomPlan.Feature.BUSY)))
+                .filteredOn(plan -> plan.has(RandomPlan.Feature.BUSY))
+                .hasSizeBetween(400, 600)
+                .filteredOn(plan -> plan.has(RandomPlan.Feature.SECURE))
+                .hasSizeBetween(100, 240);
+    }
+
+    @Test
     void tieredTopicsWithoutCompactionHaveTablesExceptInAnUpgrade() {
         for (RandomPlan plan : plans(300)) {
             assertThat(plan.topicsWith(PlanTopic.Feature.TABLE))
@@ -228,6 +240,10 @@ class RandomPlansTest {
                         "max-value-bytes must be from 0",
                         "balance=off>balance=off day-seconds=0",
                         "line 1: day-seconds must be from 1",
+                        "balance=off>balance=off fsync-ms=-1",
+                        "line 1: fsync-ms must be from 0",
+                        "balance=off>balance=off features=busy",
+                        "needs the field link-mbit",
                         "pause=1>pause=-1",
                         "line 3: pause must be from 0",
                         "pause=1>pause=5s",
@@ -258,6 +274,7 @@ class RandomPlansTest {
             RandomPlan shortest = Shrinker.shrink(plan, other -> other.steps().containsAll(needed), () -> true);
 
             assertThat(shortest.steps()).containsExactlyInAnyOrderElementsOf(needed);
+            assertThat(shortest.conditions()).isEqualTo(plan.conditions());
             assertThat(Shrinker.shrink(plan, _ -> true, () -> false)).isEqualTo(plan);
         }
     }
