@@ -20,6 +20,7 @@ import java.util.zip.CRC32C;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.FileInfo;
 import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.server.storage.RaftStorageDirectory;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.statemachine.SnapshotRetentionPolicy;
 import org.apache.ratis.statemachine.StateMachineStorage;
@@ -47,7 +48,7 @@ final class MetadataSnapshots implements StateMachineStorage {
     private static final String GROUPS = "groups";
     /** The directory in which a snapshot is written; the same for all, so that the next one replaces what a crash left. */
     private static final String TEMPORARY = "snapshot.tmp";
-    /** The number of snapshots kept: the newest, and one that a follower may still be reading. */
+    /** The number of snapshots kept. A transfer needs none of them, since it holds its files open. */
     private static final int KEPT = 2;
 
     /** Like {@link #received}, set by {@link #init} before snapshots are read or written. */
@@ -136,9 +137,11 @@ final class MetadataSnapshots implements StateMachineStorage {
     /**
      * Cleans up after a process that ended while Ratis replaced the old snapshots by a received one. Ratis moves the
      * old ones away first; they come back if the received one is not in place, and the log still has all entries that
-     * follow them.
+     * follow them. Snapshots that were being received or written are deleted.
      */
     static void finishInstallation(Path directory) throws IOException {
+        FileUtils.deleteFully(directory.resolveSibling(RaftStorageDirectory.TMP_DIR_NAME));
+        FileUtils.deleteFully(directory.resolve(TEMPORARY));
         try (Stream<Path> beside = Files.list(directory.getParent())) {
             for (Path moved : beside.filter(
                             path -> path.getFileName().toString().startsWith(directory.getFileName() + ".tmp"))

@@ -335,6 +335,7 @@ final class MetadataStateMachine extends BaseStateMachine {
         if (tookMs > SLOW_SNAPSHOT_MS) {
             LOG.warn("a metadata snapshot took {} ms, during which this node applied no metadata changes", tookMs);
         }
+        LogReaders.of(getServer().join()).keepLog(applied.getIndex());
         return applied.getIndex();
     }
 

@@ -68,6 +68,16 @@ class SegmentRollTest {
     }
 
     @Test
+    void snapshotsThatWereBeingReceivedOrWrittenAreDeleted() throws IOException {
+        Path received = Files.createDirectories(current.resolveSibling("tmp/snapshot-1/snapshot.1_2"));
+        Files.createFile(received.resolve("image"));
+        Path written = Files.createDirectories(current.resolveSibling("sm/snapshot.tmp"));
+        check();
+        assertThat(received.getParent()).doesNotExist();
+        assertThat(written).doesNotExist();
+    }
+
+    @Test
     void aSuccessorWithoutBytesIsDeleted() throws IOException {
         Files.createFile(current.resolve("log_inprogress_3"));
         check();

@@ -113,6 +113,9 @@ public final class FeatureLevels {
         /** The metadata has the {@link DiskMarks}, and data directories have a file with theirs. */
         DISK_MARKS(11, "detection of nodes that start on an old copy of a disk"),
 
+        /** Earlier releases take a metadata backup of more than 64 MB for damaged. */
+        LARGE_BACKUPS(11, "metadata backups of more than 64 MB"),
+
         /** A follower may refuse to trim a tiered log. A leader of an earlier release would wait for that before it serves. */
         WITHHELD_TRIMS(11, "replicas that erase only the uploads that their own node has seen");
 

@@ -1,5 +1,6 @@
 package io.barnabas.net.raft;
 
+import io.barnabas.metadata.LogReaders;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -66,6 +67,7 @@ abstract class LineMachine extends BaseStateMachine {
     public synchronized long takeSnapshot() throws IOException {
         TermIndex last = getLastAppliedTermIndex();
         save(last, toLines());
+        LogReaders.of(getServer().join()).keepLog(last.getIndex());
         return last.getIndex();
     }
 

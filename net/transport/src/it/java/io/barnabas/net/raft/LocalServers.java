@@ -181,7 +181,7 @@ final class LocalServers implements AutoCloseable {
         return raft;
     }
 
-    private static TimeDuration time(Duration duration) {
+    static TimeDuration time(Duration duration) {
         return TimeDuration.valueOf(duration.toMillis(), TimeUnit.MILLISECONDS);
     }
 

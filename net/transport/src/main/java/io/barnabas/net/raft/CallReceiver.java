@@ -27,7 +27,6 @@ import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.protocol.RaftServerProtocol;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.apache.ratis.thirdparty.com.google.protobuf.Parser;
 import org.apache.ratis.util.ProtoUtils;
@@ -42,14 +41,16 @@ final class CallReceiver {
     private final RaftServer server;
     private final Executor threads;
     private final GroupInbox inbox;
+    private final SnapshotReceiver snapshots;
 
     /** The division that took the last request as the leader. */
     private volatile RaftServer.@Nullable Division leading;
 
-    CallReceiver(RaftServer server, Executor threads, GroupInbox inbox) {
+    CallReceiver(RaftServer server, Executor threads, GroupInbox inbox, SnapshotReceiver snapshots) {
         this.server = server;
         this.threads = threads;
         this.inbox = inbox;
+        this.snapshots = snapshots;
     }
 
     /** The request to Ratis that a call stands for. */
@@ -144,7 +145,7 @@ final class CallReceiver {
             @Override
             public void run(RaftServer.Division division) {
                 try {
-                    answer(channel, id, ((RaftServerProtocol) division).installSnapshot(request));
+                    answer(channel, id, snapshots.install(division, request));
                     frame.handled();
                 } catch (IOException e) {
                     failed(e);

@@ -10,8 +10,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -56,11 +56,15 @@ final class EventLogAppender extends LogAppenderBase {
     private final Peer peer;
     private final RaftTransportConfig config;
     private final RetryPolicy retryPolicy;
+    private final Backlog backlog;
     private final SnapshotSender snapshots;
     private final HeartbeatSender heartbeatSender;
     private final AtomicLong callIds = new AtomicLong();
     private final AtomicBoolean scheduled = new AtomicBoolean();
-    private final AtomicBoolean draining = new AtomicBoolean();
+
+    /** The requests to fill the window that are not done yet. Only the one that raises it from 0 fills, and then asks again for the others. */
+    private final AtomicInteger fills = new AtomicInteger();
+
     private final Map<Long, Timestamp> heartbeats = new ConcurrentHashMap<>();
 
     private final Followers followers;
@@ -68,6 +72,10 @@ final class EventLogAppender extends LogAppenderBase {
     private final AtomicBoolean isDeferring = new AtomicBoolean();
     private final SendWindow window;
     private volatile boolean paused;
+    private volatile @Nullable Question question;
+
+    /** Waits for the follower's commit index in the answer to a heartbeat with this call id, or a later one. */
+    private record Question(long callId, CompletableFuture<Long> commitIndex) {}
 
     EventLogAppender(
             RaftServer.Division server,
@@ -85,12 +93,17 @@ final class EventLogAppender extends LogAppenderBase {
                 RaftServerConfigKeys.Log.Appender.retryPolicy(
                         server.getRaftServer().getProperties()),
                 RaftServerConfigKeys.Log.Appender.RETRY_POLICY_KEY);
-        this.snapshots = new SnapshotSender(this, peer);
+        this.backlog = new Backlog(this, peer);
+        this.snapshots = new SnapshotSender(this, peer, backlog);
         this.heartbeatSender = new HeartbeatSender(this, peer);
     }
 
     long id() {
         return id;
+    }
+
+    Backlog backlog() {
+        return backlog;
     }
 
     @Override
@@ -116,6 +129,7 @@ final class EventLogAppender extends LogAppenderBase {
     void unregister() {
         peer.remove(this);
         followers.remove(this);
+        backlog.close();
     }
 
     @Override
@@ -187,35 +201,43 @@ final class EventLogAppender extends LogAppenderBase {
         heartbeatSender.sendNow();
     }
 
+    /** Asks the follower for the last entry that it knows to be committed. */
+    CompletableFuture<Long> askCommitIndex() {
+        Question asked = new Question(callIds.get(), new CompletableFuture<>());
+        question = asked;
+        sendHeartbeat();
+        return asked.commitIndex();
+    }
+
     private void drain() {
         scheduled.set(false);
         if (!isRunning()) {
             unregister();
             return;
         }
-        if (!draining.compareAndSet(false, true)) {
+        if (fills.getAndIncrement() > 0) {
             return;
         }
-        boolean behind = getRaftLog().getNextIndex() - getFollower().getNextIndex() > MAX_LAG_IN_MEMORY;
-        if (!behind) {
-            try {
-                fill();
-            } finally {
-                draining.set(false);
-            }
+        long next = getFollower().getNextIndex();
+        if (getRaftLog().getNextIndex() - next <= MAX_LAG_IN_MEMORY
+                && next >= getRaftLog().getStartIndex()) {
+            fillOnce();
             return;
         }
         try {
-            peer.blocking().execute(() -> {
-                try {
-                    fill();
-                } finally {
-                    draining.set(false);
-                }
-                drainSoon();
-            });
+            peer.blocking().execute(this::fillOnce);
         } catch (RejectedExecutionException e) {
-            draining.set(false);
+            fills.set(0);
+        }
+    }
+
+    private void fillOnce() {
+        try {
+            fill();
+        } finally {
+            if (fills.getAndSet(0) > 1) {
+                drainSoon();
+            }
         }
     }
 
@@ -242,7 +264,7 @@ final class EventLogAppender extends LogAppenderBase {
                 link.write(frame);
                 wrote = true;
             }
-        } catch (IOException | TimeoutException | RuntimeException | OutOfMemoryError e) {
+        } catch (IOException | RuntimeException | OutOfMemoryError e) {
             // Direct memory may run out for a moment, when many followers are behind.
             if (isRunning()) {
                 LOGGER.warn("{} cannot send entries: {}", this, e.toString());
@@ -282,19 +304,20 @@ final class EventLogAppender extends LogAppenderBase {
         return true;
     }
 
-    private @Nullable ByteBuf next() throws IOException, TimeoutException {
+    private @Nullable ByteBuf next() throws IOException {
         long first = window.begin();
         if (first == SendWindow.NOTHING) {
             return null;
         }
-        TermIndex previous = getPrevious(first);
+        TermIndex previous = backlog.previous(first);
         if (previous == null
                 && first > RaftLog.LEAST_VALID_LOG_INDEX
                 && first != getFollower().getSnapshotIndex() + 1) {
             // The entry was purged meanwhile: a snapshot is due, which the next heartbeat's round finds out.
             return null;
         }
-        EntryBatch batch = EntryBatch.gather(getRaftLog(), config, first, window.mostEntries());
+        long end = Math.min(getRaftLog().getNextIndex(), first + Math.max(1, window.mostEntries()));
+        EntryBatch batch = EntryBatch.gather(backlog, config, first, end);
         long callId = callIds.getAndIncrement();
         AppendEntriesRequestProto request = paced(request(batch.entries(), previous, callId));
         if (!window.sent(callId, first, batch)) {
@@ -339,7 +362,7 @@ final class EventLogAppender extends LogAppenderBase {
             long next = getFollower().getNextIndex();
             // The follower commits no further than this entry. Entries in flight may arrive after the heartbeat.
             long afterPrevious = window.isEmpty() ? next : getFollower().getMatchIndex() + 1;
-            TermIndex previous = snapshots.isUnderWay() ? null : getPrevious(afterPrevious);
+            TermIndex previous = snapshots.isUnderWay() ? null : backlog.previous(afterPrevious);
             long callId = callIds.getAndIncrement();
             AppendEntriesRequestProto request = request(List.of(), previous, callId);
             pacing.told(request.getLeaderCommit(), System.nanoTime());
@@ -368,6 +391,7 @@ final class EventLogAppender extends LogAppenderBase {
             // itself.
             getLeaderState().onFollowerSuccessAppendEntries(getFollower());
         }
+        backlog.look();
         getLeaderState().checkHealth(getFollower());
         notifyLogAppender();
     }
@@ -400,6 +424,10 @@ final class EventLogAppender extends LogAppenderBase {
             case INCONSISTENCY -> inconsistent(reply, heartbeat, sent);
             case UNRECOGNIZED -> LOGGER.warn("{} got a reply that this version does not know", this);
         }
+        Question asked = question;
+        if (heartbeat && asked != null && callId >= asked.callId()) {
+            asked.commitIndex().complete(reply.getFollowerCommit());
+        }
         getLeaderState().onAppendEntriesReply(this, reply);
         notifyLogAppender();
     }
@@ -409,6 +437,7 @@ final class EventLogAppender extends LogAppenderBase {
         follower.getErrorState().updateErrorCount(false);
         if (!reply.getIsHearbeat()) {
             window.agreed();
+            backlog.progressed();
         }
         getLeaderState().onFollowerCommitIndex(follower, reply.getFollowerCommit());
         // A heartbeat's reply does not say how far the logs match.

@@ -1,7 +1,10 @@
 package io.barnabas.net.raft;
 
+import io.barnabas.net.common.rules.CatchUp;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftConfiguration;
@@ -17,6 +20,23 @@ final class Followers {
 
     void remove(EventLogAppender appender) {
         appenders.remove(appender);
+    }
+
+    /** See {@link io.barnabas.metadata.LogReaders#keepLog}. */
+    void keepLog(long upTo) {
+        appenders.forEach(appender -> appender.backlog().keep(upTo));
+    }
+
+    /** Returns the bytes that the followers lack that are catching up, by node id. */
+    Map<Integer, CatchUp.Trend> backlogs() {
+        Map<Integer, CatchUp.Trend> backlogs = new TreeMap<>();
+        for (EventLogAppender appender : appenders) {
+            appender.backlog()
+                    .trend()
+                    .ifPresent(trend -> backlogs.put(
+                            Integer.valueOf(appender.getFollowerId().toString()), trend));
+        }
+        return backlogs;
     }
 
     /** Whether the leader has a majority without this follower, of voters whose logs are as long. One that stalls loses its place. */

@@ -22,6 +22,9 @@ final class InFlight {
     private int bytes;
     private int entries;
 
+    /** When the oldest request was last answered. On a slow link the next one could not arrive before. */
+    private @Nullable Timestamp advanced;
+
     /**
      * An append request in flight.
      *
@@ -58,6 +61,9 @@ final class InFlight {
 
     @Nullable
     Sent remove(long callId) {
+        if (!isEmpty() && requests.keySet().iterator().next() == callId) {
+            advanced = Timestamp.currentTime();
+        }
         Sent sent = requests.remove(callId);
         if (sent != null) {
             bytes -= sent.bytes();
@@ -77,8 +83,10 @@ final class InFlight {
         entries = 0;
     }
 
-    /** Whether the oldest request has waited for longer than the limit. */
+    /** Whether the oldest request has waited for longer than the limit, since the one before it was answered. */
     boolean hasExpired(long limitMs) {
-        return !isEmpty() && requests.values().iterator().next().time().elapsedTimeMs() > limitMs;
+        return !isEmpty()
+                && (advanced == null || advanced.elapsedTimeMs() > limitMs)
+                && requests.values().iterator().next().time().elapsedTimeMs() > limitMs;
     }
 }

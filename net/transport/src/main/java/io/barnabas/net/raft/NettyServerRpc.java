@@ -1,5 +1,6 @@
 package io.barnabas.net.raft;
 
+import io.barnabas.metadata.LogReaders;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.InetSocketAddress;
@@ -39,7 +40,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The transport of one Raft server: its port, and its connections to the same server of other nodes. */
-final class NettyServerRpc implements RaftServerRpc {
+final class NettyServerRpc implements RaftServerRpc, LogReaders {
 
     private static final Logger LOG = LoggerFactory.getLogger(NettyServerRpc.class);
 
@@ -71,6 +72,7 @@ final class NettyServerRpc implements RaftServerRpc {
         this.elections = new FastElection(server, loops.blocking(), this::requestVoteAsync);
         this.outdatedVoters = new OutdatedVoters(server, this::requestVoteAsync);
         transport.setOutdatedVoters(outdatedVoters::rejected);
+        transport.setBacklogs(followers::backlogs);
     }
 
     @Override
@@ -122,6 +124,11 @@ final class NettyServerRpc implements RaftServerRpc {
 
     Followers followers() {
         return followers;
+    }
+
+    @Override
+    public void keepLog(long upTo) {
+        followers.keepLog(upTo);
     }
 
     Peer peer(RaftPeer peer) {

@@ -1,5 +1,6 @@
 package io.barnabas.net.raft;
 
+import io.barnabas.net.common.rules.CatchUp;
 import io.barnabas.net.tls.RenewedContext;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelPipeline;
@@ -30,6 +31,7 @@ public final class RaftTransport {
     private final @Nullable RenewedContext connecting;
     private volatile Probes probes = Probes.NONE;
     private volatile Supplier<List<Integer>> outdatedVoters = List::of;
+    private volatile Supplier<Map<Integer, CatchUp.Trend>> backlogs = Map::of;
     private int users;
     private @Nullable EventLoops loops;
 
@@ -130,6 +132,15 @@ public final class RaftTransport {
     /** Returns the voters whose outdated disks keep this node from being elected; empty while it knows a leader. */
     public List<Integer> outdatedVoters() {
         return outdatedVoters.get();
+    }
+
+    void setBacklogs(Supplier<Map<Integer, CatchUp.Trend>> source) {
+        backlogs = source;
+    }
+
+    /** On the quorum's leader, the bytes of metadata that the nodes lack that are catching up, by node id. */
+    public Map<Integer, CatchUp.Trend> backlogs() {
+        return backlogs.get();
     }
 
     Probes probes() {

@@ -41,13 +41,14 @@ final class RequestReceiver {
     private final EventLoops loops;
     private final CallReceiver calls;
     private final GroupInbox inbox;
+    private final SnapshotReceiver snapshots = new SnapshotReceiver();
     private final LostCommits lostCommits = new LostCommits();
 
     RequestReceiver(RaftServer server, EventLoops loops) {
         this.server = server;
         this.loops = loops;
         this.inbox = new GroupInbox(server, loops.blocking(), System::nanoTime);
-        this.calls = new CallReceiver(server, loops.blocking(), inbox);
+        this.calls = new CallReceiver(server, loops.blocking(), inbox, snapshots);
     }
 
     /** Returns the last handler of a new connection's pipeline. */
@@ -126,7 +127,7 @@ final class RequestReceiver {
 
         @Override
         public boolean isQuick() {
-            return followsSender(request);
+            return followsSender(request) && !snapshots.mayHaveFiles();
         }
 
         @Override
@@ -134,6 +135,9 @@ final class RequestReceiver {
             if (repeatsUnflushedEntry(division.getRaftLog())) {
                 failed(new IOException("these entries still wait for the disk"));
                 return;
+            }
+            if (snapshots.mayHaveFiles() && followsSender(request)) {
+                snapshots.discard(division);
             }
             PromotedListeners.beforeAppend(division);
             Callbacks.whenComplete(give((RaftServerAsynchronousProtocol) division, request), (reply, error) -> {

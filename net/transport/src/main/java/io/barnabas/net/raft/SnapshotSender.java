@@ -1,23 +1,27 @@
 package io.barnabas.net.raft;
 
+import io.barnabas.net.raft.RaftTransportConfig.Window;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
+import org.apache.ratis.protocol.exceptions.TimeoutIOException;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.statemachine.SnapshotInfo;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,13 +32,8 @@ import org.slf4j.LoggerFactory;
 final class SnapshotSender {
 
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotSender.class);
-    private static final int CHUNKS_AT_ONCE = 4;
-
-    /**
-     * The timeout of a chunk, in request timeouts: the last chunk is answered when the whole snapshot is in place. A
-     * connection that breaks is noticed at once.
-     */
-    private static final int CHUNK_TIMEOUTS = 10;
+    /** The timeout of a chunk since it was sent. It may wait behind a whole window, so only the wait for each answer is short. */
+    private static final Duration CHUNK_TIMEOUT = Duration.ofHours(1);
 
     /** The pause between two notifications of a follower that copies by itself, which ask for its progress. */
     private static final long NOTIFICATION_PAUSE_MS = 100;
@@ -42,15 +41,15 @@ final class SnapshotSender {
     private final EventLogAppender appender;
     private final Peer peer;
     private final boolean inChunks;
-    private final Duration chunkTimeout;
+    private final Backlog backlog;
     private final AtomicBoolean underWay = new AtomicBoolean();
 
-    SnapshotSender(EventLogAppender appender, Peer peer) {
+    SnapshotSender(EventLogAppender appender, Peer peer, Backlog backlog) {
         this.appender = appender;
         this.peer = peer;
         this.inChunks = RaftServerConfigKeys.Log.Appender.installSnapshotEnabled(
                 appender.getServer().getRaftServer().getProperties());
-        this.chunkTimeout = peer.config().requestTimeout().multipliedBy(CHUNK_TIMEOUTS);
+        this.backlog = backlog;
     }
 
     boolean isUnderWay() {
@@ -60,8 +59,7 @@ final class SnapshotSender {
     /** Starts to send a snapshot if the follower needs one; returns whether it does. */
     boolean beginIfNeeded() {
         if (inChunks) {
-            SnapshotInfo snapshot = appender.shouldInstallSnapshot();
-            return snapshot != null && begin(() -> sendChunks(snapshot));
+            return needed() != null && begin(this::sendIfNeeded);
         }
         TermIndex firstAvailable = appender.shouldNotifyToInstallSnapshot();
         return firstAvailable != null && begin(() -> notifyFollower(firstAvailable));
@@ -95,47 +93,95 @@ final class SnapshotSender {
         return true;
     }
 
-    private long sendChunks(SnapshotInfo snapshot) throws IOException {
-        LOG.info("{}: sending snapshot {}", appender, snapshot.getTermIndex());
-        Deque<CompletableFuture<Frame>> answers = new ArrayDeque<>();
-        for (InstallSnapshotRequestProto chunk :
-                appender.newInstallSnapshotRequests(UUID.randomUUID().toString(), snapshot)) {
-            if (!appender.isRunning()) {
-                throw new IOException("the leader has stopped replicating to this follower");
-            }
-            if (answers.size() == CHUNKS_AT_ONCE) {
-                await(answers.remove());
-            }
-            answers.add(peer.data().call(CallMethod.INSTALL_SNAPSHOT, chunk, chunkTimeout));
-            appender.getFollower().updateLastRpcSendTime(false);
+    /** Returns the snapshot that the follower needs; null if it needs none. */
+    private @Nullable SnapshotInfo needed() {
+        SnapshotInfo snapshot = appender.shouldInstallSnapshot();
+        return snapshot == null || backlog.continuesAt(appender.getFollower().getNextIndex()) && !isNewMember()
+                ? null
+                : snapshot;
+    }
+
+    /** Ratis asks for a snapshot for each node that it adds to the configuration, whatever that has. */
+    private boolean isNewMember() {
+        return appender.getLeaderState().isFollowerBootstrapping(appender.getFollower())
+                && !appender.getFollower().hasAttemptedToInstallSnapshot();
+    }
+
+    /** Asks the follower first: it may only be changing its role, or have installed a snapshot whose answer was lost. */
+    private long sendIfNeeded() throws IOException {
+        long committed = await(appender.askCommitIndex(), peer.config().requestTimeout());
+        if (committed >= appender.getFollower().getNextIndex()) {
+            continueAfter(committed);
         }
-        while (!answers.isEmpty()) {
-            await(answers.remove());
+        SnapshotInfo snapshot = needed();
+        if (snapshot != null) {
+            sendChunks(snapshot);
+            continueAfter(snapshot.getIndex());
         }
-        appender.getFollower().setSnapshotIndex(snapshot.getTermIndex().getIndex());
-        appender.getFollower().setAttemptedToInstallSnapshot();
         return 0;
     }
 
-    private void await(CompletableFuture<Frame> answer) throws IOException {
-        InstallSnapshotReplyProto reply = reply(answer);
-        switch (reply.getResult()) {
-            case SUCCESS, IN_PROGRESS -> {
-                // Goes on with the next chunk.
+    private void continueAfter(long index) {
+        appender.getFollower().setSnapshotIndex(index);
+        appender.getFollower().setAttemptedToInstallSnapshot();
+        appender.getLeaderState().onFollowerSuccessAppendEntries(appender.getFollower());
+    }
+
+    /** A chunk that is not answered yet. */
+    private record Sent(CompletableFuture<Frame> answer, int bytes) {}
+
+    /** Sends the chunks within the same window as entries. Returns when the follower has all that the snapshot has. */
+    private void sendChunks(SnapshotInfo snapshot) throws IOException {
+        long left = SnapshotChunks.sizeOf(snapshot);
+        LOG.info("{}: sending snapshot {} of {} bytes", appender, snapshot.getTermIndex(), left);
+        backlog.progressed(snapshot, left);
+        Window window = peer.config().window();
+        Deque<Sent> inFlight = new ArrayDeque<>();
+        try (SnapshotChunks chunks = new SnapshotChunks(appender, snapshot)) {
+            while (chunks.hasNext() || !inFlight.isEmpty()) {
+                if (!appender.isRunning()) {
+                    throw new IOException("the leader has stopped replicating to this follower");
+                }
+                if (chunks.hasNext()
+                        && inFlight.size() < window.requests()
+                        && inFlight.stream().mapToInt(Sent::bytes).sum() < window.bytes()) {
+                    InstallSnapshotRequestProto chunk = chunks.next();
+                    inFlight.add(new Sent(
+                            peer.data().call(CallMethod.INSTALL_SNAPSHOT, chunk, CHUNK_TIMEOUT),
+                            chunk.getSnapshotChunk().getFileChunks(0).getData().size()));
+                    appender.getFollower().updateLastRpcSendTime(false);
+                } else if (isInstalled(reply(inFlight.element().answer()))) {
+                    return;
+                } else {
+                    left -= inFlight.remove().bytes();
+                    backlog.progressed(snapshot, left);
+                }
             }
-            case ALREADY_INSTALLED -> installed(reply);
+        } catch (TimeoutIOException e) {
+            // The connection would hold the unanswered chunks.
+            peer.data().reopen();
+            throw e;
+        }
+    }
+
+    /** Returns whether the follower had the snapshot before, and fails if it has not taken the chunk. */
+    private boolean isInstalled(InstallSnapshotReplyProto reply) throws IOException {
+        return switch (reply.getResult()) {
+            case SUCCESS, IN_PROGRESS -> false;
+            case ALREADY_INSTALLED -> true;
             case NOT_LEADER -> {
                 appender.onFollowerTerm(reply.getTerm());
                 throw new IOException("the follower follows another leader");
             }
             default -> throw new IOException("the follower answers " + reply.getResult());
-        }
+        };
     }
 
     private long notifyFollower(TermIndex firstAvailable) throws IOException {
         InstallSnapshotRequestProto request = appender.newInstallSnapshotNotificationRequest(firstAvailable);
         appender.getFollower().updateLastRpcSendTime(false);
-        InstallSnapshotReplyProto reply = reply(peer.data().call(CallMethod.INSTALL_SNAPSHOT, request, chunkTimeout));
+        InstallSnapshotReplyProto reply =
+                reply(peer.data().call(CallMethod.INSTALL_SNAPSHOT, request, backlog.stallTimeout()));
         FollowerInfo follower = appender.getFollower();
         switch (reply.getResult()) {
             case SUCCESS -> follower.setAttemptedToInstallSnapshot();
@@ -178,11 +224,19 @@ final class SnapshotSender {
     }
 
     private InstallSnapshotReplyProto reply(CompletableFuture<Frame> answer) throws IOException {
+        InstallSnapshotReplyProto reply = Frame.parse(
+                InstallSnapshotReplyProto.parser(),
+                await(answer, backlog.stallTimeout()).rest(),
+                false);
+        appender.getFollower().updateLastRpcResponseTime();
+        return reply;
+    }
+
+    private static <T> T await(CompletableFuture<T> answer, Duration timeout) throws IOException {
         try {
-            InstallSnapshotReplyProto reply =
-                    Frame.parse(InstallSnapshotReplyProto.parser(), answer.get().rest(), false);
-            appender.getFollower().updateLastRpcResponseTime();
-            return reply;
+            return answer.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (TimeoutException e) {
+            throw new TimeoutIOException("the follower did not respond within " + timeout.toMillis() + " ms", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("this node is stopping");
