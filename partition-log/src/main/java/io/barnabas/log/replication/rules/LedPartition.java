@@ -20,11 +20,19 @@ public record LedPartition(
      *
      * @param isAlive whether its node is heard
      * @param keepsUp whether it has durably what was committed a moment ago
+     * @param isNear whether it has durably what was committed a second or two ago
      * @param lacksRoom whether its disk is full while the leader's is not, so that it should not lead
      * @param offset the offset up to which its disk has the log; -1 when that is unknown
      * @param leaderOffset the same for the leader's disk
      */
-    public record Follower(boolean isAlive, boolean keepsUp, boolean lacksRoom, long offset, long leaderOffset) {}
+    public record Follower(
+            boolean isAlive, boolean keepsUp, boolean isNear, boolean lacksRoom, long offset, long leaderOffset) {
+
+        /** Creates a follower that keeps up, or is far behind. */
+        public Follower(boolean isAlive, boolean keepsUp, boolean lacksRoom, long offset, long leaderOffset) {
+            this(isAlive, keepsUp, keepsUp, lacksRoom, offset, leaderOffset);
+        }
+    }
 
     public LedPartition {
         followers = Map.copyOf(followers);
@@ -43,6 +51,12 @@ public record LedPartition(
     public boolean keepsUp(int node) {
         Follower follower = followers.get(node);
         return follower != null && follower.isAlive() && follower.keepsUp() && !outdated.contains(node);
+    }
+
+    /** Whether a node's replica is alive and near enough to be in the ISR. */
+    public boolean isNear(int node) {
+        Follower follower = followers.get(node);
+        return follower != null && follower.isAlive() && follower.isNear() && !outdated.contains(node);
     }
 
     /** Returns the offset up to which a node's disk has the log; -1 when that is unknown. */

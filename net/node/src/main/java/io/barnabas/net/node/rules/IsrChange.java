@@ -69,7 +69,7 @@ public sealed interface IsrChange {
         boolean isPair = Math.max(members.current().size(), members.next().size()) == 2;
         IntPredicate isGivenUp = node -> node != self
                 && (peers.isLagging().test(node) || isPair && peers.isLost().test(node));
-        IntPredicate keepsUp = node -> isLive.test(node) && led.keepsUp(node) && !isGivenUp.test(node);
+        IntPredicate isNear = node -> isLive.test(node) && led.isNear(node) && !isGivenUp.test(node);
         if (!members.next().isEmpty()) {
             if (led.changeCanEnd()) {
                 return new Change(Kind.END, List.of());
@@ -88,19 +88,19 @@ public sealed interface IsrChange {
                 return new Renew(node);
             }
         }
-        Set<Integer> wanted = wanted(partition, self, isLive, keepsUp, isGivenUp);
+        Set<Integer> wanted = wanted(partition, self, isLive, isNear, isGivenUp);
         Set<ReplicaName> names = new HashSet<>();
         wanted.forEach(node -> members.nameOn(node).ifPresent(names::add));
         if (names.equals(new HashSet<>(members.current()))) {
             return new Rest();
         }
-        if (!hasMajority(members, self, keepsUp)) {
+        if (!hasMajority(members, self, isNear)) {
             IsrChange alone = alone(partition, self, peers.isLost());
             // A partner that only lags still confirms a change, so a learner that keeps up can replace it.
             boolean replacesPartner = isPair
                     && alone instanceof Rest
                     && members.current().stream().allMatch(name -> name.node() == self || led.follows(name.node()))
-                    && wanted.stream().anyMatch(node -> node != self && keepsUp.test(node));
+                    && wanted.stream().anyMatch(node -> node != self && isNear.test(node));
             if (!replacesPartner) {
                 return alone;
             }
@@ -108,7 +108,7 @@ public sealed interface IsrChange {
         if (!wanted.contains(self)) {
             Optional<Integer> next = members.voters().stream()
                     .filter(wanted::contains)
-                    .filter(keepsUp::test)
+                    .filter(isNear::test)
                     .findFirst();
             if (next.isPresent()) {
                 return new TransferLeadership(next.get());
@@ -124,12 +124,12 @@ public sealed interface IsrChange {
     }
 
     private static Set<Integer> wanted(
-            PartitionInfo partition, int self, IntPredicate isLive, IntPredicate keepsUp, IntPredicate isGivenUp) {
+            PartitionInfo partition, int self, IntPredicate isLive, IntPredicate isNear, IntPredicate isGivenUp) {
         Set<Integer> voters = partition.members().voters();
         Set<Integer> wanted = new TreeSet<>();
         for (int node : partition.wanted()) {
             boolean decides = node == self || voters.contains(node) && !isGivenUp.test(node);
-            if (decides || keepsUp.test(node)) {
+            if (decides || isNear.test(node)) {
                 wanted.add(node);
             }
         }
@@ -146,12 +146,12 @@ public sealed interface IsrChange {
         return wanted;
     }
 
-    private static boolean hasMajority(PartitionMembers members, int self, IntPredicate keepsUp) {
+    private static boolean hasMajority(PartitionMembers members, int self, IntPredicate isNear) {
         Set<Integer> voters = members.voters();
-        long keepUp = voters.stream()
-                .filter(node -> node == self || keepsUp.test(node))
+        long near = voters.stream()
+                .filter(node -> node == self || isNear.test(node))
                 .count();
-        return 2 * keepUp > members.current().size();
+        return 2 * near > members.current().size();
     }
 
     /**

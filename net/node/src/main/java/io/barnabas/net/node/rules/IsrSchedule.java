@@ -156,14 +156,14 @@ public final class IsrSchedule {
         boolean hasNew = false;
         for (Map.Entry<Integer, LedPartition.Follower> entry : led.followers().entrySet()) {
             LedPartition.Follower follower = entry.getValue();
-            boolean keepsUp = led.keepsUp(entry.getKey());
+            boolean isNear = led.isNear(entry.getKey());
             List<Lag> lags = new ArrayList<>(before.getOrDefault(entry.getKey(), List.of()));
-            lags.removeIf(lag -> keepsUp && follower.offset() >= Math.min(lag.offset(), follower.leaderOffset()));
+            lags.removeIf(lag -> isNear && follower.offset() >= Math.min(lag.offset(), follower.leaderOffset()));
             while (lags.size() > 1 && isOver(lags.get(1), nowNs)) {
                 lags.removeFirst();
             }
             boolean isDue = lags.isEmpty()
-                    ? !keepsUp || follower.offset() < follower.leaderOffset()
+                    ? !isNear || follower.offset() < follower.leaderOffset()
                     : follower.leaderOffset() > lags.getLast().offset()
                             && nowNs - lags.getLast().sinceNs() >= lagTimeNs / NOTES_PER_LAG_TIME;
             if (isDue) {
