@@ -37,8 +37,8 @@ public final class BalanceKeys {
             has joined or restarted before it balances the nodes.""");
     public static final Setting<Long> BUDGET_BYTES =
             BALANCING.add("balance.budget.bytes", longInteger(1), 1 << 30, """
-            Maximum total size of the moves that a node sends or receives at the same time. A single move can be
-            larger. The speed of moves is limited by replica.catchup.bytes.per.second.""");
+            Maximum total size of the moves that a node sends at the same time. A single move can be larger. A node
+            receives from up to eight others at a time. The speed of moves is limited by replica.catchup.bytes.per.second.""");
     public static final Setting<Integer> DISK_MAX_PERCENT =
             BALANCING.add("balance.disk.max.percent", integer(10, 100), 80, """
             Disk usage of a node above which replicas are moved off it, if another node or disk has space.""");

@@ -11,12 +11,15 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Chooses the steps of a plan that begin now. The moves that a node takes part in stay within {@code balance.budget.bytes},
- * but one move or exchange is always allowed, however large. A step that has to wait for a node is not overtaken there by later ones.
+ * Chooses the steps of a plan that begin now. The moves that a node sends stay within {@code balance.budget.bytes}, but one move or
+ * exchange is always allowed, however large. Each sender has a limit of its speed, so a node receives from several of them at once. A
+ * step that has to wait for a node is not overtaken there by later ones.
  */
 public final class MoveBudget {
 
     static final int MOST_MOVES_OF_A_NODE = 200;
+
+    static final int MOST_SENDERS = 8;
 
     /** About 150 KB in one entry of the metadata log. */
     static final int MOST_AT_ONCE = 2_000;
@@ -25,10 +28,12 @@ public final class MoveBudget {
     private final Map<Integer, Use> uses = new HashMap<>();
 
     private static final class Use {
-        long bytes;
+        long sentBytes;
+        final Set<Integer> senders = new HashSet<>();
         int moves;
         boolean movesBetweenDisks;
-        boolean isClosed;
+        boolean sendsNoMore;
+        boolean receivesNoMore;
     }
 
     private MoveBudget(long budgetBytes) {
@@ -44,56 +49,58 @@ public final class MoveBudget {
                         .partitionOf(move.partitionId())
                         .map(PartitionInfo::leader)
                         .orElse(PartitionInfo.NO_LEADER);
-                budget.take(move, nodesOf(move, leader));
+                budget.take(move, leader);
             }
         }
         List<Step> chosen = new ArrayList<>();
         boolean hasBegunPrevious = false;
         for (Step step : plan.steps()) {
-            Set<Integer> nodes = nodesOf(step.move(), step.leader());
             // The two moves of an exchange begin together, since one alone makes the cluster more uneven.
             hasBegunPrevious = step.isCounterMove()
                     ? hasBegunPrevious
-                    : chosen.size() < MOST_AT_ONCE && budget.allows(step.move(), nodes);
+                    : chosen.size() < MOST_AT_ONCE && budget.allows(step.move(), step.leader());
             if (hasBegunPrevious) {
-                budget.take(step.move(), nodes);
+                budget.take(step.move(), step.leader());
                 chosen.add(step);
             }
         }
         return chosen;
     }
 
-    /** Returns the nodes that send or write for a move. */
-    private static Set<Integer> nodesOf(Move move, int leader) {
-        if (move.disk().isPresent()) {
-            return Set.of(move.disk().get().node());
-        }
-        Set<Integer> nodes = new HashSet<>(move.adding());
-        nodes.add(leader);
-        return nodes;
+    private static int senderOf(Move move, int leader) {
+        return move.disk().map(Move.Directory::node).orElse(leader);
     }
 
     private Use useOf(int node) {
         return uses.computeIfAbsent(node, _ -> new Use());
     }
 
-    private boolean allows(Move move, Set<Integer> nodes) {
-        boolean allows = true;
-        for (int node : nodes) {
-            Use use = useOf(node);
-            boolean exceeds = move.bytes() > 0 && use.bytes > 0 && use.bytes + move.bytes() > budgetBytes;
-            use.isClosed |= exceeds || use.moves >= MOST_MOVES_OF_A_NODE;
-            allows &= !use.isClosed && !(move.disk().isPresent() && use.movesBetweenDisks);
+    private boolean allows(Move move, int leader) {
+        int sender = senderOf(move, leader);
+        Use from = useOf(sender);
+        boolean exceeds = move.bytes() > 0 && from.sentBytes > 0 && from.sentBytes + move.bytes() > budgetBytes;
+        from.sendsNoMore |= exceeds || from.moves >= MOST_MOVES_OF_A_NODE;
+        boolean allows = !from.sendsNoMore && !(move.disk().isPresent() && from.movesBetweenDisks);
+        for (int node : move.adding()) {
+            Use to = useOf(node);
+            boolean isCrowded = move.bytes() > 0 && to.senders.size() >= MOST_SENDERS && !to.senders.contains(sender);
+            to.receivesNoMore |= isCrowded || to.moves >= MOST_MOVES_OF_A_NODE;
+            allows &= !to.receivesNoMore;
         }
         return allows;
     }
 
-    private void take(Move move, Set<Integer> nodes) {
-        for (int node : nodes) {
-            Use use = useOf(node);
-            use.bytes += move.bytes();
-            use.moves++;
-            use.movesBetweenDisks |= move.disk().isPresent();
+    private void take(Move move, int leader) {
+        int sender = senderOf(move, leader);
+        Use from = useOf(sender);
+        from.sentBytes += move.bytes();
+        from.moves++;
+        from.movesBetweenDisks |= move.disk().isPresent();
+        for (int node : move.adding()) {
+            useOf(node).moves++;
+            if (move.bytes() > 0) {
+                useOf(node).senders.add(sender);
+            }
         }
     }
 }

@@ -16,6 +16,7 @@ import io.barnabas.net.feature.balance.rules.ModelCluster.Figures;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -260,5 +261,22 @@ class MovesUnderWayTest {
     void everyReasonHasItsNameInTheReport() {
         assertThat(Move.Reason.values())
                 .allMatch(reason -> Reporter.goalOf(reason).name().equals(reason.name()));
+    }
+
+    @Test
+    void aNodeReceivesLargePartitionsFromSeveralOthersAtOnce() {
+        ModelCluster large = new ModelCluster();
+        large.nodes(IntStream.rangeClosed(1, 12).toArray()).topic("a", 12 * 13, 1, () -> new Figures(5 * GB, 0, 0));
+        large.budgetBytes = GB;
+        large.nodes(13).after(60_000);
+
+        List<BalancePlan.Step> begun = MoveBudget.select(large.input(), large.plan());
+
+        assertThat(begun)
+                .hasSize(MoveBudget.MOST_SENDERS)
+                .allMatch(step -> step.move().adding().contains(13));
+        assertThat(begun).extracting(BalancePlan.Step::leader).doesNotHaveDuplicates();
+        large.start(begun);
+        assertThat(MoveBudget.select(large.input(), large.plan())).isEmpty();
     }
 }
