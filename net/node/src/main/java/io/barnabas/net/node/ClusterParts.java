@@ -125,7 +125,8 @@ final class ClusterParts {
                                 context.memory().nodes()),
                         new RegisteredPeers(
                                 config.raft().partitionAddress().toString(),
-                                node -> quorum.image().node(node).map(NodeInfo::partitionAddress)))
+                                node -> quorum.image().node(node).map(NodeInfo::partitionAddress),
+                                () -> quorum.image().nodes().size()))
                 .guardedBy(recovery);
         transport.tlsContexts().forEach(context.certificates()::add);
         monitor = new NetworkMonitor(

@@ -4,12 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.log.replication.ReplicaNetwork;
+import io.barnabas.net.common.config.NodeKeys;
+import io.barnabas.net.raft.RaftTransportConfig.ServerKind;
 import io.barnabas.seeds.OwnPorts;
 import io.barnabas.seeds.PlantsInternalError;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.UnpooledByteBufAllocator;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
@@ -78,6 +87,35 @@ class ReplicaLinksTest {
             assertThat(one.ask(2, address, number(8), TIMEOUT).get().remaining())
                     .isEqualTo(8);
             assertThat(listener.broken).hasValue(0);
+        }
+    }
+
+    /** 62 nodes with 32 lanes have 4,154 connections to this one. */
+    @Test
+    void theLimitOfConnectionsGrowsWithTheCluster() throws Exception {
+        int nodes = 62;
+        int port = OwnPorts.take(1).getFirst();
+        RegisteredPeers policy = new RegisteredPeers("one:1", _ -> Optional.empty(), () -> nodes);
+        List<Socket> sockets = new ArrayList<>();
+        try (ReplicaLinks one = new ReplicaLinks(new RaftTransport(LocalServers.config("1", port), policy))) {
+            one.start(new Listener());
+            Hello hello = new Hello(
+                    Hello.VERSION, LocalServers.CLUSTER, "2", "1", ServerKind.PARTITIONS, ChannelKind.CONTROL);
+            ByteBuf frame = Frames.hello(UnpooledByteBufAllocator.DEFAULT, hello);
+            byte[] greeting = ByteBufUtil.getBytes(frame);
+            frame.release();
+            for (int i = 0; i < nodes * (2 * NodeKeys.MOST_LANES + 3); i++) {
+                Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
+                sockets.add(socket);
+                socket.getOutputStream().write(greeting);
+                assertThat(socket.getInputStream().read())
+                        .as("the answer to connection %d", i)
+                        .isNotNegative();
+            }
+        } finally {
+            for (Socket socket : sockets) {
+                socket.close();
+            }
         }
     }
 

@@ -4,6 +4,7 @@ import io.barnabas.net.ConnectionLimit;
 import io.barnabas.net.OpenFiles;
 import io.barnabas.net.RefusalLog;
 import io.barnabas.net.Sockets;
+import io.barnabas.net.common.config.NodeKeys;
 import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.frame.ArrivedFrame;
 import io.barnabas.net.frame.FrameReader;
@@ -51,16 +52,15 @@ final class Acceptor {
     private static final int MAX_READ_BYTES = 256 << 10;
     private static final int BACKLOG = 256;
 
-    /** Far more connections than the largest cluster needs. */
-    private static final int MOST_CONNECTIONS = 4_000;
+    /** For nodes that this one does not know yet. */
+    private static final int SPARE_CONNECTIONS = 4_000;
 
     private static final int HELLO_TIMEOUT_MS = 5_000;
 
     private final RaftTransport transport;
     private final EventLoops loops;
     private final Accepted receiver;
-    private final ConnectionLimit limit =
-            new ConnectionLimit("connections to a Raft server", MOST_CONNECTIONS, OpenFiles.forNodes());
+    private final ConnectionLimit limit;
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
 
     private @Nullable Channel server;
@@ -76,6 +76,18 @@ final class Acceptor {
         this.transport = transport;
         this.loops = loops;
         this.receiver = receiver;
+        this.limit = new ConnectionLimit(
+                "connections to a Raft server",
+                () -> mostConnections(transport.peers().nodes()),
+                OpenFiles.forNodes());
+    }
+
+    /**
+     * Each node opens two connections for each lane and three others, and all of them again when a certificate is renewed. It may have
+     * more lanes than this one.
+     */
+    private static int mostConnections(int nodes) {
+        return SPARE_CONNECTIONS + nodes * 2 * (2 * NodeKeys.MOST_LANES + 3);
     }
 
     void bind() throws IOException {

@@ -115,6 +115,11 @@ public final class PeerDirectory extends PeerPolicy {
     }
 
     @Override
+    synchronized int nodes() {
+        return book.members().size();
+    }
+
+    @Override
     synchronized Map<Byte, String> announcement() {
         return foundingId.isEmpty()
                 ? Map.of(Hello.ADDRESS, ownAddress, Hello.PROCESS, process)

@@ -22,6 +22,11 @@ class PeerPolicy {
         CompletableFuture<Optional<String>> process(String node, String address);
     }
 
+    /** Returns the number of nodes that are expected to connect. */
+    int nodes() {
+        return 0;
+    }
+
     /** Returns the fields that this node adds to its hellos. */
     Map<Byte, String> announcement() {
         return Map.of();

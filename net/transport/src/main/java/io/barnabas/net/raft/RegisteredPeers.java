@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
+import java.util.function.IntSupplier;
 
 /**
  * The policy of the partition port, on which the metadata decides where a node is. A node that announces another address
@@ -15,11 +16,21 @@ public final class RegisteredPeers extends PeerPolicy {
 
     private final String ownAddress;
     private final IntFunction<Optional<String>> registered;
+    private final IntSupplier nodes;
 
-    /** @param registered returns the partition address of a node in the newest metadata; empty when it is not registered */
-    public RegisteredPeers(String ownAddress, IntFunction<Optional<String>> registered) {
+    /**
+     * @param registered returns the partition address of a node in the newest metadata; empty when it is not registered
+     * @param nodes returns the number of registered nodes
+     */
+    public RegisteredPeers(String ownAddress, IntFunction<Optional<String>> registered, IntSupplier nodes) {
+        this.nodes = nodes;
         this.ownAddress = ownAddress;
         this.registered = registered;
+    }
+
+    @Override
+    int nodes() {
+        return nodes.getAsInt();
     }
 
     @Override

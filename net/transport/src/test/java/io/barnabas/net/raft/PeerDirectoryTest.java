@@ -248,7 +248,7 @@ class PeerDirectoryTest {
     @Test
     void thePartitionPortRefusesANodeAtAnotherAddressThanItsRegistration() {
         RegisteredPeers peers =
-                new RegisteredPeers("one:2", node -> Optional.of("two:2").filter(any -> node == 2));
+                new RegisteredPeers("one:2", node -> Optional.of("two:2").filter(any -> node == 2), () -> 1);
         EmbeddedChannel channel = new EmbeddedChannel();
         assertThat(peers.greeted(hello("2", "1", ChannelKind.DATA, Map.of(Hello.ADDRESS, "copy:2")), channel, probe)
                         .join())

@@ -125,7 +125,8 @@ public final class NodeKeys {
             CLIENTS.add("num.network.threads", integer(1, 1024), 3, """
             Maximum number of lanes (event loops) that serve client connections. If it is not set, a node with more
             lanes raises it to their number.""");
-    public static final Setting<Integer> NUM_LANES = CLIENTS.add("num.lanes", integer(0, 32), 0, """
+    public static final int MOST_LANES = 32;
+    public static final Setting<Integer> NUM_LANES = CLIENTS.add("num.lanes", integer(0, MOST_LANES), 0, """
             Number of lanes, which are the event loops that run the partitions. Each lane has two connections to
             every other node. 0 means one lane for every two CPUs, up to 16. Nodes can have different numbers, but
             equal numbers avoid a handoff between threads.""");
@@ -310,8 +311,8 @@ public final class NodeKeys {
             followers lag behind transfers its leadership.""");
     public static final Setting<Long> REPLICA_CATCHUP_BYTES_PER_SECOND =
             REPLICATION.add("replica.catchup.bytes.per.second", longInteger(0), 100 << 20, """
-            Maximum total rate at which this node sends records to replicas that are new or far behind. 0 means no
-            limit.""");
+            Maximum total rate at which this node sends their backlog to replicas that are new or far behind. The
+            records that producers write meanwhile come on top of it. 0 means no limit.""");
     public static final Setting<Integer> PARTITION_NODE_TIMEOUT_MS =
             REPLICATION.add("partition.node.timeout.ms", integer(100, DAY_MS), 1000, """
             Time without a heartbeat from a node after which the partitions that it leads elect new leaders. A node
