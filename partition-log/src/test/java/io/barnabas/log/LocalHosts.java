@@ -71,6 +71,7 @@ final class LocalHosts implements AutoCloseable {
 
     private volatile boolean isTimeKnown = true;
     private volatile long skippedMs;
+    private volatile long catchUpBytesPerSecond;
     private final TimeOfDay time = new TimeOfDay() {
         @Override
         public long nowMs() {
@@ -214,12 +215,18 @@ final class LocalHosts implements AutoCloseable {
         return new DynamicHostConfig(
                 100,
                 TimeUnit.DAYS.toMillis(1),
-                0,
+                catchUpBytesPerSecond,
                 Long.MAX_VALUE,
                 SpaceLimits.AUTOMATIC,
                 new CleanerConfig(true, 1 << 20, Double.MAX_VALUE, 100),
                 ThrottledReplicas.NONE,
                 remote.apply(id));
+    }
+
+    /** Sets {@code replica.catchup.bytes.per.second} on all hosts. */
+    void catchUpLimit(long bytesPerSecond) {
+        catchUpBytesPerSecond = bytesPerSecond;
+        running.forEach((id, host) -> host.configure(dynamic(id)));
     }
 
     /** Sets the time of day ahead of the system clock. */

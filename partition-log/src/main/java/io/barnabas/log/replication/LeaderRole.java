@@ -254,6 +254,7 @@ final class LeaderRole {
     private void store(PendingAppend append, LeaderTerm term) {
         BatchHeader header = append.batch().header().placedAt(log.endOffset(), term.epoch());
         driver.appendAsLeader(new LogBatch(header, append.batch().bytes(), append.release()));
+        term.appended(header.sizeInBytes());
         term.answer(
                 append,
                 header.nextOffset(),

@@ -193,6 +193,18 @@ final class LeaderTerm {
         streams.values().forEach(FollowerStream::replicate);
     }
 
+    /** Tells the streams that the log has gained a batch. */
+    void appended(int bytes) {
+        for (FollowerStream stream : streams.values()) {
+            stream.appended(bytes);
+        }
+    }
+
+    /** Tells the streams that a follower may have confirmed more of the log. */
+    void noteProgress() {
+        streams.values().forEach(FollowerStream::noteProgress);
+    }
+
     /** Begins a transfer of leadership; {@code done} is completed when this replica does not lead any more. */
     void beginTransfer(ReplicaId to, CompletableFuture<Void> done) {
         transfer = new TransferLeadership(to, done, new CommitWatch());

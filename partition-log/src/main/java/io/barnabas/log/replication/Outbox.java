@@ -62,6 +62,11 @@ final class Outbox {
         return isReady;
     }
 
+    /** As {@link #isReady}, without a task. May be called by any thread. */
+    boolean isWritable(int node) {
+        return loop.isReady(node);
+    }
+
     /** Forgets a task that was given to {@link #isReady}. */
     void cancel(int node, Runnable whenReady) {
         peer(node).blocked().remove(whenReady);

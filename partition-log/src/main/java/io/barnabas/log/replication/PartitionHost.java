@@ -6,6 +6,7 @@ import io.barnabas.log.LogRemains;
 import io.barnabas.log.NetworkCondition;
 import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.PartitionSpec;
+import io.barnabas.log.ReplicaBacklog;
 import io.barnabas.log.ScrubConfig;
 import io.barnabas.log.directory.LogDirectoryStatus;
 import io.barnabas.log.directory.ReplicaMoveStatus;
@@ -131,6 +132,11 @@ public interface PartitionHost extends AutoCloseable {
 
     /** Replicas that are being copied to other directories. */
     List<ReplicaMoveStatus> moves();
+
+    /** Returns what the learners on running nodes lack of the partitions that this node leads. Never blocks. */
+    default List<ReplicaBacklog> backlogs() {
+        return List.of();
+    }
 
     /** Bytes in the log directories that are downloaded from the remote storage for consumers. */
     long cachedRemoteBytes();

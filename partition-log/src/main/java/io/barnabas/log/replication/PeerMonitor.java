@@ -46,9 +46,13 @@ final class PeerMonitor implements ReplicaNetwork.Receiver, AutoCloseable {
     private final Set<Integer> responsive = ConcurrentHashMap.newKeySet();
 
     private final BooleanSupplier areDisksResponsive;
+    private final LearnerCopies copies;
     private final FailoverLog failovers;
     private final ByteBuffer beat;
     private final Set<Integer> connected = ConcurrentHashMap.newKeySet();
+    /** The nodes of which a connection has ended since the last tick. A node has one for each lane, which mostly end together. */
+    private final Set<Integer> disconnected = ConcurrentHashMap.newKeySet();
+
     /** When the last frame from each node was read. */
     private final Map<Integer, Long> readMs = new ConcurrentHashMap<>();
     /** Kinds of messages that only newer releases know; each is logged once. */
@@ -69,7 +73,9 @@ final class PeerMonitor implements ReplicaNetwork.Receiver, AutoCloseable {
             long peerTimeoutMs,
             Map<UUID, LocalReplica> replicas,
             BooleanSupplier areDisksResponsive,
+            LearnerCopies copies,
             FailoverLog failovers) {
+        this.copies = copies;
         this.failovers = failovers;
         this.nodeId = nodeId;
         this.network = network;
@@ -142,6 +148,10 @@ final class PeerMonitor implements ReplicaNetwork.Receiver, AutoCloseable {
             postToAll(ReplicaDriver::wokeFromPause);
         }
         lookedNs = System.nanoTime();
+        for (int node : disconnected) {
+            disconnected.remove(node);
+            postToAll(running -> running.inbox().disconnected(node));
+        }
         ticks++;
         if (ticks % TICKS_PER_BEAT == 0) {
             connected.forEach(this::beat);
@@ -162,6 +172,7 @@ final class PeerMonitor implements ReplicaNetwork.Receiver, AutoCloseable {
         if (fullPeers.expire(System.nanoTime())) {
             postToAll(ReplicaDriver::fullPeersChanged);
         }
+        copies.tick();
         lanes.tick();
     }
 
@@ -204,7 +215,7 @@ final class PeerMonitor implements ReplicaNetwork.Receiver, AutoCloseable {
 
     @Override
     public void disconnected(int node) {
-        postToAll(running -> running.inbox().disconnected(node));
+        disconnected.add(node);
     }
 
     @Override

@@ -3,7 +3,6 @@ package io.barnabas.log.replication;
 import io.barnabas.log.DecompressionBudget;
 import io.barnabas.log.FlushMode;
 import io.barnabas.log.NetworkCondition;
-import io.barnabas.log.compact.IoThrottle;
 import io.barnabas.log.directory.LogDirectories;
 import io.barnabas.log.metrics.LogMetrics;
 import io.barnabas.log.rules.ReplicationThrottle;
@@ -31,7 +30,7 @@ import java.util.function.Supplier;
  * @param clockMs wall clock in epoch milliseconds
  * @param lanes the event loops on which replicas run
  * @param copier runs the reads of the log for learners
- * @param copying limits how fast the log is sent to all learners together
+ * @param copies limits how fast all learners together are sent their backlog
  * @param throttle limits that further for the partitions of a throttled reassignment
  * @param isAlive whether a node is heard
  * @param hasResponsiveDisks whether another node is heard, and its disks sync without long delays
@@ -60,7 +59,7 @@ record ReplicaEnvironment(
         LongSupplier clockMs,
         Lanes lanes,
         DiskPools copier,
-        IoThrottle copying,
+        LearnerCopies copies,
         ReplicationThrottle throttle,
         IntPredicate isAlive,
         IntPredicate hasResponsiveDisks,

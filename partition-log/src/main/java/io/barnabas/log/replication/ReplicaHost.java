@@ -7,9 +7,9 @@ import io.barnabas.log.LogRemains;
 import io.barnabas.log.NetworkCondition;
 import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.PartitionSpec;
+import io.barnabas.log.ReplicaBacklog;
 import io.barnabas.log.ScrubConfig;
 import io.barnabas.log.compact.CleanerStatus;
-import io.barnabas.log.compact.IoThrottle;
 import io.barnabas.log.directory.LogDirectories;
 import io.barnabas.log.directory.LogDirectory;
 import io.barnabas.log.directory.LogDirectoryStatus;
@@ -98,6 +98,7 @@ public final class ReplicaHost implements PartitionHost {
         LogMetrics metrics = new LogMetrics();
         Lanes lanes = new Lanes(config, metrics);
         this.disks = new DiskWriters(config, directories, metrics, lanes::wake);
+        LearnerCopies copies = new LearnerCopies(dynamic.catchUpBytesPerSecond());
         FailoverLog failovers = new FailoverLog(metrics);
         this.neighbours = new PeerMonitor(
                 config.nodeId(),
@@ -106,6 +107,7 @@ public final class ReplicaHost implements PartitionHost {
                 config.peerTimeoutMs(),
                 replicas,
                 disks::areResponsive,
+                copies,
                 failovers);
         DecompressionBudget decompression = new DecompressionBudget(config.decompression());
         this.environment = new ReplicaEnvironment(
@@ -122,7 +124,7 @@ public final class ReplicaHost implements PartitionHost {
                 config.time()::nowMs,
                 lanes,
                 copier,
-                IoThrottle.of(() -> dynamic.catchUpBytesPerSecond()),
+                copies,
                 new ReplicationThrottle(),
                 neighbours::isAlive,
                 neighbours::hasResponsiveDisks,
@@ -239,6 +241,7 @@ public final class ReplicaHost implements PartitionHost {
     public void configure(DynamicHostConfig changed) {
         dynamic = changed;
         environment.throttle().configure(changed.throttled());
+        environment.copies().change(schedule -> schedule.limit(changed.catchUpBytesPerSecond()));
     }
 
     @Override
@@ -361,6 +364,13 @@ public final class ReplicaHost implements PartitionHost {
     @Override
     public List<ReplicaMoveStatus> moves() {
         return moves.status();
+    }
+
+    @Override
+    public List<ReplicaBacklog> backlogs() {
+        return environment.copies().backlogs().stream()
+                .filter(backlog -> isAlive(backlog.node()))
+                .toList();
     }
 
     @Override

@@ -93,6 +93,7 @@ final class ReplicaInbox {
         elections.messageReceived(from, message);
         if (message instanceof Message.Synced || message instanceof Message.Follow) {
             driver.leader().completePending();
+            driver.leader().ifElected(LeaderTerm::noteProgress);
         }
         if (message instanceof Message.Synced synced) {
             driver.removals().received(from, synced);

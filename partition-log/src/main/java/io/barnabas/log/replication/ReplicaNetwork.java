@@ -48,7 +48,7 @@ public interface ReplicaNetwork extends Closeable {
         /** Passes the frames that were sent to the sockets. */
         void flush();
 
-        /** Whether records can be sent to a node now. When not, {@link Receiver#ready} tells when they can be. */
+        /** Whether records can be sent to a node now. When not, {@link Receiver#ready} tells when they can be. For any thread. */
         boolean isReady(int node);
 
         /** Whether messages for another node pile up on this loop. */

@@ -5,7 +5,7 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * The replication throttles (KIP-73) that hold for what one node sends to replicas outside the ISR.
+ * The replication throttles (KIP-73) that hold for the backlog that one node sends to replicas outside the ISR.
  *
  * @param leader the limit of this node, over all followers
  * @param followers by node: this node's part of that follower's limit
