@@ -14,6 +14,7 @@ import io.barnabas.net.broker.extension.KafkaApis;
 import io.barnabas.net.broker.health.CertificateSurvey;
 import io.barnabas.net.broker.health.FindingSource;
 import io.barnabas.net.broker.health.HealthCheck;
+import io.barnabas.net.broker.health.ReplicaBacklogs;
 import io.barnabas.net.broker.health.TaskSurvey;
 import io.barnabas.net.broker.http.ConsoleSessions;
 import io.barnabas.net.broker.http.HttpLogins;
@@ -144,6 +145,7 @@ public final class NodeServices {
         this.events = new EventsFeature(broker, access, options.directory().resolve("events.jsonl"));
         this.features = List.of(
                 events,
+                new ReplicaBacklogs(broker),
                 new ProductionFeature(broker, access, health, monitoring.certificates(), monitoring.site()),
                 balance,
                 new VerifyFeature(broker),

@@ -148,6 +148,8 @@ public final class Tags {
 
     /** JSON: the transactions that have been idle longest. */
     public static final Tag<DescribeLogDirsResponseData> IDLE_TRANSACTIONS = new Tag<>(10_150);
+    /** Numbers: for each node with replicas outside the ISR, its id, the bytes that they lack, their gain, and its duration. */
+    public static final Tag<DescribeLogDirsResponseData> REPLICA_BACKLOGS = new Tag<>(10_175);
 
     // An ApiVersions response
 

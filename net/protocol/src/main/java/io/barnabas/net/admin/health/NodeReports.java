@@ -17,6 +17,7 @@ import io.barnabas.net.admin.report.RemoteCondition;
 import io.barnabas.net.admin.report.ReplicaCondition;
 import io.barnabas.net.admin.report.ScheduleCondition;
 import io.barnabas.net.admin.report.SetAsideSummary;
+import io.barnabas.net.common.rules.CatchUp;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.LongBuffer;
@@ -40,6 +41,7 @@ public final class NodeReports {
 
     private static final int FIXED_NUMBERS = 3;
     private static final int USAGE_NUMBERS = 3;
+    private static final int BACKLOG_NUMBERS = 4;
 
     private NodeReports() {}
 
@@ -183,7 +185,8 @@ public final class NodeReports {
                 usages(response),
                 DeadLetterCondition.in(response),
                 KeyOrderCondition.in(Tags.BLOCKED_QUEUES, response),
-                idleTransactions(response));
+                idleTransactions(response),
+                backlogs(response));
     }
 
     /** Returns the nodes that have every committed record, as a replica knows them. An earlier release reports all it reaches. */
@@ -216,6 +219,28 @@ public final class NodeReports {
         return IntStream.range(from, numbers.limit())
                 .mapToObj(i -> (int) numbers.get(i))
                 .collect(Collectors.toSet());
+    }
+
+    /** Adds {@link NodeReport#backlogs}. */
+    public static void addBacklogs(
+            DescribeLogDirsResponseData response, Map<Integer, CatchUp.Trend> backlogs, int version) {
+        if (version >= ReplicaCondition.FIRST_VERSION && !backlogs.isEmpty()) {
+            LongStream.Builder numbers = LongStream.builder();
+            backlogs.forEach((node, trend) ->
+                    numbers.add(node).add(trend.gap()).add(trend.gained()).add(trend.elapsedMs()));
+            Tags.REPLICA_BACKLOGS.put(response, numbers.build().toArray());
+        }
+    }
+
+    private static Map<Integer, CatchUp.Trend> backlogs(DescribeLogDirsResponseData response) {
+        LongBuffer numbers = Tags.REPLICA_BACKLOGS.numbers(response, 0).orElse(LongBuffer.allocate(0));
+        Map<Integer, CatchUp.Trend> backlogs = new HashMap<>();
+        for (int at = 0; at + BACKLOG_NUMBERS <= numbers.limit(); at += BACKLOG_NUMBERS) {
+            backlogs.put(
+                    (int) numbers.get(at),
+                    new CatchUp.Trend(numbers.get(at + 1), numbers.get(at + 2), numbers.get(at + 3)));
+        }
+        return backlogs;
     }
 
     public static void addIdleTransactions(DescribeLogDirsResponseData response, List<IdleTransaction> idle) {

@@ -5,6 +5,7 @@ import io.barnabas.net.common.text.Words;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -35,6 +36,16 @@ public final class CatchUp {
 
         /** The trend of a follower that has no gap, or was not observed. */
         public static final Trend NONE = new Trend(0, 0, 0);
+
+        /** Returns the trend of the sum of two gaps. */
+        public Trend plus(Trend other) {
+            long longerMs = Math.max(elapsedMs, other.elapsedMs);
+            return new Trend(gap + other.gap, gainedIn(longerMs) + other.gainedIn(longerMs), longerMs);
+        }
+
+        private long gainedIn(long timeMs) {
+            return elapsedMs == 0 ? 0 : Math.round((double) gained * timeMs / elapsedMs);
+        }
 
         /** Returns the time left in whole seconds; empty at the beginning, at the end, and while the gap does not shrink. */
         public Optional<Duration> timeLeft() {
@@ -72,6 +83,13 @@ public final class CatchUp {
             oldest = samples.removeFirst();
         }
         samples.addFirst(oldest);
+    }
+
+    /** Notes that the next gap includes further work, such as another partition, which says nothing about the speed. */
+    public void addWork(long amount) {
+        List<Sample> before = List.copyOf(samples);
+        samples.clear();
+        before.forEach(sample -> samples.add(new Sample(sample.atMs(), sample.gap() + amount)));
     }
 
     /** Returns the trend as of the last observation. */

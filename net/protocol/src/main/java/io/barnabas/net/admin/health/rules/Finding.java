@@ -30,6 +30,8 @@ public record Finding(
         REPLICA_STOPPED,
         REPLICAS_DIFFER,
         UNDER_REPLICATED,
+        /** The new replicas of moves do not gain on their leaders. */
+        MOVE_BEHIND,
         RESTORE_UNFINISHED,
         REMOTE_STORAGE,
         STORAGE_OVERTAKEN,

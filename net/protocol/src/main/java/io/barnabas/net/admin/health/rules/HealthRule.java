@@ -40,7 +40,8 @@ public final class HealthRule {
         findings.addAll(nodes(down, silent));
         findings.addAll(DiskFindings.of(seen));
         findings.addAll(PartitionFindings.stoppedReplicas(partitions));
-        PartitionFindings.underReplicated(partitions).ifPresent(findings::add);
+        findings.addAll(BacklogFindings.of(
+                PartitionFindings.underReplicated(partitions), seen.reports().values()));
         findings.addAll(restores(layout));
         seen.storage().findings().stream().map(HealthRule::ofStorage).forEach(findings::add);
         findings.addAll(SetAsideFindings.of(seen.reports()));

@@ -5,13 +5,18 @@ import io.barnabas.net.admin.report.DeadLetterCondition;
 import io.barnabas.net.admin.report.KeyOrderCondition;
 import io.barnabas.net.admin.report.ScheduleCondition;
 import io.barnabas.net.admin.report.SetAsideSummary;
+import io.barnabas.net.common.rules.CatchUp;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 
-/** The answer of one node: the state of its log directories, of its replicas, and of the schedule topics that it leads. */
+/**
+ * The answer of one node: the state of its log directories, of its replicas, and of the schedule topics that it leads.
+ *
+ * @param backlogs by node: the bytes that its replicas outside the ISR lack of the partitions that this node leads
+ */
 public record NodeReport(
         List<Disk> disks,
         Map<TopicPartition, Replica> replicas,
@@ -20,12 +25,13 @@ public record NodeReport(
         List<StateUsage> usages,
         List<DeadLetterCondition> deadLetters,
         List<KeyOrderCondition> blockedQueues,
-        List<IdleTransaction> idleTransactions) {
+        List<IdleTransaction> idleTransactions,
+        Map<Integer, CatchUp.Trend> backlogs) {
 
     /** Creates the answer of a node that has set nothing aside. */
     public NodeReport(
             List<Disk> disks, Map<TopicPartition, Replica> replicas, Map<String, ScheduleCondition> schedules) {
-        this(disks, replicas, schedules, SetAsideSummary.NONE, List.of(), List.of(), List.of(), List.of());
+        this(disks, replicas, schedules, SetAsideSummary.NONE, List.of(), List.of(), List.of(), List.of(), Map.of());
     }
 
     /** Creates the answer of a node that leads no schedule topic. */

@@ -16,7 +16,9 @@ class SetAsideFindingsTest {
         SetAsideSummary received = SetAsideSummary.in(response);
         return SetAsideFindings.of(Map.of(
                 2,
-                new NodeReport(List.of(), Map.of(), Map.of(), received, List.of(), List.of(), List.of(), List.of())));
+                new NodeReport(
+                        List.of(), Map.of(), Map.of(), received, List.of(), List.of(), List.of(), List.of(),
+                        Map.of())));
     }
 
     @Test
