@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.barnabas.cli.shared.PortProbe.Answer;
 import io.barnabas.net.admin.report.RemoteCondition;
 import io.barnabas.net.common.compare.ClusterAccess;
+import io.barnabas.net.common.kafkaclient.BoundedClients;
 import io.barnabas.net.common.kafkaclient.KafkaConnection;
 import io.barnabas.net.common.text.Causes;
 import java.io.IOException;
@@ -194,7 +195,7 @@ public final class ClusterClient implements ClusterAccess {
     }
 
     private Admin admin(Duration requestTimeout, Duration callTimeout) {
-        Map<String, Object> config = common();
+        Map<String, Object> config = BoundedClients.withSystemBuffers(common());
         config.put(CommonClientConfigs.REQUEST_TIMEOUT_MS_CONFIG, (int) requestTimeout.toMillis());
         config.put(CommonClientConfigs.DEFAULT_API_TIMEOUT_MS_CONFIG, (int) callTimeout.toMillis());
         return create(config, Admin::create);

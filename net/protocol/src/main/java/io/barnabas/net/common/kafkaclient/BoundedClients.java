@@ -8,6 +8,7 @@ import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.ApiVersions;
@@ -52,9 +53,20 @@ public final class BoundedClients {
 
     private BoundedClients() {}
 
+    /**
+     * Returns a copy of the settings in which the system sizes the socket's buffers, unless they name a size. Those grow with the
+     * delay. Kafka's default would allow 1 MB/s at a delay of 50 ms.
+     */
+    public static Map<String, Object> withSystemBuffers(Map<String, Object> settings) {
+        Map<String, Object> all = new HashMap<>(settings);
+        all.putIfAbsent(AdminClientConfig.RECEIVE_BUFFER_CONFIG, -1);
+        all.putIfAbsent(AdminClientConfig.SEND_BUFFER_CONFIG, -1);
+        return all;
+    }
+
     /** The same as {@link Admin#create(Map)}, for settings with {@code bootstrap.servers}. */
     public static Admin admin(Map<String, Object> settings) {
-        AdminClientConfig config = new AdminClientConfig(settings);
+        AdminClientConfig config = new AdminClientConfig(withSystemBuffers(settings));
         AdminMetadataManager metadata = new AdminMetadataManager(
                 new LogContext(),
                 config.getLong(AdminClientConfig.RETRY_BACKOFF_MS_CONFIG),

@@ -6,7 +6,6 @@ import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.ClientRequest;
@@ -48,11 +47,8 @@ public final class KafkaConnection implements Closeable {
     public KafkaConnection(Node node, Map<String, Object> settings, Duration timeout) throws IOException {
         this.node = node;
         this.timeoutMs = Math.toIntExact(timeout.toMillis());
-        Map<String, Object> own = new HashMap<>(settings);
+        Map<String, Object> own = BoundedClients.withSystemBuffers(settings);
         own.put(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, node.host() + ":" + node.port());
-        // The system's buffers grow with the delay. Those of an Admin would allow 1 MB/s at a delay of 50 ms.
-        own.putIfAbsent(AdminClientConfig.RECEIVE_BUFFER_CONFIG, -1);
-        own.putIfAbsent(AdminClientConfig.SEND_BUFFER_CONFIG, -1);
         AdminClientConfig config = new AdminClientConfig(own);
         this.client = BoundedClients.network(config, new ManualMetadataUpdater(List.of(node)), metrics, timeoutMs);
         try {

@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  * NEW --> READING_TAIL --> LISTING_OFFSETS --> COMPARING --> RESUMING --> COPYING
+ *                                ^-----------------+------------+-----------+  overtaken by the source's retention
  * </pre>
  *
  * <p>Every request names the leader epoch (KIP-320). So a broker that has become a follower refuses it, and no election goes
@@ -93,8 +94,11 @@ final class CopyAttempt {
     /** The end of the copy once it has all pieces. */
     private long next;
 
-    /** The source's log start offset at the start of the attempt. */
+    /** The source's log start offset when it was last listed. */
     private long start;
+
+    /** The fetch offset that the source has called out of range; negative if it never has. */
+    private long refusedOffset = -1;
 
     private int maxBytes = Integer.MAX_VALUE;
 
@@ -173,10 +177,16 @@ final class CopyAttempt {
 
     /** Takes the source's first and end offset; returns whether the attempt goes on. */
     boolean listed(long earliest, long latest) {
-        Tail copy = requireNonNull(tail);
-        next = copy.end();
+        if (refusedOffset < 0) {
+            next = requireNonNull(tail).end();
+            endEpoch = partition.beginAt(this, next, latest);
+        } else if (earliest <= refusedOffset) {
+            // Out of range is also the answer to an epoch that the source has forgotten.
+            partition.forgetEpoch();
+            fail(MirrorProblem.of(Errors.OFFSET_OUT_OF_RANGE));
+            return false;
+        }
         start = earliest;
-        endEpoch = partition.beginAt(this, next, latest);
         if (next > latest) {
             fail(new MirrorProblem(
                     Kind.DIVERGED,
@@ -184,7 +194,7 @@ final class CopyAttempt {
                             + " here: the other cluster has lost records, or has recreated the topic"));
             return false;
         }
-        if (beginComparison(copy)) {
+        if (tail != null && beginComparison(tail)) {
             return true;
         }
         // The records that differed are gone, which does not make the logs the same.
@@ -263,11 +273,14 @@ final class CopyAttempt {
 
     private boolean isServed(PartitionData data) {
         Errors error = Errors.forCode(data.errorCode());
+        if (error == Errors.OFFSET_OUT_OF_RANGE) {
+            // A new attempt would read the tail again, for which large records take so long that it is overtaken too.
+            refusedOffset = fetchOffset();
+            phase = Phase.LISTING_OFFSETS;
+            partition.interrupted(this);
+            return false;
+        }
         if (error != Errors.NONE) {
-            if (error == Errors.OFFSET_OUT_OF_RANGE) {
-                // That is also the answer to an epoch that the source has forgotten.
-                partition.forgetEpoch();
-            }
             fail(MirrorProblem.of(error));
             return false;
         }
@@ -333,25 +346,26 @@ final class CopyAttempt {
         if (records.hasRemaining() || next < start) {
             FetchedBatches batches =
                     FetchedBatches.of(records, offset, partition.destination().maxBatches());
-            if (next < start && !isNoted(new Removed(Removed.Cause.RETENTION, next, start))) {
-                return Optional.empty();
+            if (next < start) {
+                note(new Removed(Removed.Cause.RETENTION, next, start));
             }
             // Without earlier records, the copy has no key that a tombstone could have deleted.
-            if (next > 0
-                    && batches.firstRemoved().isPresent()
-                    && !isNoted(new Removed(
-                            Removed.Cause.COMPACTION, batches.firstRemoved().getAsLong(), highWatermark))) {
-                return Optional.empty();
+            if (next > 0 && batches.firstRemoved().isPresent()) {
+                note(new Removed(
+                        Removed.Cause.COMPACTION, batches.firstRemoved().getAsLong(), highWatermark));
             }
             piece = convert(batches, aborted);
         }
-        partition.served(this, logStartOffset, highWatermark, exchange.readNs(), isAtEnd, delay(exchange));
+        long sourceStart = logStartOffset;
+        long sourceEnd = highWatermark;
+        MirrorProblem delay = delay(exchange);
+        awaited = awaited.thenRun(
+                () -> partition.served(this, sourceStart, sourceEnd, exchange.readNs(), isAtEnd, delay));
         return piece;
     }
 
-    private boolean isNoted(Removed removed) {
-        awaited = partition.destination().note(removed);
-        return awaited.state() == CompletableFuture.State.SUCCESS;
+    private void note(Removed removed) {
+        awaited = CompletableFuture.allOf(awaited, partition.destination().note(removed));
     }
 
     private Optional<Piece> convert(FetchedBatches batches, List<AbortedTransaction> aborted) {
@@ -389,8 +403,21 @@ final class CopyAttempt {
                 "the other cluster has records from offset " + fetchOffset() + " onward, but does not return them");
     }
 
-    /** Hands a piece to the destination, unless the attempt has ended. {@code released} is run in any case. */
+    /**
+     * Hands a piece to the destination, unless the attempt has ended. {@code released} is run in any case. The piece waits until
+     * the records before it are noted as removed: by then, the source may have deleted it too.
+     */
     void append(Piece piece, Runnable released) {
+        awaited = awaited.whenComplete((_, error) -> {
+            if (error == null) {
+                appendNow(piece, released);
+            } else {
+                released.run();
+            }
+        });
+    }
+
+    private void appendNow(Piece piece, Runnable released) {
         int bytes = piece.bytes();
         long end = piece.batches().endOffset();
         int epoch = piece.sourceEpoch();

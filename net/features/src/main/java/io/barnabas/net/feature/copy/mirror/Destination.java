@@ -50,8 +50,7 @@ public interface Destination {
     }
 
     /**
-     * Takes note of removed records. The copy passes them only when this returns a future that is already complete; until then it
-     * waits for the future, and asks again.
+     * Takes note of removed records. The copy passes them only when the future has completed.
      */
     CompletableFuture<Void> note(Removed removed);
 

@@ -259,6 +259,11 @@ public final class MirrorPartition {
         return endEpoch < 0 ? Optional.empty() : Optional.of(endEpoch);
     }
 
+    /** Notes that an attempt has to find its place in the source's log again. */
+    synchronized void interrupted(CopyAttempt by) {
+        isVerified &= !isCurrent(by);
+    }
+
     synchronized void forgetEpoch() {
         endEpoch = -1;
     }

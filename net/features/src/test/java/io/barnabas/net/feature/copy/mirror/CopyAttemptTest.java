@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
@@ -31,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Plays the source and the fetcher for one partition. */
 class CopyAttemptTest {
@@ -245,8 +247,73 @@ class CopyAttemptTest {
 
         log.noted.complete(null);
         assertThat(attempt.isReady(LIMIT)).isTrue();
-        serve(data(13, batch("a", 10, 11, 12)));
         assertThat(log.offsets()).containsExactly(0L, 1L, 2L, 10L, 11L, 12L);
+    }
+
+    @Test
+    void aGapThatCannotBeNotedIsNotPassed() {
+        copyThreeRecords();
+        log.noted = CompletableFuture.failedFuture(new IOException("no quorum"));
+        elect(11, 13);
+        serve(data(13, batch("a", 11, 12)));
+
+        assertThat(attempt.isReady(LIMIT)).isFalse();
+        assertThat(reason()).isEqualTo("no quorum");
+        assertThat(log.end).isEqualTo(3);
+    }
+
+    /**
+     * In each round trip the source gets two records, and a fetch carries five. It keeps 40, and deletes every eighth round trip.
+     * Noting a gap takes two round trips, and reading the tail again would take for ever.
+     */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6, 7})
+    void aCopyThatRetentionHasOvertakenReportsTheGapAndCatchesUpWhileTheLoadContinues(int firstTrip) {
+        copyThreeRecords();
+        long start = 60;
+        long end = 100;
+        for (int trip = firstTrip, waited = 0; log.end < end; trip++) {
+            assertThat(trip).as("round trips").isLessThan(100);
+            end += 2;
+            start = trip % 8 == 0 ? end - 40 : start;
+            assertThat(partition.attempt(fetcher, nowNs)).isSameAs(attempt);
+            if (!attempt.isReady(LIMIT)) {
+                if (++waited % 2 == 0) {
+                    log.noted.complete(null);
+                }
+            } else if (attempt.needsOffsets()) {
+                assertThat(attempt.listed(start, end)).isTrue();
+                log.noted = new CompletableFuture<>();
+            } else if (request().fetchOffset < start) {
+                serve(new PartitionData().setErrorCode(Errors.OFFSET_OUT_OF_RANGE.code()));
+            } else {
+                long from = request().fetchOffset;
+                serve(data(
+                                end,
+                                batch(
+                                        "a",
+                                        LongStream.range(from, Math.min(end, from + 5))
+                                                .toArray()))
+                        .setLogStartOffset(start));
+            }
+        }
+        assertThat(log.removals.getFirst().from()).isEqualTo(3);
+        assertThat(log.offsets().size()
+                        + log.removals.stream()
+                                .filter(gap -> gap.cause() == Removed.Cause.RETENTION)
+                                .mapToLong(gap -> gap.to() - gap.from())
+                                .sum())
+                .isEqualTo(end);
+        assertThat(partition.progress().isVerified()).isTrue();
+    }
+
+    @Test
+    void anOffsetBeyondTheSourcesEndIsNotTakenForRetention() {
+        copyThreeRecords();
+        serve(new PartitionData().setErrorCode(Errors.OFFSET_OUT_OF_RANGE.code()));
+
+        assertThat(attempt.listed(0, 9)).isFalse();
+        assertThat(problem()).isPresent();
     }
 
     @Test
