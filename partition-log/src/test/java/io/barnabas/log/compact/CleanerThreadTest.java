@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -74,6 +75,35 @@ class CleanerThreadTest {
             try (SegmentLog log = logs.get(i).segments()) {
                 models.get(i).cleaned(log.cleanedTo(), NOW, CONFIG.compaction());
                 models.get(i).check(log);
+            }
+        }
+    }
+
+    /** Producers add a batch for each change of the files. With a full key map, the first cleaning takes several passes. */
+    @Test
+    void compactionCatchesUpWhileTheLoadContinues(@TempDir Path directory) throws IOException {
+        KeyedLog model = new KeyedLog(new SplittableRandom(1), 100);
+        try (SegmentLog segments = segments(directory, model)) {
+            for (int i = 0; i < 500; i++) {
+                model.append(segments, NOW);
+            }
+            long backlogEnd = segments.logEndOffset();
+            OwnedLog log = new OwnedLog(segments, CONFIG, Long.MAX_VALUE, Map.of()) {
+                @Override
+                public synchronized <T> Optional<T> exclusively(Change<T> change) throws IOException {
+                    model.append(segments, NOW);
+                    return super.exclusively(change);
+                }
+            };
+            CleanerConfig smallMap = new CleanerConfig(true, 100 * KeyMap.SLOT, Double.MAX_VALUE, 15_000);
+            try (CleanerThread cleaner =
+                    new CleanerThread(1, () -> smallMap, DecompressionBudget.alone(), () -> List.of(log), STILL)) {
+                cleaner.start();
+                await().atMost(Duration.ofMinutes(1))
+                        .until(() -> segments.cleanedTo() > backlogEnd
+                                && segments.cleanedTo()
+                                        == segments.facts().getLast().baseOffset());
+                assertThat(cleaner.status().failures()).isZero();
             }
         }
     }
