@@ -8,6 +8,7 @@ import io.barnabas.log.rules.LogConfig;
 import io.barnabas.log.tier.StoredPartition;
 import io.barnabas.log.tier.rules.Manifest;
 import io.barnabas.log.tier.rules.SegmentName;
+import io.barnabas.seeds.RoundTrips;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicBoolean;

@@ -2,7 +2,9 @@ package io.barnabas.tables;
 
 import io.barnabas.log.store.ObjectStore;
 import io.barnabas.log.tier.DamagedObjectException;
+import io.barnabas.log.tier.StoreCalls;
 import io.barnabas.log.tier.rules.Manifest;
+import io.barnabas.log.tier.rules.TransferWindow;
 import io.barnabas.net.admin.message.TableMessages.Totals;
 import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.feature.table.shared.TableState;
@@ -19,8 +21,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.apache.iceberg.AppendFiles;
 import org.apache.iceberg.DataFile;
 import org.apache.iceberg.Schema;
@@ -32,6 +37,9 @@ final class Conversion {
     private static final Duration MAX_TIME = Duration.ofSeconds(15);
 
     private static final int MAX_FILES = 100;
+
+    /** Longer manifests take so much heap that only one is read at a time. */
+    private static final int MAX_SEGMENTS_AHEAD = 200_000;
 
     private final Job job;
     private final TableVersion table;
@@ -53,8 +61,12 @@ final class Conversion {
      *
      * @param problems why partitions wait
      * @param hasMore whether it has left records that it could read
+     * @param offsetsLeft the uploaded offsets that it has not reached
      */
-    record Result(List<String> problems, boolean hasMore, int files) {}
+    record Result(List<String> problems, boolean hasMore, int files, long offsetsLeft) {}
+
+    /** The uploaded records of a partition, and how they relate to the table's position. */
+    private record Opened(UploadedLog log, Position position, UploadedLog.Agreement agreement) {}
 
     Conversion(Job job, TableVersion table) {
         this.job = job;
@@ -71,11 +83,17 @@ final class Conversion {
         // The ends are fixed before the first question for a schema, so the node's registry is newer than all records.
         Map<Integer, Long> ends = ends();
         deadlineNs = System.nanoTime() + MAX_TIME.toNanos();
-        for (Map.Entry<Integer, Long> end : ends.entrySet()) {
-            int partition = end.getKey();
+        List<Integer> due = List.copyOf(ends.keySet());
+        StoreCalls<Integer, Opened> opening = new StoreCalls<>(new TransferWindow(), this::open);
+        boolean hasRoom = true;
+        for (int i = 0; i < due.size() && goesOn(); i++) {
+            int partition = due.get(i);
             boolean hasDiverged = false;
             try {
-                hasDiverged = goesOn() && !convert(partition, end.getValue());
+                opening.startAhead(due.subList(i, hasRoom ? due.size() : i + 1));
+                Opened opened = opening.take();
+                hasRoom &= opened.log().manifest().segments().size() <= MAX_SEGMENTS_AHEAD;
+                hasDiverged = !convert(partition, opened, Objects.requireNonNull(ends.get(partition)));
             } catch (IOException e) {
                 noteWaiting(partition, Causes.message(e));
             }
@@ -83,14 +101,25 @@ final class Conversion {
                 table.publish(before.diverged("partition " + partition + " has other records than those that were"
                         + " converted, as after a recovery; 'barnabas table rebuild " + before.topic()
                         + "' begins a new table"));
-                return new Result(List.of(), false, 0);
+                return new Result(List.of(), false, 0, 0);
             }
         }
         List<DataFile> added = files.finish();
         if (!positions.equals(before.positions())) {
             publish(added);
         }
-        return new Result(problems, hasMore, added.size());
+        return new Result(problems, hasMore, added.size(), offsetsLeft(ends));
+    }
+
+    private long offsetsLeft(Map<Integer, Long> ends) {
+        return ends.entrySet().stream()
+                .mapToLong(end -> Math.max(
+                        0,
+                        end.getValue()
+                                - Optional.ofNullable(positions.get(end.getKey()))
+                                        .map(Position::nextOffset)
+                                        .orElse(0L)))
+                .sum();
     }
 
     private void noteWaiting(int partition, String reason) {
@@ -102,12 +131,17 @@ final class Conversion {
         ObjectStore.requireMarker(job.stores().log());
         int count = job.order().topic().partitions();
         Map<Integer, Long> ends = new LinkedHashMap<>();
+        List<Integer> all = IntStream.range(0, count)
+                .mapToObj(i -> (int) ((table.number() + i) % count))
+                .toList();
+        StoreCalls<Integer, Optional<Manifest>> heads = new StoreCalls<>(
+                new TransferWindow(), partition -> job.partition(partition).manifestWithoutSegments());
         for (int i = 0; i < count; i++) {
-            int partition = (int) ((table.number() + i) % count);
+            int partition = all.get(i);
             Position position = positions.get(partition);
             try {
-                Manifest head =
-                        job.partition(partition).manifestWithoutSegments().orElse(null);
+                heads.startAhead(all.subList(i, count));
+                Manifest head = heads.take().orElse(null);
                 if (head == null && position != null && position.nextOffset() > 0) {
                     noteWaiting(partition, "its manifest is missing from the remote storage");
                 } else if (head != null
@@ -129,16 +163,26 @@ final class Conversion {
         return !hasMore;
     }
 
-    /** Returns false if the partition has diverged. */
-    private boolean convert(int partition, long end) throws IOException {
+    /** Runs on any thread, while earlier partitions are converted. */
+    private Opened open(int partition) throws IOException {
         UploadedLog log = new UploadedLog(job.partition(partition));
         Manifest manifest = log.manifest();
-        Position position = positions.get(partition);
+        Position position = before.positions().get(partition);
         if (position == null) {
             // Records that were deleted before the table was made never enter it.
             position = Cursor.at(manifest.asOf(before.createdMs()).startOffset(), manifest.cleanedTo());
         }
         UploadedLog.Agreement agreement = log.compareWith(position);
+        log.preload(position.nextOffset());
+        return new Opened(log, position, agreement);
+    }
+
+    /** Returns false if the partition has diverged. */
+    private boolean convert(int partition, Opened opened, long end) throws IOException {
+        UploadedLog log = opened.log();
+        Manifest manifest = log.manifest();
+        Position position = opened.position();
+        UploadedLog.Agreement agreement = opened.agreement();
         if (agreement == UploadedLog.Agreement.DIFFERENT) {
             return false;
         } else if (agreement == UploadedLog.Agreement.SHORTER) {

@@ -32,23 +32,26 @@ record Round(Job job, UpkeepSchedule schedule) {
         }
         boolean hasMore = false;
         boolean isComplete = false;
+        long offsetsLeft = 0;
         if (table.state().divergence().isEmpty()) {
             Conversion.Result converted = new Conversion(job, table).run();
             problems.addAll(0, converted.problems());
             hasMore = converted.hasMore();
+            offsetsLeft = converted.offsetsLeft();
             isComplete = !hasMore && converted.problems().isEmpty();
             schedule.added(directory, converted.files());
         }
         TableState state = table.state();
         if (!state.divergence().isEmpty()) {
-            return new Outcome(state.divergence(), false, false, state.totals(), state.lastGapMs(), null);
+            return new Outcome(state.divergence(), false, false, 0, state.totals(), state.lastGapMs(), null);
         } else if (schedule.takeMerge(directory)) {
             hasMore |= merge(table, problems);
         }
         String problem = problems.isEmpty()
                 ? ""
                 : problems.getFirst() + (problems.size() > 1 ? " (and " + (problems.size() - 1) + " more)" : "");
-        return new Outcome(problem, isComplete, hasMore, table.state().totals(), state.lastGapMs(), null);
+        return new Outcome(
+                problem, isComplete, hasMore, offsetsLeft, table.state().totals(), state.lastGapMs(), null);
     }
 
     /** Returns whether more files are due. */

@@ -26,6 +26,7 @@ final class UploadedLog {
     private final StoredPartition stored;
     private final Manifest manifest;
     private final boolean hasLostPages;
+    private final RemoteBatches batches;
 
     /** The relation between a table's position and the log. */
     enum Agreement {
@@ -47,6 +48,13 @@ final class UploadedLog {
         this.stored = stored;
         this.manifest = current.manifest();
         this.hasLostPages = !current.lost().isEmpty();
+        this.batches = new RemoteBatches(stored, manifest);
+    }
+
+    /** Begins the first download of a later {@link #read} from an offset. */
+    void preload(long offset) {
+        batches.seek(offset);
+        batches.preload();
     }
 
     Manifest manifest() {
@@ -63,9 +71,8 @@ final class UploadedLog {
         if (last != null
                 && segment.isPresent()
                 && !segment.get().name().toString().equals(last.segment())) {
-            RemoteBatches batches = new RemoteBatches(stored, manifest);
             batches.seek(last.offset());
-            Optional<ByteBuffer> found = download(batches, segment.get());
+            Optional<ByteBuffer> found = download(segment.get(), 0);
             if (found.isPresent()
                     && (!found.get().hasRemaining()
                             || BatchHeader.parse(found.get(), 0).crc() != last.crc())) {
@@ -82,7 +89,6 @@ final class UploadedLog {
      * @throws IOException also at records that are missing, but that the log may get back
      */
     void read(Cursor cursor, long end, Records records, BooleanSupplier goesOn) throws IOException {
-        RemoteBatches batches = new RemoteBatches(stored, manifest);
         // A segment may be cut within a batch, which is then read from the next one.
         long seek = cursor.next();
         while (cursor.next() < end && goesOn.getAsBoolean()) {
@@ -94,7 +100,7 @@ final class UploadedLog {
                 cursor.skipTo(Math.min(segment.toOffset(), end), "given up by a recovery");
             } else {
                 batches.seek(seek);
-                Optional<ByteBuffer> chunk = download(batches, segment);
+                Optional<ByteBuffer> chunk = download(segment, end);
                 if (chunk.isEmpty()) {
                     cursor.skipTo(Math.min(segment.toOffset(), end), "expired, and missing or damaged");
                 } else if (chunk.get().hasRemaining()) {
@@ -119,10 +125,10 @@ final class UploadedLog {
     }
 
     /** Returns the next batches of a segment; empty if they are lost for good, because nothing repairs an expired segment. */
-    private Optional<ByteBuffer> download(RemoteBatches batches, RemoteSegment segment) throws IOException {
+    private Optional<ByteBuffer> download(RemoteSegment segment, long aheadTo) throws IOException {
         for (int attempt = 1; ; attempt++) {
             try {
-                return Optional.of(batches.next(segment.toOffset()));
+                return Optional.of(batches.next(segment.toOffset(), aheadTo));
             } catch (IOException e) {
                 boolean isLost = e instanceof DamagedObjectException || Causes.root(e) instanceof NoSuchFileException;
                 if (!isLost || segment.toOffset() > manifest.startOffset()) {

@@ -40,7 +40,7 @@ final class Work {
         try {
             return order.verifiedBuild() == 0
                     ? new Round(job, schedule).run()
-                    : new Outcome("", false, false, null, 0, new Verification(job).run());
+                    : new Outcome("", false, false, 0, null, 0, new Verification(job).run());
         } catch (IOException | RuntimeException e) {
             return Outcome.failed(problem(e));
         }

@@ -17,6 +17,7 @@ final class HeapStore implements ObjectStore {
     final NavigableMap<String, byte[]> objects = new ConcurrentSkipListMap<>();
     Hook before = _ -> {};
     Hook after = _ -> {};
+    volatile Runnable beforeRead = () -> {};
 
     /** Whether a successful conditional write is answered as refused, as its repetition would be. */
     boolean refusesAfterWriting;
@@ -34,6 +35,7 @@ final class HeapStore implements ObjectStore {
 
     @Override
     public Optional<Versioned> get(String key) {
+        beforeRead.run();
         return Optional.ofNullable(objects.get(key))
                 .map(bytes -> new Versioned(ByteBuffer.wrap(bytes.clone()), Integer.toString(Arrays.hashCode(bytes))));
     }
@@ -52,6 +54,7 @@ final class HeapStore implements ObjectStore {
 
     @Override
     public void read(String key, long position, long length, OutputStream into) throws IOException {
+        beforeRead.run();
         byte[] bytes = objects.get(key);
         if (bytes == null) {
             throw new NoSuchFileException(key);

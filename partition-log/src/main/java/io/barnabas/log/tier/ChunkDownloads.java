@@ -45,6 +45,11 @@ final class ChunkDownloads {
         return download;
     }
 
+    /** Begins the download for a later call of {@link #at}. */
+    void begin(RemoteSegment segment, long offset) {
+        calls.startAhead(List.of(new Place(segment, offset)));
+    }
+
     private List<Place> upcoming(Place first, long aheadTo) {
         List<Place> places = new ArrayList<>();
         long bytes = 0;

@@ -4,6 +4,7 @@ import io.barnabas.log.AbortedTransaction;
 import io.barnabas.log.rules.BatchHeader;
 import io.barnabas.log.segment.Compactable;
 import io.barnabas.log.tier.rules.Manifest;
+import io.barnabas.log.tier.rules.RemoteIndex;
 import io.barnabas.log.tier.rules.RemoteSegment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -44,6 +45,13 @@ public final class RemoteBatches implements Compactable.Reader {
     @Override
     public ByteBuffer next(long upperOffset) throws IOException {
         return next(upperOffset, 0);
+    }
+
+    /** Begins to download the batches at the {@link #position}, for the next call of {@link #next}, if their segment is small. */
+    public void preload() {
+        manifest.segmentAt(nextOffset)
+                .filter(segment -> segment.recordBytes() <= RemoteIndex.CHUNK_BYTES / 4)
+                .ifPresent(segment -> downloads.begin(segment, nextOffset));
     }
 
     /** As {@link #next(long)}, for a reader that goes on up to {@code aheadTo}: its next chunks are downloaded meanwhile. */

@@ -8,6 +8,7 @@ import io.barnabas.net.broker.BrokerView;
 import io.barnabas.net.broker.clock.ClusterClock;
 import io.barnabas.net.broker.objectstore.TableSetup;
 import io.barnabas.net.common.config.DynamicKeys;
+import io.barnabas.net.common.rules.CatchUp;
 import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.feature.table.shared.ConverterMessages.Order;
 import io.barnabas.net.feature.table.shared.ConverterMessages.Outcome;
@@ -51,6 +52,7 @@ final class TableRounds {
     /** What this node knows of one table. The times that end in {@code At} are those of {@link ClusterClock#elapsedMs}. */
     private static final class Progress {
         private final String topic;
+        private final CatchUp catchUp = new CatchUp();
         private long dueAt = ClusterClock.elapsedMs();
         private long completeAt = dueAt;
         private long problemAt;
@@ -84,6 +86,7 @@ final class TableRounds {
                 completeMs = begunMs;
             }
             if (outcome.totals() != null) {
+                catchUp.observe(now, outcome.offsetsLeft());
                 totals = outcome.totals();
                 lastGapMs = outcome.lastGapMs();
             }
@@ -105,7 +108,8 @@ final class TableRounds {
                     completeMs,
                     now - completeAt,
                     totals,
-                    lastGapMs);
+                    lastGapMs,
+                    catchUp.trend());
         }
     }
 

@@ -11,6 +11,7 @@ import io.barnabas.net.broker.PeerAccess;
 import io.barnabas.net.broker.health.FindingSource;
 import io.barnabas.net.broker.metrics.Family;
 import io.barnabas.net.broker.metrics.Metric;
+import io.barnabas.net.common.rules.CatchUp;
 import io.barnabas.net.common.text.Words;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import java.time.Duration;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -70,7 +72,9 @@ record TableSurvey(PeerAccess broker) implements FindingSource {
             text = "has a problem: " + table.problem().replaceFirst("\\.$", "");
         } else if (table.behindMs() >= FAR_BEHIND.toMillis()) {
             text = "has not caught up with the uploaded records for "
-                    + Words.duration(Duration.ofMillis(table.behindMs()));
+                    + Words.duration(Duration.ofMillis(table.behindMs())) + "; "
+                    + Objects.requireNonNullElse(table.catchUp(), CatchUp.Trend.NONE)
+                            .inWords();
         } else if (table.lastGapMs() > 0 && nowMs - table.lastGapMs() < GAP_REPORTED.toMillis()) {
             text = "lacks the records of up to " + Words.count(table.totals().gapOffsets(), "offset");
         } else {

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.barnabas.net.admin.health.rules.Finding;
 import io.barnabas.net.admin.message.TableMessages.Condition;
 import io.barnabas.net.admin.message.TableMessages.Totals;
+import io.barnabas.net.common.rules.CatchUp;
 import io.barnabas.net.feature.table.shared.ConverterMessages;
 import io.barnabas.net.feature.table.shared.ConverterMessages.Answer;
 import java.io.IOException;
@@ -73,14 +74,24 @@ class ConverterProcessTest {
         long week = Duration.ofDays(7).toMillis();
         assertThat(finding(5_000, 5_000, 0, week)).isEmpty();
         assertThat(finding(60_000, 60_000, 0, week)).get().asString().contains("has a problem: the store is away.");
-        assertThat(finding(0, 900_000, 0, week)).get().asString().contains("has not caught up");
+        assertThat(finding(0, 900_000, 0, week))
+                .get()
+                .asString()
+                .contains("has not caught up", "; the gap is growing.");
         assertThat(finding(0, 0, 1, week)).get().asString().contains("up to 7 offsets");
         assertThat(finding(0, 0, 1, week + 1)).isEmpty();
     }
 
     private static Optional<String> finding(long problemMs, long behindMs, long lastGapMs, long nowMs) {
         Condition table = new Condition(
-                "orders", "the store is away", problemMs, 0, behindMs, new Totals(1, 0, 7, 1, 1), lastGapMs);
+                "orders",
+                "the store is away",
+                problemMs,
+                0,
+                behindMs,
+                new Totals(1, 0, 7, 1, 1),
+                lastGapMs,
+                new CatchUp.Trend(900, -5, 30_000));
         return TableSurvey.finding(table, nowMs).map(Finding::text);
     }
 }

@@ -1,5 +1,7 @@
 package io.barnabas.net.admin.message;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.barnabas.net.common.rules.CatchUp;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -96,6 +98,7 @@ public final class TableMessages {
      * @param completeMs as in {@link Description}
      * @param behindMs for how long the table has not had all uploaded records
      * @param lastGapMs when the newest gap was found; 0 without gaps
+     * @param catchUp the uploaded offsets that the table lacks; null from a node of release 0.4.0
      */
     public record Condition(
             String topic,
@@ -104,7 +107,8 @@ public final class TableMessages {
             long completeMs,
             long behindMs,
             Totals totals,
-            long lastGapMs) {}
+            long lastGapMs,
+            @JsonInclude(JsonInclude.Include.NON_NULL) CatchUp.@Nullable Trend catchUp) {}
 
     public record Conditions(List<Condition> tables) {}
 }

@@ -75,18 +75,20 @@ public final class ConverterMessages {
      * @param problem why it has failed, in whole or in part; empty if it has not
      * @param isComplete whether the table has all records that were uploaded when the order began
      * @param hasMore whether another round is due at once
+     * @param offsetsLeft the offsets that were uploaded when the order began, and that the table lacks
      * @param totals null if the table could not be read
      */
     public record Outcome(
             String problem,
             boolean isComplete,
             boolean hasMore,
+            long offsetsLeft,
             TableMessages.@Nullable Totals totals,
             long lastGapMs,
             TableMessages.@Nullable Comparison comparison)
             implements Report {
         public static Outcome failed(String problem) {
-            return new Outcome(problem, false, false, null, 0, null);
+            return new Outcome(problem, false, false, 0, null, 0, null);
         }
     }
 

@@ -1,4 +1,4 @@
-package io.barnabas.log;
+package io.barnabas.seeds;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -19,12 +19,14 @@ public final class RoundTrips implements AutoCloseable {
         present.join();
     }
 
-    /** Lets one round trip pass. */
-    public void pass() {
+    /** Lets one round trip pass, and returns whether a call has waited for it. */
+    public boolean pass() {
         LockSupport.parkNanos(ROUND_TRIP_NS);
         CompletableFuture<Void> over = present;
         present = new CompletableFuture<>();
+        boolean wasAwaited = over.getNumberOfDependents() > 0;
         over.complete(null);
+        return wasAwaited;
     }
 
     /** Ends the latency. */
