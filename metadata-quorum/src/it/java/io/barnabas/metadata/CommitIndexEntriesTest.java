@@ -65,6 +65,32 @@ class CommitIndexEntriesTest {
         }
     }
 
+    @Test
+    @RunsConcurrently
+    void aReadSeesEveryEarlierChangeWithoutAnEntryAndNeedsAMajority() throws Exception {
+        try (LocalQuorum quorum = new LocalQuorum(directory, 3, NO_SNAPSHOTS, Duration.ofSeconds(4))) {
+            int leader = quorum.leader();
+            long last = -1;
+            int readsWithoutEntry = 0;
+            for (int round = 0; round < 30; round++) {
+                long index = propose(quorum.node(leader), new MetadataCommand.AppendGroupRecords(List.of()));
+                readsWithoutEntry += index == last + 1 ? 1 : 0;
+                last = index;
+                MetadataQuorum reader = quorum.node(round % 3 + 1);
+                reader.catchUp().get(3, TimeUnit.MINUTES);
+                assertThat(reader.appliedIndex()).isGreaterThanOrEqualTo(index);
+            }
+            // An election adds entries.
+            assertThat(readsWithoutEntry).isGreaterThan(20);
+
+            quorum.stop(quorum.ids().stream().filter(id -> id != leader).toList());
+            assertThat(quorum.node(leader).catchUp())
+                    .failsWithin(Duration.ofMinutes(3))
+                    .withThrowableThat()
+                    .withCauseInstanceOf(MetadataUnavailableException.class);
+        }
+    }
+
     /** Returns the index of the command's entry. */
     private static long propose(MetadataQuorum node, MetadataCommand command) throws Exception {
         return ((CommandResult.Accepted) node.propose(command).get(3, TimeUnit.MINUTES)).index();

@@ -1,16 +1,15 @@
 package io.barnabas.metadata;
 
-import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.tasks.Callbacks;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Brings this node's image up to date. All callers that arrive during one proposal share the next. */
+/** Brings this node's image up to date. All callers that arrive during one {@link MetadataQuorum#catchUp} share the next. */
 public final class MetadataBarrier {
 
     private final MetadataQuorum quorum;
     private @Nullable CompletableFuture<Void> waiting;
-    private boolean isProposing;
+    private boolean isCatchingUp;
 
     public MetadataBarrier(MetadataQuorum quorum) {
         this.quorum = quorum;
@@ -24,30 +23,30 @@ public final class MetadataBarrier {
                 waiting = new CompletableFuture<>();
             }
             passed = waiting;
-            if (isProposing) {
+            if (isCatchingUp) {
                 return passed.copy();
             }
-            isProposing = true;
+            isCatchingUp = true;
         }
-        propose();
+        catchUp();
         return passed.copy();
     }
 
-    private void propose() {
+    private void catchUp() {
         CompletableFuture<Void> passed;
         synchronized (this) {
             passed = waiting;
             waiting = null;
-            isProposing = passed != null;
+            isCatchingUp = passed != null;
         }
         if (passed != null) {
-            Callbacks.whenComplete(quorum.propose(MetadataCommand.NOTHING), (_, error) -> {
+            Callbacks.whenComplete(quorum.catchUp(), (_, error) -> {
                 if (error == null) {
                     passed.complete(null);
                 } else {
                     passed.completeExceptionally(error);
                 }
-                propose();
+                catchUp();
             });
         }
     }

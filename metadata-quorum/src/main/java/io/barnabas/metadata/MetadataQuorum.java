@@ -23,6 +23,14 @@ public interface MetadataQuorum extends AutoCloseable {
     CompletableFuture<CommandResult> propose(MetadataCommand command);
 
     /**
+     * Completes once this node has applied every command that was committed before the call, and fails as {@link #propose} does.
+     * Readers call this, since it normally adds no entry to the log.
+     */
+    default CompletableFuture<CommandResult> catchUp() {
+        return propose(MetadataCommand.NOTHING);
+    }
+
+    /**
      * Proposes the records of this node's coordinator, as {@link #propose} does. The future completes once they are committed
      * and {@link #groupRecords} shows their positions, which may be before this node has applied them. It may complete on a
      * thread of Raft, so dependent actions must not take time.

@@ -1,5 +1,6 @@
 package io.barnabas.metadata;
 
+import io.barnabas.metadata.rules.CommandReply;
 import io.barnabas.metadata.rules.CommandResult;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.identity.NodeIdentity.MemberState;
@@ -67,6 +68,7 @@ public final class RatisMetadataQuorum implements MetadataQuorum {
     private final ConfirmedRecords groupRecords;
     private final GroupProposals groupProposals;
     private final LocalDivision local;
+    private final ReadIndexPolls readIndex;
     private final VoterChanges voterChanges;
     private final Admission admission;
     /** Completes when the server runs the metadata's Raft group, which a node without files joins later. */
@@ -146,6 +148,7 @@ public final class RatisMetadataQuorum implements MetadataQuorum {
         this.groupRecords = new ConfirmedRecords(stateMachine.groupRecords(), publisher::appliedIndex);
         this.groupProposals = new GroupProposals(requests, publisher, groupRecords, config.proposalTimeout());
         this.local = new LocalDivision(server, client.getId(), requests);
+        this.readIndex = new ReadIndexPolls(server, client, local, requests, threads);
         this.diskWatch = new MetadataDiskWatch(this, stateMachine, new VoterPolls(client, requests), config);
         this.voterChanges = new VoterChanges(local, requests, this::image);
         this.admission = new Admission(
@@ -281,17 +284,37 @@ public final class RatisMetadataQuorum implements MetadataQuorum {
     @Override
     public CompletableFuture<CommandResult> propose(MetadataCommand command) {
         Message message = CommandCodec.message(command);
+        return onThreadOfItsOwn(() -> commit(command, message, proposalDeadline()));
+    }
+
+    private long proposalDeadline() {
+        return System.nanoTime() + config.proposalTimeout().toNanos();
+    }
+
+    private CommandResult commit(MetadataCommand command, Message message, long deadline)
+            throws IOException, MetadataUnavailableException, InterruptedException, ExecutionException {
+        awaitAdmission();
+        RaftClientReply reply = requests.send(message, RaftClientRequest.writeRequestType(), config.proposalTimeout());
+        CommandResult result =
+                ResultCodec.decode(reply.getMessage().getContent().toByteArray());
+        if (result instanceof CommandResult.Accepted accepted) {
+            awaitApplied(command, accepted.index(), deadline);
+        }
+        return result;
+    }
+
+    @Override
+    public CompletableFuture<CommandResult> catchUp() {
+        MetadataCommand nothing = MetadataCommand.NOTHING;
         return onThreadOfItsOwn(() -> {
-            long deadline = System.nanoTime() + config.proposalTimeout().toNanos();
-            awaitAdmission();
-            RaftClientReply reply =
-                    requests.send(message, RaftClientRequest.writeRequestType(), config.proposalTimeout());
-            CommandResult result =
-                    ResultCodec.decode(reply.getMessage().getContent().toByteArray());
-            if (result instanceof CommandResult.Accepted accepted) {
-                awaitApplied(command, accepted.index(), deadline);
+            long deadline = proposalDeadline();
+            OptionalLong index = isMember() ? readIndex.ask() : OptionalLong.empty();
+            if (index.isEmpty()) {
+                // A proposal waits for the end of an election or of a change of the voters.
+                return commit(nothing, CommandCodec.message(nothing), deadline);
             }
-            return result;
+            awaitApplied(nothing, index.getAsLong(), deadline);
+            return new CommandResult.Accepted(new CommandReply.Done(), index.getAsLong());
         });
     }
 

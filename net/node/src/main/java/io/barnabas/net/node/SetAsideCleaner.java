@@ -4,7 +4,6 @@ import io.barnabas.log.HangGuard;
 import io.barnabas.log.directory.SetAsideLog;
 import io.barnabas.log.directory.SetAsideLog.Reason;
 import io.barnabas.log.directory.SetAsideStore;
-import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.node.rules.ErasureRule;
 import io.barnabas.net.node.rules.ErasureRule.LeaderReport;
@@ -97,7 +96,7 @@ final class SetAsideCleaner {
     }
 
     private boolean catchUp() {
-        return succeeds(broker.quorum().propose(MetadataCommand.NOTHING));
+        return succeeds(broker.quorum().catchUp());
     }
 
     private static boolean succeeds(CompletableFuture<?> request) {

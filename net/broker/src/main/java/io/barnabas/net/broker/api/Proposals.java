@@ -77,7 +77,7 @@ public final class Proposals {
      * was fenced.
      */
     private CompletableFuture<CommandResult> again(MetadataCommand command, CommandResult refused) {
-        return broker.quorum().propose(MetadataCommand.NOTHING).thenCompose(caughtUp -> {
+        return broker.quorum().catchUp().thenCompose(caughtUp -> {
             MetadataCommand complete = FencedPlacement.complete(broker.image(), command);
             return complete.equals(command)
                     ? CompletableFuture.completedFuture(refused)
@@ -90,7 +90,7 @@ public final class Proposals {
      * that a topic that it does not know may exist. Never completes exceptionally.
      */
     public CompletableFuture<Answer> catchUp() {
-        return propose(MetadataCommand.NOTHING);
+        return answer("a read", broker.quorum().catchUp());
     }
 
     /** Returns the result of {@code change}, which may fail. */

@@ -8,7 +8,6 @@ import io.barnabas.log.rules.Pieces;
 import io.barnabas.log.rules.RecordStream;
 import io.barnabas.log.rules.codec.UnreadableRecordsException;
 import io.barnabas.metadata.MetadataQuorum;
-import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.ReplicaName;
@@ -207,7 +206,7 @@ public final class TopicView<S> {
             if (broker.isCutOff()) {
                 return false;
             }
-            quorum.propose(MetadataCommand.NOTHING).get(READ_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+            quorum.catchUp().get(READ_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
             return true;
         } catch (ExecutionException | TimeoutException e) {
             LOG.debug("the metadata of {} may be out of date", topic.name(), e);

@@ -2,7 +2,6 @@ package io.barnabas.net.feature.table;
 
 import io.barnabas.log.store.ObjectStore;
 import io.barnabas.metadata.MetadataQuorum;
-import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.metadata.rules.image.TopicNames;
@@ -91,7 +90,7 @@ record ConverterOrders(BrokerView broker, MetadataQuorum quorum, ClusterStorage 
     /** Waits until this node has applied all metadata that was committed before. */
     MetadataImage currentImage() throws IOException {
         try {
-            var _ = quorum.propose(MetadataCommand.NOTHING).join();
+            var _ = quorum.catchUp().join();
             return broker.image();
         } catch (CompletionException e) {
             throw new IOException("the metadata quorum does not respond: " + Causes.message(e), e);

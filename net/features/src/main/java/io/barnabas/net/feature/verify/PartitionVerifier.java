@@ -2,6 +2,7 @@ package io.barnabas.net.feature.verify;
 
 import io.barnabas.log.rules.DigestPage;
 import io.barnabas.metadata.MetadataQuorum;
+import io.barnabas.metadata.rules.CommandResult;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -112,13 +114,17 @@ final class PartitionVerifier {
 
     /** Returns an image with every change that was committed before the call. */
     MetadataImage currentImage() {
-        propose(MetadataCommand.NOTHING);
+        await("a read", quorum.catchUp());
         return broker.image();
     }
 
     /** The limit on stored settings does not apply, since it must not hide a difference. */
     void propose(MetadataCommand command) {
-        if (Proposals.answer(command, quorum.propose(command)).join() instanceof Proposals.Answer.Failed failed) {
+        await(command, quorum.propose(command));
+    }
+
+    private static void await(Object what, CompletableFuture<CommandResult> result) {
+        if (Proposals.answer(what, result).join() instanceof Proposals.Answer.Failed failed) {
             throw AdminException.unavailable(failed.message());
         }
     }

@@ -2,6 +2,7 @@ package io.barnabas.net.feature.copy.link;
 
 import io.barnabas.metadata.MetadataBarrier;
 import io.barnabas.metadata.MetadataQuorum;
+import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.group.GroupRecord.ShareProgress;
 import io.barnabas.metadata.rules.image.FeatureLevels;
@@ -35,32 +36,40 @@ record SourceAnswers(BrokerView broker, MetadataQuorum quorum, MetadataBarrier b
 
     /** Returns those of the topics that were never recovered, and have given up no records. */
     CompletableFuture<Set<String>> intact(List<String> topics) {
-        return withCurrentImage(image -> topics.stream()
-                .flatMap(name -> image.topic(name).stream())
-                .filter(topic -> GivenUpOffsets.of(topic).isEmpty()
-                        && topic.partitions().stream()
-                                .allMatch(partition -> partition.recovery().isEmpty()))
-                .map(TopicInfo::name)
-                .collect(Collectors.toSet()));
+        return withCurrentImage(
+                barrier.pass(),
+                image -> topics.stream()
+                        .flatMap(name -> image.topic(name).stream())
+                        .filter(topic -> GivenUpOffsets.of(topic).isEmpty()
+                                && topic.partitions().stream()
+                                        .allMatch(partition ->
+                                                partition.recovery().isEmpty()))
+                        .map(TopicInfo::name)
+                        .collect(Collectors.toSet()));
     }
 
     CompletableFuture<Optional<SourceState>> state(Access access, SourceState.Question question) {
-        return withCurrentImage(image -> Optional.of(new SourceState(
-                SourcePosition.of(image),
-                question.topics().stream()
-                        .filter(_ -> image.has(FeatureLevels.Feature.SOURCE_LOSSES))
-                        .distinct()
-                        .filter(name -> access.allowsTopic(Operation.DESCRIBE, name))
-                        .flatMap(name -> image.topic(name).stream())
-                        .collect(Collectors.toMap(TopicInfo::name, GivenUpOffsets::of)),
-                progress(access, question),
-                LetterHold.all(image).stream()
-                        .flatMap(hold -> image
-                                .topic(hold.topicId())
-                                .map(topic -> new SourceState.Held(topic.name(), hold.partition()))
-                                .stream())
-                        .filter(held -> access.allowsTopic(Operation.DESCRIBE, held.topic()))
-                        .toList())));
+        // The position has to advance also in an idle cluster, or a return to older disks would not show in it.
+        boolean asksForPosition = question.topics().isEmpty() && question.queue() == null;
+        CompletableFuture<?> current = asksForPosition ? quorum.propose(MetadataCommand.NOTHING) : barrier.pass();
+        return withCurrentImage(
+                current,
+                image -> Optional.of(new SourceState(
+                        SourcePosition.of(image),
+                        question.topics().stream()
+                                .filter(_ -> image.has(FeatureLevels.Feature.SOURCE_LOSSES))
+                                .distinct()
+                                .filter(name -> access.allowsTopic(Operation.DESCRIBE, name))
+                                .flatMap(name -> image.topic(name).stream())
+                                .collect(Collectors.toMap(TopicInfo::name, GivenUpOffsets::of)),
+                        progress(access, question),
+                        LetterHold.all(image).stream()
+                                .flatMap(hold -> image
+                                        .topic(hold.topicId())
+                                        .map(topic -> new SourceState.Held(topic.name(), hold.partition()))
+                                        .stream())
+                                .filter(held -> access.allowsTopic(Operation.DESCRIBE, held.topic()))
+                                .toList())));
     }
 
     private List<ShareProgress> progress(Access access, SourceState.Question question) {
@@ -89,15 +98,14 @@ record SourceAnswers(BrokerView broker, MetadataQuorum quorum, MetadataBarrier b
         return page;
     }
 
-    private <A> CompletableFuture<A> withCurrentImage(Function<MetadataImage, A> answer) {
-        return barrier.pass()
-                .handleAsync(
-                        (_, failure) -> {
-                            if (failure != null) {
-                                throw AdminException.unavailable("the metadata quorum does not respond");
-                            }
-                            return answer.apply(broker.image());
-                        },
-                        Thread::startVirtualThread);
+    private <A> CompletableFuture<A> withCurrentImage(CompletableFuture<?> current, Function<MetadataImage, A> answer) {
+        return current.handleAsync(
+                (_, failure) -> {
+                    if (failure != null) {
+                        throw AdminException.unavailable("the metadata quorum does not respond");
+                    }
+                    return answer.apply(broker.image());
+                },
+                Thread::startVirtualThread);
     }
 }
