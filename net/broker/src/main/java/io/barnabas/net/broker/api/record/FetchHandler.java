@@ -35,12 +35,16 @@ public final class FetchHandler implements ApiHandler<FetchRequestData, FetchRes
     /** The session epoch of a request without a session, or one that ends the session it names. */
     private static final int FINAL_EPOCH = -1;
 
+    /** The part of the heap for sessions. */
+    private static final int HEAP_SHARE = 16;
+
     private final Broker broker;
     private final FetchSessions sessions;
 
     public FetchHandler(Broker broker) {
         this.broker = broker;
-        this.sessions = new FetchSessions(broker.settings().fetchSessionSlots());
+        this.sessions = new FetchSessions(
+                broker.settings().fetchSessionSlots(), Runtime.getRuntime().maxMemory() / HEAP_SHARE);
     }
 
     @Override
@@ -53,9 +57,11 @@ public final class FetchHandler implements ApiHandler<FetchRequestData, FetchRes
             if (request.sessionId() != 0) {
                 sessions.remove(request.sessionId());
             }
-            Optional<FetchSession> created = sessionless ? Optional.empty() : sessions.create(topicIds, nowMs());
+            Map<FetchSession.Key, FetchSession.Wanted> wanted = wanted(request);
+            Optional<FetchSession> created =
+                    sessionless ? Optional.empty() : sessions.create(topicIds, wanted.size(), nowMs());
             FetchSession session = created.orElseGet(() -> new FetchSession(FetchSession.NO_ID, topicIds));
-            session.update(wanted(request), List.of());
+            session.update(wanted, List.of());
             FetchSession.Turn turn = session.begin(fetcher.conditions(), context.departure(), false);
             CompletableFuture<FetchResponseData> response =
                     new PendingFetch(broker, context, request, fetcher, turn).start();
@@ -80,7 +86,11 @@ public final class FetchHandler implements ApiHandler<FetchRequestData, FetchRes
             if (!session.advance(request.sessionEpoch())) {
                 return failed(Errors.INVALID_FETCH_SESSION_EPOCH);
             }
+            int before = session.size();
             session.update(wanted(request), forgotten(request));
+            if (session.size() != before && !sessions.resize(session)) {
+                return failed(Errors.FETCH_SESSION_ID_NOT_FOUND);
+            }
             if (session.isEmpty()) {
                 sessions.remove(session.id());
                 return CompletableFuture.completedFuture(new FetchResponseData());

@@ -123,6 +123,10 @@ final class FetchSession {
         });
     }
 
+    synchronized int size() {
+        return partitions.size();
+    }
+
     synchronized boolean isEmpty() {
         return partitions.isEmpty();
     }

@@ -5,18 +5,25 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The fetch sessions of a node, at most {@code max.incremental.fetch.session.cache.slots}. A new session replaces the least
- * recently used one, but only if that one was idle for a while: with more clients than slots, clients would otherwise take
- * the slots from each other all the time, and no session would be of use. Only the creation of a session takes a lock.
+ * The fetch sessions of a node, at most {@code max.incremental.fetch.session.cache.slots}, within a share of the heap.
+ * A new session replaces the least recently used ones, but only if they were idle for a while: with more clients than room,
+ * clients would otherwise take it from each other all the time, and no session would be of use. Only the creation of a session
+ * takes a lock.
  */
 final class FetchSessions {
 
     /** Kafka's {@code min.incremental.fetch.session.eviction.ms}. */
     static final long IDLE_MS = 120_000;
 
+    /** The heap for a partition of a session, with its registration at the replica. */
+    static final int PARTITION_BYTES = 400;
+
     private final int slots;
+    private final long maxPartitions;
+    private final AtomicLong partitions = new AtomicLong();
     private final Map<Integer, Slot> byId = new ConcurrentHashMap<>();
     /** No session can be evicted before this time. A client that got no session asks again with every fetch. */
     private volatile long evictableMs = Long.MIN_VALUE;
@@ -24,29 +31,34 @@ final class FetchSessions {
     private static final class Slot {
         private final FetchSession session;
         private volatile long usedMs;
+        private volatile int partitions;
 
-        Slot(FetchSession session, long usedMs) {
+        Slot(FetchSession session, int partitions, long usedMs) {
+            this.partitions = partitions;
             this.session = session;
             this.usedMs = usedMs;
         }
     }
 
-    FetchSessions(int slots) {
+    FetchSessions(int slots, long heapBytes) {
         this.slots = slots;
+        this.maxPartitions = heapBytes / PARTITION_BYTES;
     }
 
     /**
-     * Creates a session; returns none when every slot is in use.
+     * Creates a session for a number of partitions; returns none when there is no room.
      *
      * @param nowMs the present time of any clock that does not jump
      */
-    Optional<FetchSession> create(boolean usesTopicIds, long nowMs) {
-        if (slots == 0 || byId.size() >= slots && nowMs < evictableMs) {
+    Optional<FetchSession> create(boolean usesTopicIds, int count, long nowMs) {
+        if (slots == 0 || count > maxPartitions || !hasRoom(count) && nowMs < evictableMs) {
             return Optional.empty();
         }
         synchronized (this) {
-            if (byId.size() >= slots && !evict(nowMs)) {
-                return Optional.empty();
+            while (!hasRoom(count)) {
+                if (!evict(nowMs)) {
+                    return Optional.empty();
+                }
             }
             int id;
             do {
@@ -54,21 +66,49 @@ final class FetchSessions {
                 id = ThreadLocalRandom.current().nextInt(1, Integer.MAX_VALUE);
             } while (byId.containsKey(id));
             FetchSession session = new FetchSession(id, usesTopicIds);
-            byId.put(id, new Slot(session, nowMs));
+            partitions.addAndGet(count);
+            byId.put(id, new Slot(session, count, nowMs));
             return Optional.of(session);
         }
     }
 
+    private boolean hasRoom(int count) {
+        return byId.size() < slots && partitions.get() + count <= maxPartitions;
+    }
+
+    /** Removes the least recently used session if it is idle, and returns whether it did. */
     private boolean evict(long nowMs) {
-        byId.values().stream()
+        Slot eldest = byId.values().stream()
                 .min(Comparator.comparingLong(slot -> slot.usedMs))
-                .ifPresent(eldest -> {
-                    evictableMs = eldest.usedMs + IDLE_MS;
-                    if (nowMs >= evictableMs) {
-                        remove(eldest.session.id());
-                    }
-                });
-        return byId.size() < slots;
+                .orElse(null);
+        if (eldest == null) {
+            return false;
+        }
+        evictableMs = eldest.usedMs + IDLE_MS;
+        if (nowMs < evictableMs) {
+            return false;
+        }
+        remove(eldest.session.id());
+        return true;
+    }
+
+    /** Counts the partitions of a session after a request. Returns false, and ends it, if it has outgrown the room. */
+    boolean resize(FetchSession session) {
+        int count = session.size();
+        Slot kept = byId.computeIfPresent(session.id(), (_, slot) -> {
+            int added = count - slot.partitions;
+            if (added > 0 && partitions.get() + added > maxPartitions) {
+                partitions.addAndGet(-slot.partitions);
+                return null;
+            }
+            partitions.addAndGet(added);
+            slot.partitions = count;
+            return slot;
+        });
+        if (kept == null) {
+            session.close();
+        }
+        return kept != null;
     }
 
     /** Returns the session of that id, and marks it as used now. */
@@ -85,6 +125,7 @@ final class FetchSessions {
     void remove(int id) {
         Slot slot = byId.remove(id);
         if (slot != null) {
+            partitions.addAndGet(-slot.partitions);
             slot.session.close();
         }
     }

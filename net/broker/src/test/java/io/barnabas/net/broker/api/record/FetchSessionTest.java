@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.net.broker.api.record.PartitionResult.Kind;
 import io.barnabas.net.broker.connection.testing.Requests;
+import io.barnabas.seeds.HeapSize;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +44,38 @@ class FetchSessionTest {
                 .setRecords(hasRecords ? Requests.batch(1) : MemoryRecords.EMPTY);
         Kind kind = hasRecords ? Kind.RECORDS : Kind.CAUGHT_UP;
         return session.tell(key, hasError ? PartitionResult.error(data) : new PartitionResult(data, kind, null));
+    }
+
+    @Test
+    void aPartitionTakesNoMoreHeapThanIsCounted() {
+        int count = 1_000;
+        for (int i = 0; i < count; i++) {
+            FetchSession.Key key = new FetchSession.Key(new Uuid(1, i), "topic-" + i, 0);
+            session.update(all(key), List.of());
+            tell(key, true, false, 1, 0);
+        }
+
+        assertThat(HeapSize.of(session) / count).isLessThan(FetchSessions.PARTITION_BYTES);
+    }
+
+    @Test
+    void thePartitionsOfAllSessionsShareALimit() {
+        FetchSessions sessions = new FetchSessions(100, 4L * FetchSessions.PARTITION_BYTES);
+        FetchSession first = sessions.create(false, 2, 0).orElseThrow();
+        FetchSession second = sessions.create(false, 2, 0).orElseThrow();
+        assertThat(sessions.create(false, 1, 1)).as("while both are in use").isEmpty();
+
+        first.update(all(A, B, C), List.of());
+        assertThat(sessions.resize(first)).isFalse();
+        assertThat(sessions.find(first.id(), 1)).isEmpty();
+        second.update(all(A, B, C), List.of());
+        assertThat(sessions.resize(second)).isTrue();
+        assertThat(sessions.create(false, 1, 1)).isPresent();
+
+        assertThat(sessions.create(false, 5, 2 * FetchSessions.IDLE_MS)).isEmpty();
+        assertThat(sessions.size()).as("after a session that can never fit").isEqualTo(2);
+        assertThat(sessions.create(false, 4, 2 * FetchSessions.IDLE_MS)).isPresent();
+        assertThat(sessions.size()).isOne();
     }
 
     @Test
@@ -91,9 +124,9 @@ class FetchSessionTest {
 
     @Test
     void aNewSessionTakesAFreeSlot() {
-        FetchSessions sessions = new FetchSessions(2);
-        FetchSession first = sessions.create(false, 0).orElseThrow();
-        FetchSession second = sessions.create(true, 0).orElseThrow();
+        FetchSessions sessions = new FetchSessions(2, Long.MAX_VALUE);
+        FetchSession first = sessions.create(false, 1, 0).orElseThrow();
+        FetchSession second = sessions.create(true, 1, 0).orElseThrow();
 
         assertThat(first.id()).isNotEqualTo(second.id());
         assertThat(sessions.find(second.id(), 0)).containsSame(second);
@@ -101,22 +134,22 @@ class FetchSessionTest {
 
     @Test
     void sessionsInUseAreNotEvicted() {
-        FetchSessions sessions = new FetchSessions(1);
-        FetchSession first = sessions.create(false, 0).orElseThrow();
+        FetchSessions sessions = new FetchSessions(1, Long.MAX_VALUE);
+        FetchSession first = sessions.create(false, 1, 0).orElseThrow();
         sessions.find(first.id(), FetchSessions.IDLE_MS - 1);
 
-        assertThat(sessions.create(false, FetchSessions.IDLE_MS)).isEmpty();
+        assertThat(sessions.create(false, 1, FetchSessions.IDLE_MS)).isEmpty();
         assertThat(sessions.find(first.id(), FetchSessions.IDLE_MS)).containsSame(first);
     }
 
     @Test
     void theOneIdleLongestMakesRoom() {
-        FetchSessions sessions = new FetchSessions(2);
-        FetchSession first = sessions.create(false, 0).orElseThrow();
-        FetchSession second = sessions.create(false, 1).orElseThrow();
+        FetchSessions sessions = new FetchSessions(2, Long.MAX_VALUE);
+        FetchSession first = sessions.create(false, 1, 0).orElseThrow();
+        FetchSession second = sessions.create(false, 1, 1).orElseThrow();
         sessions.find(first.id(), 2);
 
-        assertThat(sessions.create(false, FetchSessions.IDLE_MS + 1)).isPresent();
+        assertThat(sessions.create(false, 1, FetchSessions.IDLE_MS + 1)).isPresent();
         assertThat(sessions.find(second.id(), FetchSessions.IDLE_MS + 1)).isEmpty();
         assertThat(sessions.find(first.id(), FetchSessions.IDLE_MS + 1)).isPresent();
         assertThat(sessions.size()).isEqualTo(2);
@@ -124,6 +157,6 @@ class FetchSessionTest {
 
     @Test
     void noSlotsMeanNoSessions() {
-        assertThat(new FetchSessions(0).create(false, 0)).isEmpty();
+        assertThat(new FetchSessions(0, Long.MAX_VALUE).create(false, 1, 0)).isEmpty();
     }
 }
