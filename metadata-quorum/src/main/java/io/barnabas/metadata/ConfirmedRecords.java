@@ -29,8 +29,11 @@ import java.util.stream.Stream;
  */
 final class ConfirmedRecords implements GroupRecords {
 
-    /** The most that is kept, by {@link RecordSizes}. */
-    static final long MAX_BYTES = 2 << 20;
+    /** The most heap that the positions take. */
+    static final long MAX_BYTES = 8 << 20;
+
+    /** The objects of a position and of its group, beside its {@link RecordSizes size}. */
+    private static final long POSITION_BYTES = 250;
 
     private static final long ENTRY_BYTES = 200;
 
@@ -86,7 +89,7 @@ final class ConfirmedRecords implements GroupRecords {
         command.shards().forEach(shard -> records.addAll(shard.records()));
         long size = ENTRY_BYTES;
         for (GroupRecord record : records) {
-            size += RecordSizes.of(record);
+            size += POSITION_BYTES + RecordSizes.of(record);
         }
         if (bytes + size > MAX_BYTES || !entries.isEmpty() && entries.getLast().index() >= index) {
             return false;

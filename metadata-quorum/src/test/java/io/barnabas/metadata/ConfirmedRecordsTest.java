@@ -7,6 +7,7 @@ import io.barnabas.metadata.rules.MetadataCommand.ShardRecords;
 import io.barnabas.metadata.rules.group.GroupRecord;
 import io.barnabas.metadata.rules.image.GroupShards;
 import io.barnabas.metadata.rules.transaction.TransactionRecord;
+import io.barnabas.seeds.HeapSize;
 import io.barnabas.seeds.Seeds;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -44,6 +45,18 @@ class ConfirmedRecordsTest {
     void close() {
         late.close();
         current.close();
+    }
+
+    @Test
+    void theSmallestPositionsTakeNoMoreHeapThanTheLimit() {
+        ConfirmedRecords kept = new ConfirmedRecords(late, () -> -1);
+        long before = HeapSize.of(kept);
+        int index = 0;
+        while (kept.keep(index, command(offset("g" + index, "t" + index, 0, 1, "")))) {
+            index++;
+        }
+
+        assertThat(HeapSize.of(kept) - before).isBetween(ConfirmedRecords.MAX_BYTES / 2, ConfirmedRecords.MAX_BYTES);
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.barnabas.log.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.log.producer.ProducerMemory;
 import io.barnabas.log.rules.SequenceCheck.Duplicate;
 import io.barnabas.log.rules.SequenceCheck.Fenced;
 import io.barnabas.log.rules.SequenceCheck.Next;
@@ -10,6 +11,7 @@ import io.barnabas.log.rules.SequenceCheck.OutOfOrder;
 import io.barnabas.log.rules.SequenceCheck.OutsideTransaction;
 import io.barnabas.log.rules.SequenceCheck.TransactionBefore;
 import io.barnabas.log.rules.TransactionEnd.ToldBy;
+import io.barnabas.seeds.HeapSize;
 import io.barnabas.seeds.Seeds;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +24,16 @@ class ProducerLedgerTest {
 
     private final ProducerLedger ledger = new ProducerLedger();
     private long nextOffset = 100;
+
+    @Test
+    void producersTakeNoMoreHeapThanIsCounted() {
+        int producers = 500;
+        for (int i = 0; i < producers * ProducerEntry.REMEMBERED; i++) {
+            ledger.record(batch(i % producers, 0, i / producers, 1).placedAt(i, 0));
+        }
+
+        assertThat(ProducerMemory.entriesIn(HeapSize.of(ledger))).isBetween(producers / 2L, (long) producers);
+    }
 
     @Test
     void aProducersLife() {

@@ -15,7 +15,7 @@ import java.util.Set;
 /** Estimates the heap that groups take. Offsets and the progress of share groups are on disk, and take none. */
 final class GroupFootprint {
 
-    private static final long GROUP = 650;
+    private static final long GROUP = 800;
     private static final long MEMBER = 1_000;
     private static final long NAME = 80;
     private static final long ASSIGNED_PARTITION = 150;

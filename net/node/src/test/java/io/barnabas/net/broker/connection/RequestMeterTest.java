@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import io.barnabas.net.broker.connection.testing.FakeBroker;
 import io.barnabas.net.node.AllFeatures;
+import io.barnabas.seeds.HeapSize;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
@@ -39,6 +40,14 @@ class RequestMeterTest {
             request.topics().add(new MetadataRequestTopic().setName(""));
         }
         return request;
+    }
+
+    @Test
+    void theSmallestElementsTakeNoMoreHeapThanIsCounted() {
+        RequestMeter meter = new RequestMeter(bytes(names(1_000), 9), MEGABYTE, false);
+        MetadataRequestData request = new MetadataRequestData(meter, (short) 9);
+
+        assertThat(HeapSize.of(request)).isLessThan(meter.used());
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.barnabas.seeds.HeapSize;
 import io.barnabas.seeds.Seeds;
 import java.io.IOException;
 import java.util.HashMap;
@@ -18,6 +19,15 @@ import org.junit.jupiter.api.Test;
 /** The records of {@code _schemas}: their form, those of other registries, and compaction. */
 class RegistryImageTest {
     private final TestRegistry registry = new TestRegistry();
+
+    @Test
+    void theSmallestSchemasTakeNoMoreHeapThanIsCounted() throws IOException {
+        for (int i = 0; i < 200; i++) {
+            registry.send("POST /subjects/s" + i + "/versions", avro("int"));
+        }
+
+        assertThat(HeapSize.of(registry.image)).isLessThan(registry.image.bytes());
+    }
 
     @Test
     void recordsHaveTheFormOfConfluentsRegistry() throws IOException {
