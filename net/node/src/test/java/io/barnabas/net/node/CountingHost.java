@@ -49,6 +49,9 @@ final class CountingHost extends FakeHost {
     long followerOffset;
     long leaderOffset;
 
+    /** The node whose replicas are never near, but get each record soon. */
+    int distant = -1;
+
     /** Decides when a replica has been added, and whether that fails. */
     volatile Function<PartitionSpec, CompletableFuture<Void>> adding = _ -> CompletableFuture.completedFuture(null);
 
@@ -141,8 +144,9 @@ final class CountingHost extends FakeHost {
     }
 
     private LedPartition.Follower follower(UUID id, int node) {
+        boolean isSlow = slow.getOrDefault(id, -1) == node;
         return new LedPartition.Follower(
-                isAlive(node), slow.getOrDefault(id, -1) != node, false, followerOffset, leaderOffset);
+                isAlive(node), !isSlow && node != distant, false, followerOffset, leaderOffset + (isSlow ? 1 : 0));
     }
 
     @Override

@@ -118,6 +118,18 @@ class IsrControllerTest {
     }
 
     @Test
+    void aFollowerWithAConstantDelayBelowTheLagTimeStays() {
+        lead(1, 1, 2, 3);
+        host.distant = 3;
+        for (int second = 0; second < 60; second++) {
+            host.followerOffset = Math.max(0, ++host.leaderOffset - 3);
+            host.changed.add(FIRST);
+            run(Duration.ofSeconds(1));
+            assertThat(voters(FIRST)).containsExactlyInAnyOrder(1, 2, 3);
+        }
+    }
+
+    @Test
     void outdatedReplicasLeaveTheIsrThenBeginAnewAndJoin() {
         int partitions = 3 * IsrController.MOST_RENEWALS_AT_ONCE;
         lead(partitions, 1, 2, 3);

@@ -45,7 +45,7 @@ public final class IsrSchedule {
 
     private record Deadline(long atNs, UUID partitionId) {}
 
-    /** The time since which a follower lacks an offset of the leader's disk, or does not keep up. */
+    /** The time since which a follower lacks an offset of the leader's disk, or takes no records. */
     private record Lag(long sinceNs, long offset) {}
 
     private final int nodeId;
@@ -147,7 +147,7 @@ public final class IsrSchedule {
     }
 
     /**
-     * Returns the followers of a partition led here that have not kept up for the lag time, or lack what the leader had stored that
+     * Returns the followers of a partition led here that have taken no records for the lag time, or lack what the leader had stored that
      * long ago. The high watermark alone would not show the lag of a follower that holds it back, as in a pair.
      */
     public IntPredicate lagging(UUID partitionId, LedPartition led, long nowNs) {
@@ -156,14 +156,14 @@ public final class IsrSchedule {
         boolean hasNew = false;
         for (Map.Entry<Integer, LedPartition.Follower> entry : led.followers().entrySet()) {
             LedPartition.Follower follower = entry.getValue();
-            boolean isNear = led.isNear(entry.getKey());
+            boolean takesPart = led.isNear(entry.getKey()) || led.follows(entry.getKey());
             List<Lag> lags = new ArrayList<>(before.getOrDefault(entry.getKey(), List.of()));
-            lags.removeIf(lag -> isNear && follower.offset() >= Math.min(lag.offset(), follower.leaderOffset()));
+            lags.removeIf(lag -> takesPart && follower.offset() >= Math.min(lag.offset(), follower.leaderOffset()));
             while (lags.size() > 1 && isOver(lags.get(1), nowNs)) {
                 lags.removeFirst();
             }
             boolean isDue = lags.isEmpty()
-                    ? !isNear || follower.offset() < follower.leaderOffset()
+                    ? !takesPart || follower.offset() < follower.leaderOffset()
                     : follower.leaderOffset() > lags.getLast().offset()
                             && nowNs - lags.getLast().sinceNs() >= lagTimeNs / NOTES_PER_LAG_TIME;
             if (isDue) {
