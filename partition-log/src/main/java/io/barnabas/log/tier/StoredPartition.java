@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Gatherers;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
 
@@ -42,6 +43,9 @@ import java.util.zip.CheckedOutputStream;
  */
 public record StoredPartition(ObjectStore store, String directory) {
     public static final String MANIFEST = "manifest";
+
+    /** A store deletes the objects of one call one after the other. */
+    private static final int DELETED_PER_CALL = 32;
 
     /** @param topicDirectory as {@link LogConfig.Tiering#directory} */
     public static StoredPartition of(ObjectStore store, String topicDirectory, int partition) {
@@ -152,7 +156,14 @@ public record StoredPartition(ObjectStore store, String directory) {
 
     /** Deletes segments or pages by their names. */
     void delete(Collection<?> names) throws IOException {
-        store.delete(names.stream().map(name -> directory + name).toList());
+        List<List<String>> parts = names.stream()
+                .map(name -> directory + name)
+                .gather(Gatherers.windowFixed(DELETED_PER_CALL))
+                .toList();
+        StoreCalls.map(parts, new TransferWindow(), keys -> {
+            store.delete(keys);
+            return keys;
+        });
     }
 
     /**

@@ -1,6 +1,6 @@
 package io.barnabas.log.tier.rules;
 
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 
 /**
  * Decides how many calls of the store one stream of work has in flight, and how large its uploads are. Several calls fill a link
@@ -14,7 +14,7 @@ public final class TransferWindow {
     private static final int MIN_BYTES = RemoteIndex.CHUNK_BYTES;
 
     /** A call has at least 30 s. */
-    private static final long SLOW_NS = TimeUnit.SECONDS.toNanos(20);
+    private static final long SLOW_NS = Duration.ofSeconds(20).toNanos();
 
     private static final long FAST_NS = SLOW_NS / 2;
 
