@@ -55,6 +55,19 @@ public final class CleanerThread implements AutoCloseable {
     private final Thread thread;
     private final AtomicLong cleanings = new AtomicLong();
     private final AtomicLong failures = new AtomicLong();
+    private volatile Round round = Round.NONE;
+
+    private record Round(long dirtyBytes, long begunNs, long earlierBytes, long earlierMs) {
+        static final Round NONE = new Round(0, 0, 0, 0);
+
+        long elapsedMs() {
+            return dirtyBytes == 0 ? 0 : TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begunNs);
+        }
+
+        Round next(long nowDirty) {
+            return nowDirty == 0 ? NONE : new Round(nowDirty, System.nanoTime(), dirtyBytes, elapsedMs());
+        }
+    }
 
     /**
      * @param threads how many logs may be cleaned at a time
@@ -92,6 +105,12 @@ public final class CleanerThread implements AutoCloseable {
         return new CleanerStatus(cleanings.get(), failures.get());
     }
 
+    /** The work that is under way. */
+    public CompactionBacklog backlog() {
+        Round now = round;
+        return new CompactionBacklog(now.dirtyBytes(), now.elapsedMs(), now.earlierBytes(), now.earlierMs());
+    }
+
     private void run() {
         while (!isStopped()) {
             boolean worked = false;
@@ -103,6 +122,7 @@ public final class CleanerThread implements AutoCloseable {
                 }
             }
             if (!worked) {
+                round = Round.NONE;
                 backOff();
             }
         }
@@ -116,7 +136,7 @@ public final class CleanerThread implements AutoCloseable {
         }
     }
 
-    private record Due(CleanableLog log, double dirtyRatio) {}
+    private record Due(CleanableLog log, CleanPlan plan) {}
 
     /** Cleans each log that is due now once; returns whether there were any. */
     private boolean cleanDue() {
@@ -127,9 +147,12 @@ public final class CleanerThread implements AutoCloseable {
         restUntilMs.values().removeIf(until -> until <= now);
         List<Due> due = new ArrayList<>();
         for (CleanableLog log : logs.get()) {
-            duePlan(log, now).ifPresent(plan -> due.add(new Due(log, plan.dirtyRatio())));
+            duePlan(log, now).ifPresent(plan -> due.add(new Due(log, plan)));
         }
-        due.sort(Comparator.comparingDouble(Due::dirtyRatio).reversed());
+        due.sort(
+                Comparator.comparingDouble((Due one) -> one.plan().dirtyRatio()).reversed());
+        round = round.next(
+                due.stream().mapToLong(one -> one.plan().dirtyBytes()).sum());
         Queue<Due> left = new ConcurrentLinkedQueue<>(due);
         CompletableFuture.allOf(due.stream()
                         .limit(threads)

@@ -8,6 +8,7 @@ import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.PartitionSpec;
 import io.barnabas.log.ReplicaBacklog;
 import io.barnabas.log.ScrubConfig;
+import io.barnabas.log.compact.CompactionBacklog;
 import io.barnabas.log.directory.LogDirectoryStatus;
 import io.barnabas.log.directory.ReplicaMoveStatus;
 import io.barnabas.log.directory.SetAsideStore;
@@ -140,6 +141,9 @@ public interface PartitionHost extends AutoCloseable {
 
     /** Bytes in the log directories that are downloaded from the remote storage for consumers. */
     long cachedRemoteBytes();
+
+    /** The compaction on the disks or that in the remote storage, whichever is further behind. */
+    CompactionBacklog compactionBacklog();
 
     /** The latencies and counters of all replicas. */
     LogMetrics metrics();

@@ -10,6 +10,7 @@ import io.barnabas.log.PartitionSpec;
 import io.barnabas.log.ReplicaBacklog;
 import io.barnabas.log.ScrubConfig;
 import io.barnabas.log.compact.CleanerStatus;
+import io.barnabas.log.compact.CompactionBacklog;
 import io.barnabas.log.directory.LogDirectories;
 import io.barnabas.log.directory.LogDirectory;
 import io.barnabas.log.directory.LogDirectoryStatus;
@@ -399,6 +400,13 @@ public final class ReplicaHost implements PartitionHost {
     @Override
     public LogMetrics metrics() {
         return environment.metrics();
+    }
+
+    @Override
+    public CompactionBacklog compactionBacklog() {
+        CompactionBacklog local = chores.compactionBacklog();
+        CompactionBacklog remote = environment.tier().compactionBacklog();
+        return local.delayMs() >= remote.delayMs() ? local : remote;
     }
 
     @Override

@@ -51,8 +51,7 @@ record ArchiveCondition(
                     Cause.OPEN_TRANSACTION, "a transaction has been open since offset " + offsets.lastStableOffset()));
         }
         return isLate
-                ? Optional.of(new Trouble(
-                        Cause.SLOW_UPLOADS, "uploads are slower than producers, or remote storage does not respond"))
+                ? Optional.of(new Trouble(Cause.SLOW_UPLOADS, "uploads are behind the producers"))
                 : Optional.empty();
     }
 

@@ -8,6 +8,7 @@ import io.barnabas.log.RemoteStorageConfig;
 import io.barnabas.log.ThreadPools;
 import io.barnabas.log.TimeOfDay;
 import io.barnabas.log.compact.CleanerThread;
+import io.barnabas.log.compact.CompactionBacklog;
 import io.barnabas.log.compact.IoThrottle;
 import io.barnabas.log.directory.LogDirectories;
 import io.barnabas.log.directory.LogDirectoryStatus;
@@ -218,6 +219,11 @@ public final class TieredStorage implements AutoCloseable {
 
     DownloadCache<ScratchSegment> chunks() {
         return chunks;
+    }
+
+    /** The compaction of uploaded segments that is under way. */
+    public CompactionBacklog compactionBacklog() {
+        return cleaner.backlog();
     }
 
     /** Bytes of the chunks that are downloaded for consumers. */

@@ -11,6 +11,7 @@ import io.barnabas.log.TimeOfDay;
 import io.barnabas.log.compact.CleanableLog;
 import io.barnabas.log.compact.CleanerStatus;
 import io.barnabas.log.compact.CleanerThread;
+import io.barnabas.log.compact.CompactionBacklog;
 import io.barnabas.log.compact.IoThrottle;
 import io.barnabas.log.rules.LogConfig;
 import io.barnabas.log.rules.RetentionRule;
@@ -211,6 +212,11 @@ public final class ReplicaChores implements AutoCloseable {
     /** The work of the log cleaner on this node. */
     public CleanerStatus cleanerStatus() {
         return cleaner.status();
+    }
+
+    /** The compaction of local logs that is under way. */
+    public CompactionBacklog compactionBacklog() {
+        return cleaner.backlog();
     }
 
     private static List<CleanableLog> cleanable(List<? extends KeptReplica> replicas) {

@@ -64,8 +64,10 @@ class CleanerThreadTest {
                 new CleanerThread(3, () -> CleanerConfig.DEFAULT, DecompressionBudget.alone(), () -> logs, STILL)) {
             cleaner.start();
             await().untilAtomic(begun, count -> assertThat(count).isEqualTo(3));
+            assertThat(cleaner.backlog().dirtyBytes()).isPositive();
             disk.complete(null);
             await().until(() -> cleaner.status().cleanings() == logs.size());
+            await().until(() -> cleaner.backlog().equals(CompactionBacklog.NONE));
             assertThat(cleaner.status().failures()).isZero();
         } finally {
             disk.complete(null);

@@ -19,7 +19,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** The source of this node's {@link StorageCondition}, which it takes from the store's counters, the download cache and the backup. */
-record StorageConditions(MetadataQuorum quorum, ClusterStorage storage, PartitionHost host) {
+record StorageConditions(MetadataQuorum quorum, ClusterStorage storage, PartitionHost host, UploadBacklog backlog) {
 
     public Optional<StorageCondition> now() {
         return StorageLayout.url(quorum.image())
@@ -29,7 +29,8 @@ record StorageConditions(MetadataQuorum quorum, ClusterStorage storage, Partitio
                                 requests(usage),
                                 host.cachedRemoteBytes(),
                                 storage.backup().map(StorageConditions::backup),
-                                unseen())));
+                                unseen(),
+                                backlog.trend())));
     }
 
     private Optional<StorageCondition.Unseen> unseen() {

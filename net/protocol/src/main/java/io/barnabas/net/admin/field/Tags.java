@@ -114,6 +114,12 @@ public final class Tags {
     public static final Tag<DescribeLogDirsResponseData> UNSEEN_PARTITIONS = new Tag<>(10_005);
     public static final Tag<DescribeLogDirsResponseData> UNSEEN_CAUSE = new Tag<>(10_006);
 
+    /** Numbers: the bytes of the partitions whose uploads are late, their gain, and its duration. */
+    public static final Tag<DescribeLogDirsResponseData> UPLOAD_BACKLOG = new Tag<>(10_007);
+
+    /** Numbers: the fields of a {@code CompactionBacklog}. */
+    public static final Tag<DescribeLogDirsResponseData> COMPACTION_BACKLOG = new Tag<>(10_008);
+
     /**
      * A line {@code TOPIC PARTITION REASON} for each stopped replica that is in no log directory. A release that omits
      * this field omits {@link #LEADERSHIP} too.

@@ -1,6 +1,7 @@
 package io.barnabas.net.admin.health;
 
 import io.barnabas.log.PartitionReplica;
+import io.barnabas.log.compact.CompactionBacklog;
 import io.barnabas.log.directory.LogDirectoryStatus;
 import io.barnabas.log.rules.SpaceStage;
 import io.barnabas.metadata.rules.limit.StateLimit;
@@ -115,6 +116,21 @@ public final class NodeReports {
         }
     }
 
+    /** Adds the compaction that is under way. */
+    public static void addCompaction(DescribeLogDirsResponseData response, CompactionBacklog backlog, int version) {
+        if (version >= ReplicaCondition.FIRST_VERSION && backlog.dirtyBytes() > 0) {
+            Tags.COMPACTION_BACKLOG.put(
+                    response, backlog.dirtyBytes(), backlog.elapsedMs(), backlog.earlierBytes(), backlog.earlierMs());
+        }
+    }
+
+    private static CompactionBacklog compaction(DescribeLogDirsResponseData response) {
+        return Tags.COMPACTION_BACKLOG
+                .numbers(response, 4)
+                .map(numbers -> new CompactionBacklog(numbers.get(), numbers.get(), numbers.get(), numbers.get()))
+                .orElse(CompactionBacklog.NONE);
+    }
+
     /** Adds the usage of the node's limits. */
     public static void addUsages(DescribeLogDirsResponseData response, List<StateUsage> usages, int version) {
         if (version >= ReplicaCondition.FIRST_VERSION) {
@@ -182,6 +198,7 @@ public final class NodeReports {
                 replicas,
                 schedules,
                 SetAsideSummary.in(response),
+                compaction(response),
                 usages(response),
                 DeadLetterCondition.in(response),
                 KeyOrderCondition.in(Tags.BLOCKED_QUEUES, response),

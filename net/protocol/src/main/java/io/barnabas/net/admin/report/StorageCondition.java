@@ -1,6 +1,7 @@
 package io.barnabas.net.admin.report;
 
 import io.barnabas.net.admin.field.Tags;
+import io.barnabas.net.common.rules.CatchUp;
 import java.nio.LongBuffer;
 import java.util.EnumMap;
 import java.util.List;
@@ -19,13 +20,15 @@ import org.apache.kafka.common.message.DescribeLogDirsResponseData;
  * @param cachedBytes bytes on the node's disks that are downloaded for consumers
  * @param backup empty on all nodes but the leader of the metadata quorum
  * @param unseen empty unless replicas on the node keep records because it cannot see their uploads
+ * @param catchUp the bytes that wait in the partitions whose uploads are late
  */
 public record StorageCondition(
         String url,
         Map<Method, Requests> requests,
         long cachedBytes,
         Optional<Backup> backup,
-        Optional<Unseen> unseen) {
+        Optional<Unseen> unseen,
+        CatchUp.Trend catchUp) {
 
     /** The kinds of request, as S3 prices them. */
     public enum Method {
@@ -83,21 +86,25 @@ public record StorageCondition(
                 .text(response)
                 .map(partitions ->
                         new Unseen(partitions, Tags.UNSEEN_CAUSE.text(response).orElse("")));
+        CatchUp.Trend catchUp = Tags.UPLOAD_BACKLOG
+                .numbers(response, 3)
+                .map(numbers -> new CatchUp.Trend(numbers.get(), numbers.get(), numbers.get()))
+                .orElse(CatchUp.Trend.NONE);
         return Tags.STORAGE_URL
                 .text(response)
                 .flatMap(url -> Tags.STORAGE_NUMBERS
                         .numbers(response, 1 + 3 * Method.values().length)
-                        .map(numbers -> read(url, numbers, backup, unseen)));
+                        .map(numbers -> read(url, numbers, backup, unseen, catchUp)));
     }
 
     private static StorageCondition read(
-            String url, LongBuffer numbers, Optional<Backup> backup, Optional<Unseen> unseen) {
+            String url, LongBuffer numbers, Optional<Backup> backup, Optional<Unseen> unseen, CatchUp.Trend catchUp) {
         long cachedBytes = numbers.get();
         Map<Method, Requests> requests = new EnumMap<>(Method.class);
         for (Method method : Method.values()) {
             requests.put(method, new Requests(numbers.get(), numbers.get(), numbers.get()));
         }
-        return new StorageCondition(url, requests, cachedBytes, backup, unseen);
+        return new StorageCondition(url, requests, cachedBytes, backup, unseen, catchUp);
     }
 
     /** Adds the condition to a response, when its version has tagged fields. */
@@ -111,6 +118,9 @@ public record StorageCondition(
                 .flatMapToLong(one -> LongStream.of(one.count(), one.failures(), one.bytes()));
         Tags.STORAGE_NUMBERS.put(
                 response, LongStream.concat(LongStream.of(cachedBytes), totals).toArray());
+        if (catchUp.gap() > 0) {
+            Tags.UPLOAD_BACKLOG.put(response, catchUp.gap(), catchUp.gained(), catchUp.elapsedMs());
+        }
         unseen.ifPresent(uploads -> {
             Tags.UNSEEN_PARTITIONS.put(response, uploads.partitions());
             Tags.UNSEEN_CAUSE.put(response, uploads.cause());

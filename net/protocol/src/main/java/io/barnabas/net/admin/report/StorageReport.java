@@ -5,6 +5,8 @@ import io.barnabas.log.RemoteStatus.Cause;
 import io.barnabas.net.admin.report.StorageCondition.Backup;
 import io.barnabas.net.admin.report.StorageCondition.Method;
 import io.barnabas.net.admin.report.StorageCondition.Requests;
+import io.barnabas.net.common.rules.CatchUp;
+import io.barnabas.net.common.text.Words;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -164,7 +166,7 @@ public record StorageReport(SortedMap<Integer, StorageCondition> nodes, SortedMa
         return partition.getValue().condition().status();
     }
 
-    private static Finding finding(Cause cause, List<Map.Entry<TopicPartition, Led>> affected) {
+    private Finding finding(Cause cause, List<Map.Entry<TopicPartition, Led>> affected) {
         List<Map.Entry<TopicPartition, Led>> refusing =
                 affected.stream().filter(one -> status(one).refusesProducers()).toList();
         Map.Entry<TopicPartition, Led> shown = (refusing.isEmpty() ? affected : refusing).getFirst();
@@ -180,7 +182,7 @@ public record StorageReport(SortedMap<Integer, StorageCondition> nodes, SortedMa
                 + (others == 0 ? "" : " and " + others + (others == 1 ? " more partition" : " more partitions"))
                 + ", led by " + (leaders.size() == 1 ? "node " : "nodes ") + String.join(", ", leaders)
                 + (refusing.isEmpty() ? "" : "; writes are rejected in " + refusing.size())
-                + ": " + status(shown).trouble().orElseThrow();
+                + ": " + status(shown).trouble().orElseThrow() + (cause == Cause.SLOW_UPLOADS ? catchUp() : "");
         boolean holdsUpReads = affected.stream()
                 .anyMatch(one -> !one.getValue().condition().knowsStart()
                         || status(one).readFailure().isPresent());
@@ -190,6 +192,12 @@ public record StorageReport(SortedMap<Integer, StorageCondition> nodes, SortedMa
             case STORE_FAILURE, OPEN_TRANSACTION, SLOW_UPLOADS -> holdsUpReads ? Severity.ERROR : Severity.WARNING;
         };
         return new Finding(refusing.isEmpty() ? severity : Severity.ERROR, text, advice(cause, topic));
+    }
+
+    private String catchUp() {
+        CatchUp.Trend all =
+                nodes.values().stream().map(StorageCondition::catchUp).reduce(CatchUp.Trend.NONE, CatchUp.Trend::plus);
+        return all.gap() == 0 ? "" : " (" + Words.size(all.gap()) + " to upload; " + all.inWords() + ")";
     }
 
     private static String headline(Cause cause) {

@@ -281,7 +281,7 @@ public final class NodeKeys {
             STORAGE.add("log.cleaner.dedupe.buffer.size", longInteger(1 << 20), 128 << 20, """
             Off-heap memory, in bytes, for the keys of each log that is being compacted. Each key takes 24 bytes. If
             the keys do not fit, compaction takes several passes. A node compacts one log at a time for every four
-            processors and each GiB of heap, and at most four.""");
+            processors and each GiB of heap, and at most four. It compacts as many in the remote storage.""");
     public static final Setting<Double> LOG_CLEANER_IO_MAX_BYTES_PER_SECOND = STORAGE.add(
             "log.cleaner.io.max.bytes.per.second",
             decimal("a number above 0", value -> value > 0),

@@ -9,6 +9,7 @@ import io.barnabas.net.admin.report.StorageCondition.Method;
 import io.barnabas.net.admin.report.StorageCondition.Requests;
 import io.barnabas.net.admin.report.StorageReport.Finding;
 import io.barnabas.net.admin.report.StorageReport.Severity;
+import io.barnabas.net.common.rules.CatchUp;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -68,6 +69,17 @@ class StorageReportTest {
     }
 
     @Test
+    void lateUploadsSayWhenTheyWillHaveCaughtUp() {
+        List<RemoteCondition> late = List.of(troubled(Cause.SLOW_UPLOADS, "late", false));
+
+        assertThat(StorageReport.of(Map.of(1, response(NODE, 0, late, VERSION))).findings())
+                .singleElement()
+                .extracting(Finding::text)
+                .asString()
+                .endsWith(" to upload; about 3 minutes left).");
+    }
+
+    @Test
     void refusedProducersComeFirstAndAPauseLast() {
         List<RemoteCondition> partitions = List.of(
                 troubled(Cause.PAUSED, "paused", false),
@@ -116,7 +128,8 @@ class StorageReportTest {
                         Requests.NONE),
                 11,
                 backup,
-                unseen);
+                unseen,
+                new CatchUp.Trend(6_000, 1_000, 30_000));
     }
 
     private static RemoteCondition troubled(Cause cause, String trouble, boolean refuses) {

@@ -118,6 +118,7 @@ public final class DescribeLogDirsHandler
                                 .filter(PartitionReplica::isCopyPaused)
                                 .isPresent())
                 .addTo(response, context.apiVersion());
+        NodeReports.addCompaction(response, broker.partitions().compactionBacklog(), context.apiVersion());
         NodeReports.addUsages(response, broker.budget().usages(), context.apiVersion());
         return isSurvey
                 ? FailedReplicaSurvey.addTo(response, broker)

@@ -3,6 +3,7 @@ package io.barnabas.net.broker.connection.testing;
 import io.barnabas.log.DynamicHostConfig;
 import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.PartitionSpec;
+import io.barnabas.log.compact.CompactionBacklog;
 import io.barnabas.log.directory.LogDirectoryStatus;
 import io.barnabas.log.directory.ReplicaMoveStatus;
 import io.barnabas.log.directory.SetAsideStore;
@@ -111,6 +112,11 @@ public class FakeHost implements PartitionHost {
     @Override
     public LogMetrics metrics() {
         return metrics;
+    }
+
+    @Override
+    public CompactionBacklog compactionBacklog() {
+        return CompactionBacklog.NONE;
     }
 
     @Override

@@ -90,7 +90,7 @@ public final class LinkFeature implements Feature {
         register(node.admin());
         node.addPage(LinksPage.PATH, new LinksPage(broker));
         LinkSurvey survey = new LinkSurvey(broker);
-        node.findings().add(_ -> survey.all().thenApply(LinkFindings::of));
+        node.findings().add(_ -> survey.judge(LinkFindings::of));
         // Only the quorum's leader has values, so that the sum over all nodes is the cluster.
         node.metrics()
                 .add(() -> broker.leadsQuorum()

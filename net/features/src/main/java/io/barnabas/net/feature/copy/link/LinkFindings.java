@@ -5,9 +5,10 @@ import io.barnabas.net.admin.health.rules.Finding.Kind;
 import io.barnabas.net.admin.health.rules.Severity;
 import io.barnabas.net.admin.message.link.LinkStatus;
 import io.barnabas.net.admin.message.link.LinkWords;
+import io.barnabas.net.common.rules.CatchUp;
 import io.barnabas.net.common.text.Words;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Optional;
 
 /**
  * Reports links that do not keep this cluster current. These are warnings: the cluster itself works, and must pass its
@@ -17,36 +18,33 @@ public final class LinkFindings {
 
     private LinkFindings() {}
 
-    /** Returns at most one finding for each link. */
-    public static List<Finding> of(List<LinkStatus> links) {
-        return links.stream().flatMap(LinkFindings::of).toList();
-    }
-
-    private static Stream<Finding> of(LinkStatus link) {
+    /** Returns the finding of a link, given the trend of the records that it lacks. */
+    public static Optional<Finding> of(LinkStatus link, CatchUp.Trend catchUp) {
+        String behind = LinkWords.behind(link) + (catchUp.gap() == 0 ? "" : "; " + catchUp.inWords());
         return switch (link.condition()) {
-            case CURRENT, ENDED -> Stream.empty();
-            case TROUBLED -> Stream.of(troubled(link));
-            case STOPPED -> Stream.of(stopped(link));
+            case CURRENT, ENDED -> Optional.empty();
+            case TROUBLED -> Optional.of(troubled(link, behind));
+            case STOPPED -> Optional.of(stopped(link));
             case BEHIND ->
-                Stream.of(Finding.of(
+                Optional.of(Finding.of(
                         Severity.WARNING,
                         Kind.LINK_BEHIND,
-                        "Link " + link.name() + " is lagging: " + LinkWords.behind(link) + "; groups synced "
+                        "Link " + link.name() + " is lagging: " + behind + "; groups synced "
                                 + LinkWords.age(link.ageMs().get("groups")) + "; topics synced "
                                 + LinkWords.age(link.ageMs().get("topics")) + ".",
                         details(link)));
         };
     }
 
-    private static Finding troubled(LinkStatus link) {
+    private static Finding troubled(LinkStatus link, String behind) {
         List<LinkStatus.Problem> problems = link.problems().stream()
                 .filter(problem -> !problem.kind().isNote())
                 .toList();
         return new Finding(
                 Severity.WARNING,
                 Kind.LINK_PROBLEM,
-                "Link " + link.name() + " has " + Words.count(problems.size(), "problem") + " ("
-                        + LinkWords.behind(link) + "). " + LinkWords.text(problems.getFirst()),
+                "Link " + link.name() + " has " + Words.count(problems.size(), "problem") + " (" + behind + "). "
+                        + LinkWords.text(problems.getFirst()),
                 details(link),
                 List.of(),
                 problems.stream()

@@ -58,6 +58,8 @@ public record Finding(
         CLOCK_WRONG,
         TRANSACTION_HANGING,
         COMPACTION_WAITS,
+        /** A round of compaction on one node takes more than an hour. */
+        COMPACTION_BEHIND,
         OUTDATED_VOTER,
 
         /** A background task of a node keeps failing, or hangs. */

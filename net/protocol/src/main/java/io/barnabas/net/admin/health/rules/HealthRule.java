@@ -47,6 +47,9 @@ public final class HealthRule {
         findings.addAll(SetAsideFindings.of(seen.reports()));
         SetAsideFindings.inBucket(seen.storage()).ifPresent(findings::add);
         CompactionFindings.of(seen.reports().values()).ifPresent(findings::add);
+        new TreeMap<>(seen.reports())
+                .forEach((node, report) ->
+                        CompactionFindings.behind(node, report.compaction()).ifPresent(findings::add));
         findings.addAll(LimitFindings.of(seen.reports()));
         findings.addAll(RedundancyFindings.of(layout));
         int total = layout.nodes().size();

@@ -1,5 +1,6 @@
 package io.barnabas.net.admin.health.rules;
 
+import io.barnabas.log.compact.CompactionBacklog;
 import io.barnabas.metadata.rules.limit.StateUsage;
 import io.barnabas.net.admin.report.DeadLetterCondition;
 import io.barnabas.net.admin.report.KeyOrderCondition;
@@ -22,6 +23,7 @@ public record NodeReport(
         Map<TopicPartition, Replica> replicas,
         Map<String, ScheduleCondition> schedules,
         SetAsideSummary setAside,
+        CompactionBacklog compaction,
         List<StateUsage> usages,
         List<DeadLetterCondition> deadLetters,
         List<KeyOrderCondition> blockedQueues,
@@ -31,7 +33,17 @@ public record NodeReport(
     /** Creates the answer of a node that has set nothing aside. */
     public NodeReport(
             List<Disk> disks, Map<TopicPartition, Replica> replicas, Map<String, ScheduleCondition> schedules) {
-        this(disks, replicas, schedules, SetAsideSummary.NONE, List.of(), List.of(), List.of(), List.of(), Map.of());
+        this(
+                disks,
+                replicas,
+                schedules,
+                SetAsideSummary.NONE,
+                CompactionBacklog.NONE,
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                Map.of());
     }
 
     /** Creates the answer of a node that leads no schedule topic. */

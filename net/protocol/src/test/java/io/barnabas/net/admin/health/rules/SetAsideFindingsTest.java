@@ -2,6 +2,7 @@ package io.barnabas.net.admin.health.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.log.compact.CompactionBacklog;
 import io.barnabas.net.admin.report.SetAsideSummary;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +18,15 @@ class SetAsideFindingsTest {
         return SetAsideFindings.of(Map.of(
                 2,
                 new NodeReport(
-                        List.of(), Map.of(), Map.of(), received, List.of(), List.of(), List.of(), List.of(),
+                        List.of(),
+                        Map.of(),
+                        Map.of(),
+                        received,
+                        CompactionBacklog.NONE,
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
                         Map.of())));
     }
 

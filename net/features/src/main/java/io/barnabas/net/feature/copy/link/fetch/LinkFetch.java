@@ -6,6 +6,9 @@ import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.admin.message.link.LinkProblem;
 import io.barnabas.net.admin.message.link.PartitionReport;
+import io.barnabas.net.broker.clock.ClusterClock;
+import io.barnabas.net.common.config.LinkKeys;
+import io.barnabas.net.common.rules.CatchUp;
 import io.barnabas.net.feature.copy.link.source.SourceClients;
 import io.barnabas.net.feature.copy.mirror.Mirror;
 import io.barnabas.net.feature.copy.mirror.MirrorPartition;
@@ -24,7 +27,7 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The fetching for one epoch of a link on this node. Belongs to the thread of {@link LinkFetchers}, except {@link #reports}. */
+/** The fetching for one epoch of a link on this node. Belongs to the thread of {@link LinkFetchers}, except {@link #reports} and {@link #trend}. */
 final class LinkFetch {
 
     private static final Logger LOG = LoggerFactory.getLogger(LinkFetch.class);
@@ -37,6 +40,8 @@ final class LinkFetch {
     private final Map<UUID, LocalCopy> copies = new ConcurrentHashMap<>();
     private Set<LinkProblem.Kind> logged = Set.of();
     private volatile boolean isStopped;
+    private final CatchUp catchUp = new CatchUp();
+    private volatile CatchUp.Trend trend = CatchUp.Trend.NONE;
 
     /** @param draining receives the appends that are still under way when a partition is given up */
     LinkFetch(LocalCopy.Shared shared, Link link, LongSupplier memory, Consumer<CompletableFuture<?>> draining) {
@@ -94,8 +99,13 @@ final class LinkFetch {
     void maintain(Link now) {
         List<CopyGaps> all = new ArrayList<>();
         Set<LinkProblem.Kind> kinds = new HashSet<>();
+        long maxLagMs = LinkKeys.LAG_MAX_MS.in(shared.broker().nodeSettings().inForce());
+        long behind = 0;
         for (LocalCopy copy : copies.values()) {
             MirrorPartition.Progress progress = copy.partition().progress();
+            if (progress.lagMs() == MirrorPartition.UNKNOWN || progress.lagMs() > maxLagMs) {
+                behind += Math.max(0, progress.sourceEnd() - progress.end());
+            }
             CopyGaps.of(shared.quorum(), link.ref(), copy).ifPresent(gaps -> {
                 gaps.recordProblem(progress);
                 copy.recheckTombstones(gaps);
@@ -114,7 +124,14 @@ final class LinkFetch {
             LOG.info("link {}: the problems of the partitions that this node leads are resolved", link.name());
         }
         logged = kinds;
+        catchUp.observe(ClusterClock.elapsedMs(), behind);
+        trend = catchUp.trend();
         starts.compare(now, all, !now.hasDiverged() && !kinds.contains(LinkProblem.Kind.DIVERGED));
+    }
+
+    /** The records that the lagging partitions lack. */
+    CatchUp.Trend trend() {
+        return isStopped ? CatchUp.Trend.NONE : trend;
     }
 
     /** Returns the progress of the partitions. After {@link #stop} that is what was known of the source until then. */

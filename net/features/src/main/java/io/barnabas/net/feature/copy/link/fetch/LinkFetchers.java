@@ -9,6 +9,7 @@ import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.net.broker.BrokerView;
 import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.broker.TopicTraffic;
+import io.barnabas.net.common.rules.CatchUp;
 import io.barnabas.net.feature.copy.link.report.LinkReporters;
 import io.barnabas.tasks.NotAvailableException;
 import io.barnabas.tasks.RunningTask;
@@ -59,8 +60,13 @@ public final class LinkFetchers implements AutoCloseable {
             LinkReporters reporters) {
         this.broker = broker;
         this.shared = new LocalCopy.Shared(broker, quorum, traffic, new MetadataBarrier(quorum), reads);
-        reporters.reportPartitionsWith(name ->
-                Optional.ofNullable(fetches.get(name)).map(LinkFetch::reports).orElse(List.of()));
+        reporters.reportPartitionsWith(
+                name -> Optional.ofNullable(fetches.get(name))
+                        .map(LinkFetch::reports)
+                        .orElse(List.of()),
+                name -> Optional.ofNullable(fetches.get(name))
+                        .map(LinkFetch::trend)
+                        .orElse(CatchUp.Trend.NONE));
         this.control = tasks.start(
                 new Task("starting and stopping the fetchers of links", TICK, this::step).delayed(), "link-fetchers");
         partitions.onElected(replica -> {

@@ -8,6 +8,7 @@ import io.barnabas.net.admin.message.link.LinkStatus;
 import io.barnabas.net.admin.message.link.NodeLinkReport;
 import io.barnabas.net.broker.PeerAccess;
 import io.barnabas.net.common.config.LinkKeys;
+import io.barnabas.net.common.rules.CatchUp;
 import io.barnabas.net.feature.copy.link.status.rules.LinkLayout;
 import io.barnabas.net.feature.copy.link.status.rules.LinkStatusRule;
 import java.time.Duration;
@@ -18,6 +19,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,6 +41,23 @@ public final class LinkSurvey {
     /** Returns the status of all links, by name. Without links no node is asked. */
     public CompletableFuture<List<LinkStatus>> all() {
         return statuses(broker.image().links().all());
+    }
+
+    /** Returns what a function makes of each link's status, and of the trend of the records that it lacks. */
+    public <T> CompletableFuture<List<T>> judge(BiFunction<LinkStatus, CatchUp.Trend, Optional<T>> rule) {
+        MetadataImage image = broker.image();
+        long nowMs = broker.nowMs();
+        List<CompletableFuture<Optional<T>>> links = image.links().all().stream()
+                .map(link -> reports(link)
+                        .thenApplyAsync(
+                                answers -> rule.apply(
+                                        LinkStatusRule.status(layout(image, link), answers, nowMs),
+                                        LinkStatusRule.catchUp(answers)),
+                                Thread::startVirtualThread))
+                .toList();
+        return CompletableFuture.allOf(links.toArray(CompletableFuture[]::new))
+                .thenApply(_ ->
+                        links.stream().flatMap(link -> link.join().stream()).toList());
     }
 
     /** Returns the status of those of some links that a query asks for. Blocks the calling thread. */

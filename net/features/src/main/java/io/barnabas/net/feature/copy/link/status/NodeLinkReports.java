@@ -34,7 +34,8 @@ public final class NodeLinkReports {
                 .withId(linkId)
                 .map(link -> new NodeLinkReport(
                         partitions(broker, reporters, image, link),
-                        reporters.sync(link.name()).orElse(null)));
+                        reporters.sync(link.name()).orElse(null),
+                        reporters.catchUp(link.name())));
     }
 
     /** Returns the fetchers' reports, and the ends of the led partitions that nothing fetches, as in a paused link. */

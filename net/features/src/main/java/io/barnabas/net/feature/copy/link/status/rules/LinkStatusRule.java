@@ -10,6 +10,7 @@ import io.barnabas.net.admin.message.link.NodeLinkReport;
 import io.barnabas.net.admin.message.link.PartitionReport;
 import io.barnabas.net.admin.message.link.SyncReport;
 import io.barnabas.net.admin.message.link.SyncReport.Subject;
+import io.barnabas.net.common.rules.CatchUp;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -82,6 +83,13 @@ public final class LinkStatusRule {
      */
     public static LinkStatus status(LinkLayout layout, Map<Integer, NodeLinkReport> answers, long nowMs) {
         return new LinkStatusRule(layout, answers, nowMs).status();
+    }
+
+    /** Returns the trend of the records that the lagging partitions of all nodes lack. */
+    public static CatchUp.Trend catchUp(Map<Integer, NodeLinkReport> answers) {
+        return answers.values().stream()
+                .flatMap(answer -> Stream.ofNullable(answer.catchUp()))
+                .reduce(CatchUp.Trend.NONE, CatchUp.Trend::plus);
     }
 
     private boolean isMirroring() {

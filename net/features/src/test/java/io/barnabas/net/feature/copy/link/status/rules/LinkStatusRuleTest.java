@@ -20,6 +20,7 @@ import io.barnabas.net.admin.message.link.NodeLinkReport;
 import io.barnabas.net.admin.message.link.PartitionReport;
 import io.barnabas.net.admin.message.link.SyncReport;
 import io.barnabas.net.admin.message.link.SyncReport.Subject;
+import io.barnabas.net.common.rules.CatchUp;
 import io.barnabas.net.feature.copy.link.LinkFindings;
 import java.io.IOException;
 import java.util.List;
@@ -29,6 +30,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class LinkStatusRuleTest {
 
@@ -60,7 +63,30 @@ class LinkStatusRuleTest {
     }
 
     private static NodeLinkReport node(SyncReport sync, PartitionReport... partitions) {
-        return new NodeLinkReport(List.of(partitions), sync);
+        return new NodeLinkReport(List.of(partitions), sync, null);
+    }
+
+    private static List<Finding> findings(List<LinkStatus> links) {
+        return links.stream()
+                .flatMap(link -> LinkFindings.of(link, CatchUp.Trend.NONE).stream())
+                .toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3000, about 30 seconds left", "-3000, the gap is growing"})
+    void aLaggingLinkSaysWhenItWillHaveCaughtUp(long gained, String words) throws Exception {
+        NodeLinkReport lagging = new NodeLinkReport(
+                List.of(report(0, 100, 3_100, 400_000)), SYNCED, new CatchUp.Trend(3_000, gained, 30_000));
+        Map<Integer, NodeLinkReport> answers = Map.of(
+                1,
+                ReportJson.read(ReportJson.write(lagging), NodeLinkReport.class),
+                2,
+                node(null, report(1, 50, 50, 100)));
+
+        assertThat(LinkFindings.of(active(answers), LinkStatusRule.catchUp(answers))
+                        .orElseThrow()
+                        .text())
+                .contains("; " + words + "; groups synced");
     }
 
     private static LinkLayout link(State state, int partitions, LinkCheckpoint checkpoint) {
@@ -104,7 +130,7 @@ class LinkStatusRuleTest {
         assertThat(LinkWords.behind(status)).isEqualTo("0.4 s and 120 records behind");
         assertThat(status.condition()).isEqualTo(Condition.CURRENT);
         assertThat(status.ageMs()).containsEntry("groups", 2_000L).containsEntry("users", null);
-        assertThat(LinkFindings.of(List.of(status))).isEmpty();
+        assertThat(findings(List.of(status))).isEmpty();
         assertThat(ReportJson.read(ReportJson.write(status), LinkStatus.class)).isEqualTo(status);
         assertThat(ReportJson.read(ReportJson.write(HEALTHY.get(1)), NodeLinkReport.class))
                 .isEqualTo(HEALTHY.get(1));
@@ -178,7 +204,7 @@ class LinkStatusRuleTest {
                         new PartitionReport(ORDERS, 0, 3, 100, 100, 30_000, 30_000, DOWN),
                         new PartitionReport(ORDERS, 1, 3, 50, 50, 30_000, 30_000, DOWN))));
 
-        assertThat(LinkFindings.of(List.of(status))).singleElement().satisfies(finding -> {
+        assertThat(findings(List.of(status))).singleElement().satisfies(finding -> {
             assertThat(finding.severity()).isEqualTo(Severity.WARNING);
             assertThat(finding.line())
                     .isEqualTo("Link paris has 1 problem (30 s and at least 0 records behind; the source last responded"
@@ -220,7 +246,7 @@ class LinkStatusRuleTest {
         SyncReport stale = new SyncReport(Map.of(Subject.TOPICS, 1_000L, Subject.GROUPS, 60_001L), List.of());
 
         assertThat(active(Map.of(1, node(sync(note), both))).condition()).isEqualTo(Condition.CURRENT);
-        assertThat(LinkFindings.of(List.of(active(Map.of(1, node(stale, both))))))
+        assertThat(findings(List.of(active(Map.of(1, node(stale, both))))))
                 .extracting(Finding::kind)
                 .containsExactly(Finding.Kind.LINK_BEHIND);
     }
@@ -251,7 +277,7 @@ class LinkStatusRuleTest {
         LinkStatus paused = LinkStatusRule.status(link(State.PAUSED, 2, NONE), HEALTHY, NOW);
         LinkStatus ended = LinkStatusRule.status(link(State.FAILED_OVER, 2, checkpoint()), Map.of(), NOW + 1_000);
 
-        assertThat(LinkFindings.of(List.of(paused, ended)))
+        assertThat(findings(List.of(paused, ended)))
                 .extracting(Finding::kind)
                 .containsExactly(Finding.Kind.LINK_STOPPED);
         assertThat(ended.lagMs()).isNull();
