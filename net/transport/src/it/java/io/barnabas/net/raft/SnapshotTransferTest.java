@@ -3,7 +3,7 @@ package io.barnabas.net.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.barnabas.net.common.rules.CatchUp;
+import io.barnabas.net.common.text.CatchUp;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;

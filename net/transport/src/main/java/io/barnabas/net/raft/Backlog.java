@@ -1,6 +1,6 @@
 package io.barnabas.net.raft;
 
-import io.barnabas.net.common.rules.CatchUp;
+import io.barnabas.net.common.text.CatchUp;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.barnabas.net.raft;
 
-import io.barnabas.net.common.rules.CatchUp;
+import io.barnabas.net.common.text.CatchUp;
 import io.barnabas.net.tls.RenewedContext;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelPipeline;

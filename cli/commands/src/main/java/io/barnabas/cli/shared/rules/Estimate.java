@@ -1,6 +1,6 @@
 package io.barnabas.cli.shared.rules;
 
-import io.barnabas.net.common.rules.CatchUp;
+import io.barnabas.net.common.text.CatchUp;
 import java.time.Duration;
 import java.util.Optional;
 

@@ -5,7 +5,7 @@ import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.extension.Extensions;
 import io.barnabas.net.broker.extension.Feature;
 import io.barnabas.net.broker.health.rules.BacklogTrends;
-import io.barnabas.net.common.rules.CatchUp;
+import io.barnabas.net.common.text.CatchUp;
 import io.barnabas.tasks.RunningTask;
 import io.barnabas.tasks.Task;
 import java.time.Duration;

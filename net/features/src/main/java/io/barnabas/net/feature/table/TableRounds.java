@@ -8,7 +8,7 @@ import io.barnabas.net.broker.BrokerView;
 import io.barnabas.net.broker.clock.ClusterClock;
 import io.barnabas.net.broker.objectstore.TableSetup;
 import io.barnabas.net.common.config.DynamicKeys;
-import io.barnabas.net.common.rules.CatchUp;
+import io.barnabas.net.common.text.CatchUp;
 import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.feature.table.shared.ConverterMessages.Order;
 import io.barnabas.net.feature.table.shared.ConverterMessages.Outcome;

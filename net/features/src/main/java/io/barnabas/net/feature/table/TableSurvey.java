@@ -11,7 +11,7 @@ import io.barnabas.net.broker.PeerAccess;
 import io.barnabas.net.broker.health.FindingSource;
 import io.barnabas.net.broker.metrics.Family;
 import io.barnabas.net.broker.metrics.Metric;
-import io.barnabas.net.common.rules.CatchUp;
+import io.barnabas.net.common.text.CatchUp;
 import io.barnabas.net.common.text.Words;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import java.time.Duration;

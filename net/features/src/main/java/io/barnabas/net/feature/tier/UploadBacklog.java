@@ -3,7 +3,7 @@ package io.barnabas.net.feature.tier;
 import io.barnabas.log.RemoteStatus;
 import io.barnabas.log.replication.PartitionHost;
 import io.barnabas.net.broker.clock.ClusterClock;
-import io.barnabas.net.common.rules.CatchUp;
+import io.barnabas.net.common.text.CatchUp;
 import io.barnabas.tasks.Task;
 import java.time.Duration;
 

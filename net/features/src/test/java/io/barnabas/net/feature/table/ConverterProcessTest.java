@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.barnabas.net.admin.health.rules.Finding;
 import io.barnabas.net.admin.message.TableMessages.Condition;
 import io.barnabas.net.admin.message.TableMessages.Totals;
-import io.barnabas.net.common.rules.CatchUp;
+import io.barnabas.net.common.text.CatchUp;
 import io.barnabas.net.feature.table.shared.ConverterMessages;
 import io.barnabas.net.feature.table.shared.ConverterMessages.Answer;
 import java.io.IOException;

@@ -18,7 +18,7 @@ import io.barnabas.net.admin.report.RemoteCondition;
 import io.barnabas.net.admin.report.ReplicaCondition;
 import io.barnabas.net.admin.report.ScheduleCondition;
 import io.barnabas.net.admin.report.SetAsideSummary;
-import io.barnabas.net.common.rules.CatchUp;
+import io.barnabas.net.common.text.CatchUp;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.LongBuffer;

@@ -1,7 +1,7 @@
 package io.barnabas.net.admin.message;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.barnabas.net.common.rules.CatchUp;
+import io.barnabas.net.common.text.CatchUp;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -1,7 +1,7 @@
 package io.barnabas.net.admin.report;
 
 import io.barnabas.net.admin.field.Tags;
-import io.barnabas.net.common.rules.CatchUp;
+import io.barnabas.net.common.text.CatchUp;
 import java.nio.LongBuffer;
 import java.util.EnumMap;
 import java.util.List;

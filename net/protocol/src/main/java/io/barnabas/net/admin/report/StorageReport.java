@@ -5,7 +5,7 @@ import io.barnabas.log.RemoteStatus.Cause;
 import io.barnabas.net.admin.report.StorageCondition.Backup;
 import io.barnabas.net.admin.report.StorageCondition.Method;
 import io.barnabas.net.admin.report.StorageCondition.Requests;
-import io.barnabas.net.common.rules.CatchUp;
+import io.barnabas.net.common.text.CatchUp;
 import io.barnabas.net.common.text.Words;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -9,7 +9,7 @@ import io.barnabas.net.admin.report.StorageCondition.Method;
 import io.barnabas.net.admin.report.StorageCondition.Requests;
 import io.barnabas.net.admin.report.StorageReport.Finding;
 import io.barnabas.net.admin.report.StorageReport.Severity;
-import io.barnabas.net.common.rules.CatchUp;
+import io.barnabas.net.common.text.CatchUp;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.barnabas.net.broker.health.rules;
 
 import io.barnabas.log.ReplicaBacklog;
-import io.barnabas.net.common.rules.CatchUp;
+import io.barnabas.net.common.text.CatchUp;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

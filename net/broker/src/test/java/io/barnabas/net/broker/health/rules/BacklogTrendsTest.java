@@ -3,7 +3,7 @@ package io.barnabas.net.broker.health.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.log.ReplicaBacklog;
-import io.barnabas.net.common.rules.CatchUp;
+import io.barnabas.net.common.text.CatchUp;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;

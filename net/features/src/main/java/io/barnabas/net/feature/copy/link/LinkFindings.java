@@ -5,7 +5,7 @@ import io.barnabas.net.admin.health.rules.Finding.Kind;
 import io.barnabas.net.admin.health.rules.Severity;
 import io.barnabas.net.admin.message.link.LinkStatus;
 import io.barnabas.net.admin.message.link.LinkWords;
-import io.barnabas.net.common.rules.CatchUp;
+import io.barnabas.net.common.text.CatchUp;
 import io.barnabas.net.common.text.Words;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.barnabas.net.admin.health.rules;
 
-import io.barnabas.net.common.rules.CatchUp;
+import io.barnabas.net.common.text.CatchUp;
 import io.barnabas.net.common.text.Words;
 import java.util.Collection;
 import java.util.List;

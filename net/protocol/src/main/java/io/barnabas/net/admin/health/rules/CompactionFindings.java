@@ -1,7 +1,7 @@
 package io.barnabas.net.admin.health.rules;
 
 import io.barnabas.log.compact.CompactionBacklog;
-import io.barnabas.net.common.rules.CatchUp;
+import io.barnabas.net.common.text.CatchUp;
 import io.barnabas.net.common.text.Words;
 import java.time.Duration;
 import java.util.Collection;

@@ -6,7 +6,7 @@ import io.barnabas.net.admin.report.DeadLetterCondition;
 import io.barnabas.net.admin.report.KeyOrderCondition;
 import io.barnabas.net.admin.report.ScheduleCondition;
 import io.barnabas.net.admin.report.SetAsideSummary;
-import io.barnabas.net.common.rules.CatchUp;
+import io.barnabas.net.common.text.CatchUp;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

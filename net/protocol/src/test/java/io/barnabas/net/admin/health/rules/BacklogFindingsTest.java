@@ -3,7 +3,7 @@ package io.barnabas.net.admin.health.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.net.admin.health.NodeReports;
-import io.barnabas.net.common.rules.CatchUp.Trend;
+import io.barnabas.net.common.text.CatchUp.Trend;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

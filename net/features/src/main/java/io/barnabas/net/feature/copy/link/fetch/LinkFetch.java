@@ -8,7 +8,7 @@ import io.barnabas.net.admin.message.link.LinkProblem;
 import io.barnabas.net.admin.message.link.PartitionReport;
 import io.barnabas.net.broker.clock.ClusterClock;
 import io.barnabas.net.common.config.LinkKeys;
-import io.barnabas.net.common.rules.CatchUp;
+import io.barnabas.net.common.text.CatchUp;
 import io.barnabas.net.feature.copy.link.source.SourceClients;
 import io.barnabas.net.feature.copy.mirror.Mirror;
 import io.barnabas.net.feature.copy.mirror.MirrorPartition;

@@ -9,7 +9,7 @@ import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.net.broker.BrokerView;
 import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.broker.TopicTraffic;
-import io.barnabas.net.common.rules.CatchUp;
+import io.barnabas.net.common.text.CatchUp;
 import io.barnabas.net.feature.copy.link.report.LinkReporters;
 import io.barnabas.tasks.NotAvailableException;
 import io.barnabas.tasks.RunningTask;

@@ -2,7 +2,7 @@ package io.barnabas.net.feature.copy.link.report;
 
 import io.barnabas.net.admin.message.link.PartitionReport;
 import io.barnabas.net.admin.message.link.SyncReport;
-import io.barnabas.net.common.rules.CatchUp;
+import io.barnabas.net.common.text.CatchUp;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;

@@ -8,7 +8,7 @@ import io.barnabas.net.admin.message.link.LinkStatus;
 import io.barnabas.net.admin.message.link.NodeLinkReport;
 import io.barnabas.net.broker.PeerAccess;
 import io.barnabas.net.common.config.LinkKeys;
-import io.barnabas.net.common.rules.CatchUp;
+import io.barnabas.net.common.text.CatchUp;
 import io.barnabas.net.feature.copy.link.status.rules.LinkLayout;
 import io.barnabas.net.feature.copy.link.status.rules.LinkStatusRule;
 import java.time.Duration;

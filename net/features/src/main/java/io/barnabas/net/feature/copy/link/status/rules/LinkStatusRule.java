@@ -10,7 +10,7 @@ import io.barnabas.net.admin.message.link.NodeLinkReport;
 import io.barnabas.net.admin.message.link.PartitionReport;
 import io.barnabas.net.admin.message.link.SyncReport;
 import io.barnabas.net.admin.message.link.SyncReport.Subject;
-import io.barnabas.net.common.rules.CatchUp;
+import io.barnabas.net.common.text.CatchUp;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -20,7 +20,7 @@ import io.barnabas.net.admin.message.link.NodeLinkReport;
 import io.barnabas.net.admin.message.link.PartitionReport;
 import io.barnabas.net.admin.message.link.SyncReport;
 import io.barnabas.net.admin.message.link.SyncReport.Subject;
-import io.barnabas.net.common.rules.CatchUp;
+import io.barnabas.net.common.text.CatchUp;
 import io.barnabas.net.feature.copy.link.LinkFindings;
 import java.io.IOException;
 import java.util.List;

@@ -1,7 +1,6 @@
-package io.barnabas.net.common.rules;
+package io.barnabas.net.common.text;
 
 import io.barnabas.metadata.rules.codec.Tag;
-import io.barnabas.net.common.text.Words;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -1,4 +1,4 @@
-package io.barnabas.net.common.rules;
+package io.barnabas.net.common.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
