@@ -11,6 +11,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * A long-distance line between the bridges of two networks, or within one. It has two TAP devices, and this process
@@ -34,6 +35,8 @@ public final class DelayLine implements AutoCloseable {
     private final TapDevice near;
     private final TapDevice far;
     private final List<Thread> threads = new ArrayList<>();
+    private final AtomicLong delivered = new AtomicLong();
+    private final AtomicLong lateNs = new AtomicLong();
     private volatile Quality quality;
     private volatile boolean cut;
     private volatile boolean closed;
@@ -96,6 +99,11 @@ public final class DelayLine implements AutoCloseable {
         quality = new Quality(oneWayNs, oneWayNs / 4, delay.lossPercent());
     }
 
+    /** Returns the mean time by which frames have left too late since the last call, as they do on a busy machine. */
+    Duration drainLateness() {
+        return Duration.ofNanos(lateNs.getAndSet(0) / Math.max(1, delivered.getAndSet(0)));
+    }
+
     public void setCut(boolean cut) {
         this.cut = cut;
     }
@@ -131,11 +139,13 @@ public final class DelayLine implements AutoCloseable {
         };
     }
 
-    private static void deliver(BlockingQueue<Frame> underWay, TapDevice to) {
+    private void deliver(BlockingQueue<Frame> underWay, TapDevice to) {
         try {
             while (true) {
                 Frame frame = underWay.take();
                 TimeUnit.NANOSECONDS.sleep(frame.dueNs() - System.nanoTime());
+                lateNs.addAndGet(System.nanoTime() - frame.dueNs());
+                delivered.incrementAndGet();
                 to.write(frame.bytes());
             }
         } catch (InterruptedException e) {

@@ -246,6 +246,11 @@ public final class Namespaces implements Network {
         }
     }
 
+    /** Returns the mean time by which the host has exceeded the round trip since the last call. */
+    public Duration drainExcessRoundTrip() {
+        return line.map(loop -> loop.drainLateness().multipliedBy(2)).orElse(Duration.ZERO);
+    }
+
     /** Returns the bytes that a node has received from the others since its link got a rate, with the headers of packets. */
     public long receivedBytes(int node) {
         String statistics = HostCommand.run("tc", "-s", "class", "show", "dev", veth(node), "classid", NARROW);

@@ -20,7 +20,7 @@ public final class NodeProgram {
     private NodeProgram() {}
 
     /** Returns the command that runs a node in the foreground; needs {@code CLASSPATH} to be that of this process. */
-    static List<String> commandLine(Path settings) {
+    public static List<String> commandLine(Path settings) {
         List<String> line = new ArrayList<>();
         String home = System.getProperty(HOME_PROPERTY);
         if (home == null) {

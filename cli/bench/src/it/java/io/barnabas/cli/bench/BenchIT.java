@@ -11,6 +11,7 @@ import io.barnabas.cli.bench.compare.BarnabasSystem;
 import io.barnabas.cli.bench.compare.CompareRun;
 import io.barnabas.cli.bench.compare.ComparedSystem;
 import io.barnabas.cli.bench.compare.FloorSystem;
+import io.barnabas.cli.bench.compare.Hosts;
 import io.barnabas.cli.bench.rules.Comparison;
 import io.barnabas.cli.bench.rules.Figure;
 import io.barnabas.cli.bench.rules.WarmUp;
@@ -325,7 +326,15 @@ class BenchIT {
         Comparison comparison = new CompareRun(
                         List.of(new Stillborn(), new BarnabasSystem(settings, false)),
                         new CompareRun.Settings(
-                                1, workloads, WarmUp.NONE, directory, COMPARED_PORTS.first(), false, true, Map.of()),
+                                1,
+                                workloads,
+                                WarmUp.NONE,
+                                directory,
+                                COMPARED_PORTS.first(),
+                                false,
+                                true,
+                                Hosts.LOOPBACK,
+                                Map.of()),
                         new PrintWriter(progress))
                 .run(part -> {});
 
@@ -375,7 +384,15 @@ class BenchIT {
         Comparison comparison = new CompareRun(
                         List.of(new Stillborn(), new FloorSystem(Duration.ofSeconds(1))),
                         new CompareRun.Settings(
-                                1, workloads, first, directory, COMPARED_PORTS.first(), false, false, Map.of()),
+                                1,
+                                workloads,
+                                first,
+                                directory,
+                                COMPARED_PORTS.first(),
+                                false,
+                                false,
+                                Hosts.LOOPBACK,
+                                Map.of()),
                         new PrintWriter(progress))
                 .run(part -> {});
 
@@ -400,7 +417,7 @@ class BenchIT {
         }
 
         @Override
-        public Layout layOut(Path directory, List<Integer> ports) {
+        public Layout layOut(Path directory, List<Integer> ports, Hosts hosts) {
             try {
                 Files.createDirectory(directory);
             } catch (IOException e) {

@@ -4,13 +4,16 @@ import io.barnabas.cli.bench.compare.BarnabasSystem;
 import io.barnabas.cli.bench.compare.CompareRun;
 import io.barnabas.cli.bench.compare.ComparedSystem;
 import io.barnabas.cli.bench.compare.FloorSystem;
+import io.barnabas.cli.bench.compare.Hosts;
 import io.barnabas.cli.bench.compare.KafkaJars;
 import io.barnabas.cli.bench.compare.KafkaSystem;
 import io.barnabas.cli.bench.rules.Comparison;
 import io.barnabas.cli.bench.rules.WarmUp;
 import io.barnabas.cli.bench.rules.Workload;
+import io.barnabas.cli.conditions.rules.Conditions;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Failures;
+import io.barnabas.cli.shared.FileTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,8 +46,8 @@ import picocli.CommandLine.Spec;
                     + " default, the comparison takes about three hours and needs about 25 GB of disk space.",
             "",
             "Workloads: start, produce, produce-small, end-to-end-RATE, scan, failover, failover-silent,"
-                    + " partitions, restart, encoded, compacted, commits, committing-consumers, transactions, mixed,"
-                    + " queue, streams, and omb:NAME, a workload of the"
+                    + " partitions, restart, catch-up, join, encoded, compacted, commits, committing-consumers,"
+                    + " transactions, mixed, queue, streams, and omb:NAME, a workload of the"
                     + " OpenMessaging Benchmark with one topic, such as omb:1-topic-16-partitions-1kb. Add"
                     + " parameters as in produce:partitions=6:size=100:rate=5000."
         },
@@ -54,7 +57,8 @@ import picocli.CommandLine.Spec;
             "Examples:",
             "  barnabas bench compare --html compare.html --json compare.json",
             "  barnabas bench compare --workloads produce --partitions 1,6,100 --record-sizes 100,1000,10000",
-            "  barnabas bench compare --workloads produce,end-to-end-300 --flush sync --rounds 5"
+            "  barnabas bench compare --workloads produce,end-to-end-300 --flush sync --rounds 5",
+            "  barnabas bench compare --workloads catch-up,join --link-mbit 40 --round-trip-ms 2 --fsync-ms 2"
         })
 final class BenchCompareCommand implements Runnable {
 
@@ -76,6 +80,8 @@ final class BenchCompareCommand implements Runnable {
 
     /** The time for which fresh nodes must hardly compile to count as warm. */
     private static final int WARM_SECONDS = 10;
+
+    private static final String FILE_URL = "file://";
 
     @Spec
     private CommandSpec spec;
@@ -167,6 +173,9 @@ final class BenchCompareCommand implements Runnable {
     @Mixin
     private WorkDirectory work;
 
+    @Mixin
+    private ConditionOptions conditionOptions;
+
     @Option(
             names = "--earlier",
             paramLabel = "DIR",
@@ -225,6 +234,7 @@ final class BenchCompareCommand implements Runnable {
             throw new ParameterException(spec.commandLine(), "--first-warm-up and --floor-seconds cannot be negative");
         }
         List<Workload> planned = planned();
+        Conditions conditions = conditions(planned);
         markdown.ifPresent(page -> {
             if (!ComparisonMarkdown.hasPlace(read(page))) {
                 throw new CommandFailedException(page + " must contain the line " + ComparisonMarkdown.BEGIN.strip()
@@ -244,7 +254,7 @@ final class BenchCompareCommand implements Runnable {
             List.of(kafkaConfig, barnabasConfig)
                     .forEach(config -> config.putIfAbsent("log.cleaner.backoff.ms", "1000"));
         }
-        Comparison comparison = compare(planned);
+        Comparison comparison = compare(planned, conditions);
         report.tell(
                 spec.commandLine().getOut(),
                 ComparisonPage.rows(comparison),
@@ -304,16 +314,52 @@ final class BenchCompareCommand implements Runnable {
         }
     }
 
-    private Comparison compare(List<Workload> planned) {
+    private Conditions conditions(List<Workload> planned) {
+        Conditions conditions;
+        try {
+            conditions = conditionOptions.conditions();
+        } catch (IllegalArgumentException e) {
+            throw new ParameterException(spec.commandLine(), "--" + e.getMessage(), e);
+        }
+        if (conditions.linkMbit() == 0 && planned.stream().anyMatch(Workload::needsLimitedLink)) {
+            throw new ParameterException(spec.commandLine(), "the workloads catch-up and join need --link-mbit");
+        }
+        if (!conditions.isNone() && (tls || limit)) {
+            throw new ParameterException(spec.commandLine(), "--tls and --limit cannot run under " + conditions.text());
+        }
+        return conditions;
+    }
+
+    private Hosts hosts(Conditions conditions, Path directory) {
+        Optional<Path> bucket = Optional.ofNullable(barnabasConfig.get("storage.url"))
+                .filter(url -> url.startsWith(FILE_URL))
+                .map(url -> Path.of(url.substring(FILE_URL.length())));
+        try {
+            return Hosts.with(conditions, directory, bucket);
+        } catch (CommandFailedException e) {
+            FileTree.delete(directory);
+            throw e;
+        }
+    }
+
+    private Comparison compare(List<Workload> planned, Conditions conditions) {
         ComparedSystem baseline = earlier.<ComparedSystem>map(home -> BarnabasSystem.earlier(home, barnabasConfig, tls))
                 .orElseGet(this::kafka);
         List<ComparedSystem> systems = new ArrayList<>(List.of(baseline, new BarnabasSystem(barnabasConfig, tls)));
-        if (floorSeconds > 0 && !tls) {
+        if (floorSeconds > 0 && !tls && conditions.isNone()) {
             systems.add(new FloorSystem(Duration.ofSeconds(floorSeconds)));
         }
         Path directory = work.forRun();
-        CompareRun.Settings settings =
-                new CompareRun.Settings(rounds, planned, firstWarmUp(), directory, port, keep, limit, shown());
+        CompareRun.Settings settings = new CompareRun.Settings(
+                rounds,
+                planned,
+                firstWarmUp(),
+                directory,
+                port,
+                keep,
+                limit,
+                hosts(conditions, directory),
+                shown(conditions));
         Comparison comparison = new CompareRun(
                         systems, settings, spec.commandLine().getErr())
                 .run(part -> {
@@ -337,10 +383,11 @@ final class BenchCompareCommand implements Runnable {
         return new KafkaSystem(kafkaVersion, libraries, List.of(kafkaJava.split(" +")), kafkaConfig, tls);
     }
 
-    private Map<String, String> shown() {
+    private Map<String, String> shown(Conditions conditions) {
         Map<String, String> shown = new LinkedHashMap<>();
         shown.put("nodes of each system", "3");
         shown.put("rounds", Integer.toString(rounds));
+        shown.put("conditions", conditions.isNone() ? "none" : conditions.text());
         shown.put("flush", flush.toString());
         shown.put("Kafka's Java options", kafkaJava);
         shown.put("Kafka's settings", kafkaConfig.toString());

@@ -3,21 +3,34 @@ package io.barnabas.cli.bench.compare;
 import io.barnabas.cli.local.LocalCluster;
 import io.barnabas.cli.local.LocalNode;
 import io.barnabas.cli.local.NodeProcess;
+import io.barnabas.cli.local.NodeProgram;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Failures;
+import io.barnabas.net.node.data.ClusterId;
+import io.barnabas.net.node.data.DataDirectory;
+import io.barnabas.net.node.data.DataDirectoryException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Runs nodes of this distribution, or of another release. */
 public final class BarnabasSystem implements ComparedSystem {
 
     static final String NAME = "Barnabas";
+
+    private static final int METADATA_PORT = 9192;
+    private static final int PARTITION_PORT = 9193;
+
+    /** Gives a node the heap that it has on the loopback address. Otherwise it would take the machine for its own. */
+    private static final String LOCAL_MEMORY = "BARNABAS_MEMORY_MB=2048";
 
     private final Map<String, String> settings;
     private final boolean secure;
@@ -55,7 +68,11 @@ public final class BarnabasSystem implements ComparedSystem {
     }
 
     @Override
-    public Layout layOut(Path directory, List<Integer> ports) {
+    public Layout layOut(Path directory, List<Integer> ports, Hosts hosts) {
+        return hosts.conditions().isNone() ? onLoopback(directory, ports) : onHosts(directory, ports, hosts);
+    }
+
+    private Layout onLoopback(Path directory, List<Integer> ports) {
         LocalCluster cluster = LocalCluster.create(directory, ports.size(), ports.getFirst(), secure);
         try {
             for (LocalNode node : cluster.nodes()) {
@@ -70,13 +87,42 @@ public final class BarnabasSystem implements ComparedSystem {
                             id,
                             new InetSocketAddress(LocalCluster.HOST, ports.get(id - 1)),
                             node.log(),
-                            List.of(
-                                    program.toString(),
-                                    "node",
-                                    "start",
-                                    "--config",
-                                    node.settings().toString())))
+                            commandLine(node.settings())))
                     .orElseGet(node::start);
         };
+    }
+
+    /** A node is formatted at its first start. One beyond the given ports joins the others. */
+    private Layout onHosts(Path directory, List<Integer> ports, Hosts hosts) {
+        String clusterId = ClusterId.random();
+        String voters = IntStream.rangeClosed(1, ports.size())
+                .mapToObj(id -> id + "@" + hosts.host(id) + ":" + METADATA_PORT)
+                .collect(Collectors.joining(","));
+        return id -> {
+            Path home = directory.resolve("node-" + id).toAbsolutePath();
+            Path file = home.resolve("node.properties");
+            String host = hosts.host(id) + ":";
+            int port = ports.getFirst() + id - 1;
+            try {
+                Files.createDirectories(home);
+                Files.writeString(
+                        file,
+                        LocalCluster.identity(id, voters, host + port, host + METADATA_PORT, host + PARTITION_PORT)
+                                + "insecure.listeners=true\n"
+                                + LocalCluster.lines(settings));
+                DataDirectory.format(home.resolve("data"), new DataDirectory.Identity(clusterId, id));
+            } catch (IOException | DataDirectoryException e) {
+                throw new CommandFailedException("cannot prepare " + home + ": " + Failures.line(e), e);
+            }
+            List<String> line =
+                    new ArrayList<>(List.of("env", "CLASSPATH=" + System.getProperty("java.class.path"), LOCAL_MEMORY));
+            line.addAll(commandLine(file));
+            return hosts.start(id, port, home.resolve("node.log"), line);
+        };
+    }
+
+    private List<String> commandLine(Path file) {
+        return launcher.map(program -> List.of(program.toString(), "node", "start", "--config", file.toString()))
+                .orElseGet(() -> NodeProgram.commandLine(file));
     }
 }

@@ -42,6 +42,8 @@ public final class CompareRun {
     private static final Duration LIMIT_TIME = Duration.ofSeconds(5);
 
     private final List<ComparedSystem> systems;
+    private final String baseline;
+    private final String candidate;
     private final Settings settings;
     private final PrintWriter progress;
     private final List<Comparison.Run> runs = new ArrayList<>();
@@ -59,6 +61,7 @@ public final class CompareRun {
      * @param directory the directory for the nodes' data, deleted after each turn unless {@code keep}
      * @param port the first node's client port, or the next free one
      * @param limit whether the throughput of producers is also shown as a share of what the machine allows
+     * @param hosts the places of the nodes, which the run closes
      * @param shown how both are set up, for the report
      */
     public record Settings(
@@ -69,10 +72,13 @@ public final class CompareRun {
             int port,
             boolean keep,
             boolean limit,
+            Hosts hosts,
             Map<String, String> shown) {}
 
     /** @param systems the baseline, the candidate, and optionally the floor */
     public CompareRun(List<ComparedSystem> systems, Settings settings, PrintWriter progress) {
+        this.baseline = systems.get(0).name();
+        this.candidate = systems.get(1).name();
         this.systems = systems.stream()
                 .filter(system -> !workloadsOf(system, settings).isEmpty())
                 .toList();
@@ -105,6 +111,7 @@ public final class CompareRun {
             }
         }
         Runtime.getRuntime().removeShutdownHook(atExit);
+        settings.hosts().close();
         if (!settings.keep()) {
             FileTree.delete(settings.directory());
         }
@@ -155,6 +162,7 @@ public final class CompareRun {
         synchronized (this) {
             brokenOff = true;
             running.ifPresent(ComparedCluster::close);
+            settings.hosts().close();
         }
         if (!settings.keep()) {
             FileTree.delete(settings.directory());
@@ -170,7 +178,7 @@ public final class CompareRun {
     }
 
     private Comparison comparison() {
-        return new Comparison(systems.get(0).name(), systems.get(1).name(), settings.shown(), runs, failures);
+        return new Comparison(baseline, candidate, settings.shown(), runs, failures);
     }
 
     private void turn(ComparePlan.Turn turn, ComparedSystem system, Consumer<Comparison> afterEach) {
@@ -181,9 +189,10 @@ public final class CompareRun {
         List<Integer> ports = IntStream.range(first, first + NODES).boxed().toList();
         PageCache.writeOut();
         long begun = System.nanoTime();
-        ComparedSystem.Layout layout = system.layOut(directory, ports);
+        ComparedSystem.Layout layout = system.layOut(directory, ports, settings.hosts());
         long formatted = System.nanoTime();
-        try (ComparedCluster cluster = open(new ComparedCluster(layout, NODES, system.brokerPorts(ports), directory))) {
+        try (ComparedCluster cluster =
+                open(new ComparedCluster(layout, NODES, system.brokerPorts(ports), directory, settings.hosts()))) {
             cluster.start();
             Measurement start = start(begun, formatted, System.nanoTime(), cluster.nodes());
             WorkloadRun run = new WorkloadRun(system, cluster);
@@ -221,7 +230,7 @@ public final class CompareRun {
             Consumer<Comparison> afterEach) {
         DataDirectory.Size before = data.size();
         try {
-            add(turn, measurement.get());
+            add(turn, settings.hosts().watch(measurement));
         } catch (CommandFailedException | KafkaException e) {
             failed(turn, name, e);
         }

@@ -2,8 +2,9 @@ package io.barnabas.cli.bench.compare;
 
 import io.barnabas.cli.bench.load.BenchNodes;
 import io.barnabas.cli.bench.load.FailoverBench;
+import io.barnabas.cli.bench.load.RecoveryBench;
 import io.barnabas.cli.bench.load.RestartBench;
-import io.barnabas.cli.local.LocalCluster;
+import io.barnabas.cli.conditions.rules.Conditions;
 import io.barnabas.cli.local.NodeProcess;
 import io.barnabas.cli.local.NodeWait;
 import io.barnabas.cli.shared.ClusterClient;
@@ -26,9 +27,11 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.KafkaFuture;
 
 /** The running nodes of one system. Once closed, none runs and none can be started. */
-final class ComparedCluster implements FailoverBench.NodeFaults, RestartBench.AllNodes, AutoCloseable {
+final class ComparedCluster
+        implements FailoverBench.NodeFaults, RestartBench.AllNodes, RecoveryBench.Nodes, AutoCloseable {
 
     private static final ProgressWait TIMEOUT = new ProgressWait(ProgressWait.USUAL, report -> {});
+    private static final Duration STOP_TIMEOUT = Duration.ofMinutes(1);
     private static final int ANSWER_MS = 5_000;
     private static final String FIRST_TOPIC = "bench-first";
 
@@ -36,6 +39,7 @@ final class ComparedCluster implements FailoverBench.NodeFaults, RestartBench.Al
     private final int size;
     private final List<Integer> ports;
     private final Path directory;
+    private final Hosts hosts;
     private final Map<Integer, NodeProcess> processes = new TreeMap<>();
     private boolean closed;
 
@@ -45,7 +49,8 @@ final class ComparedCluster implements FailoverBench.NodeFaults, RestartBench.Al
      * @param size the number of nodes
      * @param ports the ports of those that serve clients
      */
-    ComparedCluster(ComparedSystem.Layout layout, int size, List<Integer> ports, Path directory) {
+    ComparedCluster(ComparedSystem.Layout layout, int size, List<Integer> ports, Path directory, Hosts hosts) {
+        this.hosts = hosts;
         this.layout = layout;
         this.size = size;
         this.ports = ports;
@@ -53,14 +58,24 @@ final class ComparedCluster implements FailoverBench.NodeFaults, RestartBench.Al
     }
 
     ClusterClient client() {
-        return new ClusterClient(
-                ports.stream().map(port -> LocalCluster.HOST + ":" + port).collect(Collectors.joining(",")));
+        return new ClusterClient(IntStream.range(0, ports.size())
+                .mapToObj(i -> hosts.host(i + 1) + ":" + ports.get(i))
+                .collect(Collectors.joining(",")));
     }
 
     @Override
     public synchronized BenchNodes nodes() {
         return BenchNodes.started(
                 processes.values().stream().map(node -> node.handle().pid()).toList(), directory);
+    }
+
+    Conditions conditions() {
+        return hosts.conditions();
+    }
+
+    @Override
+    public long receivedBytes(int node) {
+        return hosts.receivedBytes(node);
     }
 
     synchronized long pid(int node) {
@@ -127,10 +142,28 @@ final class ComparedCluster implements FailoverBench.NodeFaults, RestartBench.Al
         Objects.requireNonNull(processes.get(node)).kill();
     }
 
+    @Override
+    public void stop(int node) {
+        NodeProcess process;
+        synchronized (this) {
+            process = Objects.requireNonNull(processes.get(node));
+        }
+        process.terminate();
+        if (!process.awaitEnd(STOP_TIMEOUT)) {
+            throw new CommandFailedException(
+                    "node " + node + " did not stop within " + STOP_TIMEOUT.toSeconds() + " s");
+        }
+    }
+
+    @Override
+    public void start(int node, ProgressWait timeout) {
+        new NodeWait(timeout).untilServing(List.of(launch(node)));
+    }
+
     /** Starts a node and waits until it serves: earlier, the other nodes may not have noticed that it was away. */
     @Override
     public void restart(int node) {
-        new NodeWait(TIMEOUT).untilServing(List.of(launch(node)));
+        start(node, TIMEOUT);
     }
 
     /** Returns faults that stop a node as a machine does that hangs or is cut off: its connections stay open and silent. */

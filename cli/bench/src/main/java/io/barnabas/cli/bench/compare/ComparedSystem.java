@@ -19,9 +19,9 @@ public interface ComparedSystem {
      * Writes settings and formats data for nodes with the ids 1, 2, ...
      *
      * @param directory a directory that is empty
-     * @param ports the nodes' client ports on the loopback
+     * @param ports the nodes' client ports
      */
-    Layout layOut(Path directory, List<Integer> ports);
+    Layout layOut(Path directory, List<Integer> ports, Hosts hosts);
 
     /** Returns the ports of the nodes that serve clients. */
     default List<Integer> brokerPorts(List<Integer> ports) {

@@ -72,7 +72,7 @@ public final class FloorSystem implements ComparedSystem {
     }
 
     @Override
-    public Layout layOut(Path directory, List<Integer> ports) {
+    public Layout layOut(Path directory, List<Integer> ports, Hosts hosts) {
         try {
             Files.createDirectories(directory);
         } catch (IOException e) {

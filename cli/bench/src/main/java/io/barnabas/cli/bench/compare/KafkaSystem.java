@@ -1,6 +1,7 @@
 package io.barnabas.cli.bench.compare;
 
 import io.barnabas.cli.bench.load.Parallel;
+import io.barnabas.cli.bench.rules.Workload;
 import io.barnabas.cli.local.FreePorts;
 import io.barnabas.cli.local.LocalCluster;
 import io.barnabas.cli.local.NodeProcess;
@@ -10,13 +11,13 @@ import io.barnabas.cli.shared.KnownClusters;
 import io.barnabas.net.node.data.ClusterId;
 import io.barnabas.net.tls.Authority;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -62,13 +63,19 @@ public final class KafkaSystem implements ComparedSystem {
         return name(version);
     }
 
+    /** A new broker has no offsets to fetch. */
     @Override
-    public Layout layOut(Path directory, List<Integer> ports) {
+    public Optional<Workload> adapt(Workload workload) {
+        return Optional.of(workload).filter(_ -> workload.kind() != Workload.Kind.JOIN);
+    }
+
+    @Override
+    public Layout layOut(Path directory, List<Integer> ports, Hosts hosts) {
         int controller = FreePorts.run(ports.getLast() + CONTROLLER_DISTANCE, ports.size())
                 .orElseThrow(() -> new CommandFailedException("found no free ports for Kafka's controllers"));
         String id = ClusterId.random();
         String voters = IntStream.rangeClosed(1, ports.size())
-                .mapToObj(node -> node + "@" + LocalCluster.HOST + ":" + (controller + node - 1))
+                .mapToObj(node -> node + "@" + hosts.host(node) + ":" + (controller + node - 1))
                 .collect(Collectors.joining(","));
         List<Callable<Boolean>> formats = new ArrayList<>();
         try {
@@ -77,7 +84,13 @@ public final class KafkaSystem implements ComparedSystem {
                 Path home = Files.createDirectories(home(directory, node));
                 Files.writeString(
                         config(directory, node),
-                        settings(node, ports.get(node - 1), controller + node - 1, voters, home.resolve("data"))
+                        settings(
+                                        node,
+                                        hosts.host(node),
+                                        ports.get(node - 1),
+                                        controller + node - 1,
+                                        voters,
+                                        home.resolve("data"))
                                 + certificates);
                 Path config = config(directory, node);
                 Path log = log(directory, node);
@@ -87,9 +100,9 @@ public final class KafkaSystem implements ComparedSystem {
             throw new CommandFailedException("cannot write Kafka's settings: " + Failures.line(e), e);
         }
         Parallel.run(formats);
-        return node -> NodeProcess.start(
+        return node -> hosts.start(
                 node,
-                new InetSocketAddress(LocalCluster.HOST, ports.get(node - 1)),
+                ports.get(node - 1),
                 log(directory, node),
                 java(javaOptions, "kafka.Kafka", config(directory, node).toString()));
     }
@@ -112,7 +125,7 @@ public final class KafkaSystem implements ComparedSystem {
         return trust + "ssl.keystore.type=PEM\nssl.keystore.location=" + store.toAbsolutePath() + "\n";
     }
 
-    private String settings(int node, int port, int controllerPort, String voters, Path data) {
+    private String settings(int node, String host, int port, int controllerPort, String voters, Path data) {
         return """
                 process.roles=broker,controller
                 node.id=%1$s
@@ -130,12 +143,7 @@ public final class KafkaSystem implements ComparedSystem {
                 log.initial.task.delay.ms=1000
                 log.segment.delete.delay.ms=200
                 """.formatted(
-                                node,
-                                tls ? "SSL" : "PLAINTEXT",
-                                LocalCluster.HOST + ":" + port,
-                                LocalCluster.HOST + ":" + controllerPort,
-                                voters,
-                                data)
+                        node, tls ? "SSL" : "PLAINTEXT", host + ":" + port, host + ":" + controllerPort, voters, data)
                 + LocalCluster.lines(settings);
     }
 

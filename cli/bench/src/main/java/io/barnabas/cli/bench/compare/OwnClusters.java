@@ -45,7 +45,8 @@ final class OwnClusters {
         Path home = directory.resolve(name);
         // The balancer would move a leader in the middle of a measurement.
         BarnabasSystem system = new BarnabasSystem(Map.of("balance.mode", "off"), false);
-        ComparedCluster cluster = new ComparedCluster(system.layOut(home, ports), nodes, ports, home);
+        ComparedCluster cluster =
+                new ComparedCluster(system.layOut(home, ports, Hosts.LOOPBACK), nodes, ports, home, Hosts.LOOPBACK);
         alsoKill(cluster::close);
         cluster.start();
         return cluster;

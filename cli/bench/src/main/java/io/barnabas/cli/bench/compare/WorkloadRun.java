@@ -12,6 +12,7 @@ import io.barnabas.cli.bench.load.PartitionsBench;
 import io.barnabas.cli.bench.load.ProduceBench;
 import io.barnabas.cli.bench.load.ProducerSettings;
 import io.barnabas.cli.bench.load.QueueBench;
+import io.barnabas.cli.bench.load.RecoveryBench;
 import io.barnabas.cli.bench.load.RestartBench;
 import io.barnabas.cli.bench.load.StampedLoad;
 import io.barnabas.cli.bench.load.StreamsBench;
@@ -21,6 +22,7 @@ import io.barnabas.cli.bench.rules.Measurement;
 import io.barnabas.cli.bench.rules.WarmUp;
 import io.barnabas.cli.bench.rules.Workload;
 import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ProgressWait;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
@@ -56,6 +58,7 @@ final class WorkloadRun {
             case FAILOVER -> failover(workload);
             case PARTITIONS -> partitions(workload);
             case RESTART -> new RestartBench(client, cluster, workload.integer("partitions"), REPLICAS).run();
+            case CATCH_UP, JOIN -> recovery(workload);
             case TRANSACTIONS -> transactions(workload);
             case ENCODED -> encoded(workload);
             case COMPACTED -> compacted(workload);
@@ -149,6 +152,25 @@ final class WorkloadRun {
                                 workload.seconds("calm"),
                                 Duration.ofMillis(workload.integer("timeout"))))
                 .run();
+    }
+
+    private Measurement recovery(Workload workload) {
+        double link = cluster.conditions().linkBytesPerSecond();
+        try (BenchTopic topic = topic(workload)) {
+            RecoveryBench bench = new RecoveryBench(
+                    client,
+                    topic,
+                    cluster,
+                    new RecoveryBench.Settings(
+                            link,
+                            link * workload.number("record-percent") / 100,
+                            link * workload.number("commit-percent") / 100,
+                            workload.warmUp(),
+                            new ProgressWait(workload.seconds("timeout"), _ -> {})));
+            return workload.kind() == Workload.Kind.JOIN
+                    ? bench.join(workload.number("offsets-mb"), shown(workload))
+                    : bench.catchUp(workload.seconds("down"), shown(workload));
+        }
     }
 
     private Measurement partitions(Workload workload) {

@@ -152,6 +152,14 @@ public final class RunningLoad implements AutoCloseable {
         return new WorkDone(slices);
     }
 
+    /** Returns the latencies of the work that was completed since the last call. */
+    Latencies drain() {
+        requireNoFailure();
+        Latencies latencies = new Latencies();
+        drainTo(latencies);
+        return latencies;
+    }
+
     private long drainTo(Latencies all) {
         return tallies.stream().mapToLong(tally -> tally.drainTo(all)).sum();
     }

@@ -11,6 +11,7 @@ public final class ComparePlan {
     private static final int START = 10;
     private static final int BETWEEN_WORKLOADS = 5;
     private static final int FAULT = 15;
+    private static final int JOIN = 120;
     private static final int UNTIMED = 15;
 
     private ComparePlan() {}
@@ -75,6 +76,10 @@ public final class ComparePlan {
             case END_TO_END, TRANSACTIONS, ENCODED, COMPACTED, COMMITS, COMMITTING_CONSUMERS, MIXED, QUEUE ->
                 Estimate.of(workload.seconds("seconds")).plus(Estimate.of(workload.warmUp()));
             case FAILOVER -> Estimate.of(Duration.ofSeconds(FAULT).multipliedBy(workload.integer("kills")));
+            case CATCH_UP ->
+                Estimate.of(untimed.plus(workload.seconds("down").multipliedBy(2)))
+                        .plus(Estimate.of(workload.warmUp()));
+            case JOIN -> Estimate.of(Duration.ofSeconds(JOIN)).plus(Estimate.of(workload.warmUp()));
             case PARTITIONS -> Estimate.of(untimed.plus(workload.seconds("rest")));
             case START, SCAN, RESTART, STREAMS -> Estimate.of(untimed);
         };

@@ -40,7 +40,8 @@ public record Workload(String name, Kind kind, Map<String, String> parameters) {
             "hand-over", BOOLEAN,
             "fault", List.of("kill", "freeze"),
             "client", List.of("stock", "plain"));
-    private static final Set<String> POSITIVE = Set.of("groups", "producers", "per-batch", "per-poll", "keys");
+    private static final Set<String> POSITIVE = Set.of(
+            "groups", "producers", "per-batch", "per-poll", "keys", "record-percent", "commit-percent", "offsets-mb");
     private static final Pattern END_TO_END_AT = Pattern.compile("end-to-end-(\\d+)");
 
     /** Names of the OpenMessaging Benchmark's workloads with one producer, of 50,000 records a second, and one consumer. */
@@ -63,6 +64,10 @@ public record Workload(String name, Kind kind, Map<String, String> parameters) {
          * producer's request {@code timeout} are milliseconds.
          */
         FAILOVER("victim=leader fault=kill kills=5 interval=5 timeout=30000 calm=2"),
+        /** Stop a node for {@code down} seconds, and start it, while records and commits take shares of the links. */
+        CATCH_UP("partitions=12 record-percent=40 commit-percent=10 down=30 timeout=180 warm-up=5 warm-up-limit=30"),
+        /** Store offsets, and add a node under the same load. It stays, so no workload can follow. */
+        JOIN("partitions=12 record-percent=40 commit-percent=10 offsets-mb=200 timeout=180 warm-up=5 warm-up-limit=10"),
         /** Make partitions, write to each, and let them rest. */
         PARTITIONS("partitions=1000 topics=1 rest=60"),
         /** Kill all nodes and start them; tell when each partition serves again. */
@@ -194,6 +199,13 @@ public record Workload(String name, Kind kind, Map<String, String> parameters) {
                         "'" + value + "' for " + key + " in '" + name + "' must be at least 1");
             }
         });
+        if (needsLimitedLink() && number("record-percent") + number("commit-percent") >= 100) {
+            throw new IllegalArgumentException("the load of '" + name + "' must leave a part of the link free");
+        }
+    }
+
+    public boolean needsLimitedLink() {
+        return kind == Kind.CATCH_UP || kind == Kind.JOIN;
     }
 
     /**
@@ -211,6 +223,9 @@ public record Workload(String name, Kind kind, Map<String, String> parameters) {
                     all.add(parse(text + some + size, changed));
                 }
             }
+        }
+        if (all.stream().limit(Math.max(0, all.size() - 1)).anyMatch(workload -> workload.kind == Kind.JOIN)) {
+            throw new IllegalArgumentException("join leaves a fourth node, so it must be the last workload");
         }
         return all.stream().distinct().toList();
     }

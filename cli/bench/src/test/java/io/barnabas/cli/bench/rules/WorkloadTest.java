@@ -91,6 +91,14 @@ class WorkloadTest {
     }
 
     @Test
+    void noWorkloadFollowsAJoin() {
+        assertThat(Workload.parseAll(List.of("catch-up", "join"), List.of(), List.of(), Map.of()))
+                .hasSize(2);
+        assertThatThrownBy(() -> Workload.parseAll(List.of("join", "catch-up"), List.of(), List.of(), Map.of()))
+                .hasMessageContaining("must be the last");
+    }
+
+    @Test
     void shorteningNeverLengthens() {
         assertThat(parse("produce").shortenedTo(Duration.ofSeconds(20)).integer("seconds"))
                 .isEqualTo(20);
@@ -111,6 +119,8 @@ class WorkloadTest {
                 "produce:keyed=1",
                 "commits:groups=0",
                 "commits:client=raw",
+                "catch-up:record-percent=90",
+                "join:commit-percent=0",
                 "failover:fault=stop"
             })
     void anInvalidWorkloadIsReported(String text) {
