@@ -27,7 +27,7 @@ final class GroupProposals {
     /** See {@link MetadataQuorum#append}. */
     CompletableFuture<CommandResult> append(AppendGroupRecords command, ScheduledExecutorService timer) {
         boolean canKeep = ConfirmedRecords.canKeep(command);
-        long callId = canKeep ? UnawaitedEntries.mark(requests.nextCallId()) : requests.nextCallId();
+        long callId = canKeep ? UnawaitedEntries.mark(requests.nextProposalId()) : requests.nextProposalId();
         return requests.write(CommandCodec.message(command), callId, timeout, timer)
                 .thenCompose(reply -> onceReadable(command, canKeep, reply));
     }

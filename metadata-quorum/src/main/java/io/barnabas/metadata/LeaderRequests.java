@@ -11,11 +11,13 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.apache.ratis.client.RaftClient;
+import org.apache.ratis.proto.RaftProtos.RaftClientRequestProto.TypeCase;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
 import org.apache.ratis.protocol.RaftClientReply;
@@ -48,6 +50,8 @@ final class LeaderRequests {
 
     private final Executor threads;
     private final AtomicLong callIds = new AtomicLong();
+    private final RetryWindow window = new RetryWindow();
+    private final Semaphore proposing = new Semaphore(RetryWindow.CONCURRENT, true);
     private volatile RaftServer.@Nullable Division lastDivision;
 
     /** @param threads for requests that have to be repeated */
@@ -59,13 +63,18 @@ final class LeaderRequests {
     }
 
     /**
-     * Sends a request to this node's own division, with a new call id; the reply says so when this node is not the
+     * Sends a proposal to this node's own division, with a new call id; the reply says so when this node is not the
      * leader.
      */
-    CompletableFuture<RaftClientReply> locally(Message message, RaftClientRequest.Type type) {
-        return locally(request(server.getId(), nextCallId(), message, type));
+    CompletableFuture<RaftClientReply> locally(Message message) {
+        return locally(request(server.getId(), nextProposalId(), message, RaftClientRequest.writeRequestType()));
     }
 
+    long nextProposalId() {
+        return window.nextId();
+    }
+
+    /** Returns the id for a call that adds no command to the log. */
     long nextCallId() {
         return callIds.incrementAndGet();
     }
@@ -77,7 +86,23 @@ final class LeaderRequests {
      */
     RaftClientReply send(Message message, RaftClientRequest.Type type, Duration within)
             throws MetadataUnavailableException {
-        return send(firstTarget(), message, type, nextCallId(), System.nanoTime() + within.toNanos());
+        long deadline = System.nanoTime() + within.toNanos();
+        if (!type.is(TypeCase.WRITE)) {
+            return send(firstTarget(), message, type, nextCallId(), deadline);
+        }
+        try {
+            if (!proposing.tryAcquire(within.toNanos(), TimeUnit.NANOSECONDS)) {
+                throw unavailable(null);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new MetadataUnavailableException("this node is stopping", e);
+        }
+        try {
+            return send(firstTarget(), message, type, nextProposalId(), deadline);
+        } finally {
+            proposing.release();
+        }
     }
 
     /**
@@ -165,6 +190,9 @@ final class LeaderRequests {
             throws MetadataUnavailableException {
         RaftPeerId target = first;
         for (int attempt = 1; ; attempt++) {
+            if (type.is(TypeCase.WRITE) && !window.mayRepeat(callId)) {
+                throw unavailable(null);
+            }
             Throwable failure;
             try {
                 RaftClientReply reply = attempt(request(target, callId, message, type), deadline);
@@ -194,7 +222,7 @@ final class LeaderRequests {
     /** Asks the given leader to commit a message, without looking for another leader. */
     RaftClientReply commit(RaftPeerId leader, Message message, long deadline)
             throws IOException, InterruptedException, TimeoutException {
-        return attempt(request(leader, nextCallId(), message, RaftClientRequest.writeRequestType()), deadline);
+        return attempt(request(leader, nextProposalId(), message, RaftClientRequest.writeRequestType()), deadline);
     }
 
     /** Asks a leader once to change the configuration; a leader that can no longer change it is asked to step down. */

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientRequest;
@@ -68,6 +69,9 @@ final class MetadataStateMachine extends BaseStateMachine {
     /** The size of the entries since the last snapshot was taken or requested. For the thread that applies entries. */
     private long bytesSinceSnapshot;
 
+    /** Replaced each time that this node's Raft division is opened. */
+    private volatile Consumer<LogEntryProto> trimRetryCache = _ -> {};
+
     private volatile boolean isTakingSnapshot;
     private volatile long announcedIndex = -1;
 
@@ -117,6 +121,7 @@ final class MetadataStateMachine extends BaseStateMachine {
         getLifeCycle().startAndTransition(() -> {
             super.initialize(server, groupId, raftStorage);
             storage.init(raftStorage);
+            trimRetryCache = RetryWindow.trimming(server.getDivision(groupId).getRetryCache());
             load();
         });
     }
@@ -254,6 +259,7 @@ final class MetadataStateMachine extends BaseStateMachine {
             image = changed.image();
         }
         updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
+        trimRetryCache.accept(entry);
         if (!UnawaitedEntries.includes(entry)) {
             announcedIndex = Math.max(announcedIndex, entry.getIndex());
         }

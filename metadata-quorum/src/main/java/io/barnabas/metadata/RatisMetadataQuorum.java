@@ -356,7 +356,7 @@ public final class RatisMetadataQuorum implements MetadataQuorum {
 
     /** Proposes a command only while this node is the leader: a deposed leader must not judge which nodes live. */
     CompletableFuture<RaftClientReply> proposeAsLeader(MetadataCommand command) {
-        return requests.locally(CommandCodec.message(command), RaftClientRequest.writeRequestType());
+        return requests.locally(CommandCodec.message(command));
     }
 
     /** Has the leader commit an empty command, and returns its index without waiting for this node; empty after a timeout. */

@@ -17,6 +17,10 @@ public final class UnawaitedEntries {
         return callId | MARK;
     }
 
+    static long unmark(long callId) {
+        return callId & ~MARK;
+    }
+
     public static boolean includes(LogEntryProto entry) {
         return (entry.getStateMachineLogEntry().getCallId() & MARK) != 0;
     }
