@@ -3,6 +3,8 @@ package io.barnabas.metadata;
 import io.barnabas.metadata.MetadataQuorum.Subscription;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.tasks.InternalErrors;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -16,10 +18,13 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Hands every image to the subscribers, in order and on one thread, and notifies callers that wait for a Raft index. */
+/** Hands the images to the subscribers, in order and on one thread, and notifies callers that wait for a Raft index. */
 final class ImagePublisher implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ImagePublisher.class);
+
+    /** The most images that wait for the subscribers. A node that catches up makes them faster than they are handled. */
+    static final int MAX_QUEUED = 1_000;
 
     /** Discards images that come after the close: a rejected task would fail Raft's thread, which publishes them. */
     private final ExecutorService thread = new ThreadPoolExecutor(
@@ -33,6 +38,7 @@ final class ImagePublisher implements AutoCloseable {
 
     private final List<Consumer<MetadataImage>> subscribers = new CopyOnWriteArrayList<>();
     private final NavigableMap<Long, CompletableFuture<Void>> waiting = new TreeMap<>();
+    private final Deque<MetadataImage> queued = new ArrayDeque<>();
     private long appliedIndex = -1;
     /** The newest image that was handed to the publisher's thread. */
     private volatile MetadataImage offered = MetadataImage.EMPTY;
@@ -44,10 +50,7 @@ final class ImagePublisher implements AutoCloseable {
     void publish(MetadataImage image, long index) {
         if (image != offered) {
             offered = image;
-            thread.execute(() -> {
-                published = image;
-                subscribers.forEach(subscriber -> tell(subscriber, image));
-            });
+            enqueue(image);
         }
         List<CompletableFuture<Void>> due;
         synchronized (waiting) {
@@ -57,6 +60,25 @@ final class ImagePublisher implements AutoCloseable {
             reached.clear();
         }
         due.forEach(waiter -> waiter.complete(null));
+    }
+
+    /** In a full queue, the image replaces the one before it. Subscribers miss images when a snapshot is installed, too. */
+    private void enqueue(MetadataImage image) {
+        synchronized (queued) {
+            if (queued.size() == MAX_QUEUED) {
+                queued.removeLast();
+            } else {
+                thread.execute(this::publishNext);
+            }
+            queued.add(image);
+        }
+    }
+
+    private void publishNext() {
+        synchronized (queued) {
+            published = queued.removeFirst();
+        }
+        subscribers.forEach(subscriber -> tell(subscriber, published));
     }
 
     private static void tell(Consumer<MetadataImage> subscriber, MetadataImage image) {

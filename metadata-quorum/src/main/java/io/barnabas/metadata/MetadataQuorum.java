@@ -44,7 +44,7 @@ public interface MetadataQuorum extends AutoCloseable {
 
     /**
      * Calls {@code listener} with every new image, in order, on one thread, beginning with the present one. The
-     * listener must not block.
+     * listener must not block. It misses images if this node installs a snapshot, or if the listeners are far behind.
      */
     Subscription subscribe(Consumer<MetadataImage> listener);
 

@@ -11,6 +11,7 @@ import io.netty.util.ReferenceCountUtil;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
@@ -26,6 +27,7 @@ import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.SnapshotManagementRequest;
+import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
@@ -73,6 +75,30 @@ class RaftTransportTest {
                     servers,
                     List.of("1", "2", "3"),
                     IntStream.range(0, 12).mapToObj(i -> large + i).toList());
+        }
+    }
+
+    @Test
+    void aFollowerThatDoesNotApplyTakesOnlySoManyEntriesAndThenCatchesUp() throws Exception {
+        try (LocalServers servers = LocalServers.started(directory, null)) {
+            String leader = awaitLeader(servers);
+            String slow = leader.equals("1") ? "2" : "1";
+            List<String> sent = Collections.nCopies(80, "x".repeat((int) (UnappliedEntries.MAX_BYTES / 60)));
+            RaftServer.Division division = servers.division(slow);
+            synchronized (division.getStateMachine()) {
+                for (String line : sent) {
+                    assertThat(servers.propose(leader, line)
+                                    .get(60, TimeUnit.SECONDS)
+                                    .isSuccess())
+                            .isTrue();
+                }
+                await().atMost(TIMEOUT).until(() -> division.getRaftLog().getNextIndex() > 60);
+                long end = servers.division(leader).getRaftLog().getNextIndex();
+                await().during(Duration.ofMillis(300))
+                        .until(() -> division.getRaftLog().getNextIndex() < end - 5);
+            }
+
+            awaitLines(servers, List.of(slow), sent);
         }
     }
 

@@ -42,6 +42,7 @@ final class RequestReceiver {
     private final CallReceiver calls;
     private final GroupInbox inbox;
     private final SnapshotReceiver snapshots = new SnapshotReceiver();
+    private final UnappliedEntries unapplied = new UnappliedEntries();
     private final LostCommits lostCommits = new LostCommits();
 
     RequestReceiver(RaftServer server, EventLoops loops) {
@@ -134,6 +135,13 @@ final class RequestReceiver {
         public void run(RaftServer.Division division) {
             if (repeatsUnflushedEntry(division.getRaftLog())) {
                 failed(new IOException("these entries still wait for the disk"));
+                return;
+            }
+            if (!unapplied.admit(
+                    request.getEntriesList(),
+                    division.getInfo().getLastAppliedIndex(),
+                    division.getRaftLog().getLastCommittedIndex())) {
+                failed(new IOException("earlier entries still wait to be applied"));
                 return;
             }
             if (snapshots.mayHaveFiles() && followsSender(request)) {
