@@ -5,13 +5,17 @@ import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.net.common.compare.rules.Comparison;
 import io.barnabas.net.common.compare.rules.CopiedItem;
 import io.barnabas.net.common.compare.rules.Difference;
+import io.barnabas.net.feature.backup.MetadataBackup;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.config.TopicConfig;
 
 /** The steps that carry a plan out. Each may be repeated, so a run that was stopped goes on when it is started again. */
@@ -84,17 +88,22 @@ final class Restoration {
     /** Comes before the positions, which create the groups. */
     private static void queueSettings(
             RestorePlan plan, List<RestorePlan.Topic> topics, TargetCluster target, Notes notes) {
-        for (RestorePlan.Topic topic : topics) {
+        Map<MetadataBackup, List<RestorePlan.Topic>> byBackup = topics.stream()
+                .filter(topic -> topic.stored().backup().isPresent())
+                .collect(Collectors.groupingBy(
+                        topic -> topic.stored().backup().orElseThrow(),
+                        () -> new TreeMap<>(
+                                Comparator.comparing(MetadataBackup::name).reversed()),
+                        Collectors.toList()));
+        byBackup.forEach((backup, described) -> {
             Set<String> queues = new HashSet<>();
             plan.positions()
                     .forEachPage(
-                            List.of(topic),
+                            described,
                             page -> page.keySet().stream()
                                     .filter(group -> group.kind() == CopiedItem.Kind.SHARE_GROUP)
                                     .forEach(group -> queues.add(group.name())));
-            topic.stored()
-                    .backup()
-                    .ifPresent(backup -> new RestoredSettings(backup, target, notes, false).queues(queues));
-        }
+            new RestoredSettings(backup, target, notes, false).queues(queues);
+        });
     }
 }

@@ -54,6 +54,12 @@ final class RestoredPositions {
     /** Chooses the backups that positions are taken from, and notes the groups that the choice affects. */
     static RestoredPositions choose(StoredCluster source, List<RestorePlan.Topic> topics, long untilMs, Notes notes)
             throws IOException {
+        // A cluster that still runs may delete its backups before the records are copied.
+        for (MetadataBackup backup : topics.stream()
+                .flatMap(topic -> topic.stored().backup().stream())
+                .toList()) {
+            backup.download();
+        }
         Optional<MetadataBackup> newest = topics.stream()
                 .flatMap(topic -> topic.stored().backup().stream())
                 .filter(backup -> backup.name().timeMs() <= untilMs)
@@ -82,6 +88,9 @@ final class RestoredPositions {
                 left = still;
                 best = next;
             }
+        }
+        if (best.isPresent()) {
+            best.get().download();
         }
         RestoredPositions positions = new RestoredPositions(topicIds(behind), best);
         positions.explain(topics, topicIds(left), notes);
@@ -159,6 +168,7 @@ final class RestoredPositions {
         private final Consumer<String> moved;
         private final Consumer<Map<CopiedItem, Map<TopicPartition, GroupPosition>>> visitor;
         private final Optional<MetadataBackup> before;
+        private final Optional<MetadataBackup.GroupSearch> search;
         private final List<BackupEntry.Group> groups = new ArrayList<>();
         private int size;
 
@@ -171,6 +181,7 @@ final class RestoredPositions {
             this.visitor = visitor;
             MetadataBackup own = topics.getFirst().stored().backup().orElseThrow();
             this.before = earlier.filter(backup -> backup.name().compareTo(own.name()) < 0);
+            this.search = before.map(MetadataBackup::search);
         }
 
         void add(BackupEntry.Group group) {
@@ -221,9 +232,12 @@ final class RestoredPositions {
                     .map(BackupEntry.Topic::name)
                     .collect(Collectors.toSet());
             Map<Key, BackupEntry.Position> positions = new HashMap<>();
-            backup.forEachGroup(group -> group.positions().stream()
-                    .filter(position -> ids.contains(group.id()) && sameTopics.contains(position.topic()))
-                    .forEach(position -> positions.put(key(group, position), position)));
+            search.orElseThrow()
+                    .find(
+                            ids,
+                            group -> group.positions().stream()
+                                    .filter(position -> sameTopics.contains(position.topic()))
+                                    .forEach(position -> positions.put(key(group, position), position)));
             return positions;
         }
 

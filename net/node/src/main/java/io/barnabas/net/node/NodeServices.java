@@ -140,7 +140,7 @@ public final class NodeServices {
         SchemaRegistry schemas = new SchemaRegistry(broker, broker.quorum(), broker.budget());
         RecordAccess records = new RecordAccess(access, schemas, options.quotas());
         BalanceFeature balance = new BalanceFeature(broker);
-        BackupFeature backup = new BackupFeature(broker, options.storage());
+        BackupFeature backup = new BackupFeature(broker, options.storage(), options.directory());
         this.sessions = new ConsoleSessions(broker);
         this.events = new EventsFeature(broker, access, options.directory().resolve("events.jsonl"));
         this.features = List.of(

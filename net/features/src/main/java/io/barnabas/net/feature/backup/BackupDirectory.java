@@ -41,7 +41,7 @@ public final class BackupDirectory {
     }
 
     /**
-     * Downloads the first of some backups that is intact.
+     * Reads the first of some backups that is intact.
      *
      * @param skipped is told of each that is damaged or gone
      * @throws IOException when the store fails, or a later release wrote the backup
@@ -49,20 +49,18 @@ public final class BackupDirectory {
     public Optional<MetadataBackup> firstIntact(List<BackupName> names, Consumer<String> skipped) throws IOException {
         for (BackupName name : names) {
             long size = Objects.requireNonNull(sizes.get(name));
-            ByteString.Output bytes = ByteString.newOutput();
+            PartStream bytes = PartStream.of(objects, keyOf(name), size);
             try {
-                objects.read(keyOf(name), 0, Math.min(size, MetadataBackup.MAX_BYTES), bytes);
-            } catch (NoSuchFileException e) {
-                skipped.accept(keyOf(name) + " no longer exists");
-                continue;
-            }
-            try {
-                return Optional.of(MetadataBackup.of(name, bytes.toByteString()));
+                return Optional.of(new MetadataBackup(name, bytes, () -> PartStream.of(objects, keyOf(name), size)));
             } catch (BackupFormat.NewerFormatException e) {
                 throw e;
             } catch (IOException e) {
+                IOException ofStore = bytes.failure().orElse(null);
+                if (ofStore != null && !(ofStore instanceof NoSuchFileException)) {
+                    throw ofStore;
+                }
                 // The parser's message may quote a credential.
-                skipped.accept(keyOf(name) + " is damaged");
+                skipped.accept(keyOf(name) + (ofStore == null ? " is damaged" : " no longer exists"));
             }
         }
         return Optional.empty();

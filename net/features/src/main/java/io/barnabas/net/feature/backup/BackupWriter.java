@@ -1,6 +1,5 @@
 package io.barnabas.net.feature.backup;
 
-import com.google.protobuf.ByteString;
 import io.barnabas.log.store.ObjectStore;
 import io.barnabas.metadata.GroupRecords;
 import io.barnabas.metadata.MetadataQuorum;
@@ -22,10 +21,13 @@ import io.barnabas.net.common.security.AclBindings;
 import io.barnabas.net.feature.backup.rules.BackupEntry;
 import io.barnabas.net.feature.backup.rules.BackupFormat;
 import io.barnabas.net.feature.backup.rules.BackupName;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
@@ -33,9 +35,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
+import java.util.zip.CheckedInputStream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.security.scram.ScramCredential;
@@ -47,6 +51,9 @@ final class BackupWriter {
 
     /** Constant deletions must not prevent all backups. */
     private static final int MAX_ATTEMPTS = 5;
+
+    /** Earlier releases take a larger backup for damaged. */
+    private static final int EARLIER_MAX_BYTES = 64 << 20;
 
     private final MetadataImage image;
     private final GroupRecords groups;
@@ -77,37 +84,50 @@ final class BackupWriter {
     }
 
     /** A backup that is not uploaded yet. */
-    record Encoded(MetadataImage image, BackupName name, ByteString bytes) {}
+    record Encoded(MetadataImage image, BackupName name, Spool bytes) implements Closeable {
+        @Override
+        public void close() throws IOException {
+            bytes.close();
+        }
+    }
 
     /**
      * Reads a backup from this node's metadata. It starts again if an uploaded topic is deleted meanwhile, since it might list
      * that topic without its positions, and so hide the backup that has them.
+     *
+     * @param directory for a backup that is too large for the heap
      */
-    static Encoded capture(ReplicaAccess broker, MetadataQuorum quorum, long term) throws IOException {
+    static Encoded capture(ReplicaAccess broker, MetadataQuorum quorum, long term, Path directory) throws IOException {
         for (int attempt = 1; ; attempt++) {
             long timeMs = broker.nowMs();
             BackupWriter writer = new BackupWriter(quorum.image(), quorum.groupRecords());
-            Encoded backup = writer.encode(term, timeMs, new PartitionEnds(broker));
+            Encoded backup =
+                    writer.encode(term, timeMs, () -> writer.highWatermarks(new PartitionEnds(broker)), directory);
             if (attempt == MAX_ATTEMPTS
                     || writer.uploadedTopics()
                             .allMatch(topic -> quorum.image().topic(topic.id()).isPresent())) {
                 return backup;
             }
+            backup.close();
         }
     }
 
-    private Encoded encode(long term, long timeMs, PartitionEnds ends) throws IOException {
-        ByteString.Output buffer = ByteString.newOutput();
-        try (BackupFormat.Writer writer = new BackupFormat.Writer(buffer, image.clusterId(), timeMs)) {
+    Encoded encode(long term, long timeMs, Supplier<Map<TopicPartition, Long>> highWatermarks, Path directory)
+            throws IOException {
+        Spool buffer = new Spool(directory);
+        try (BackupFormat.Writer writer = new BackupFormat.Writer(buffer.output(), image.clusterId(), timeMs)) {
             if (image.has(FeatureLevels.Feature.HISTORIES)) {
                 writer.add(new BackupEntry.Origin(image.index()));
             }
             // An application commits after it has written, so only later high watermarks cover the output of these
             // positions.
             positions().forEach(entry -> add(writer, entry, buffer));
-            entriesOf(image, highWatermarks(ends)).forEach(entry -> add(writer, entry, buffer));
+            entriesOf(image, highWatermarks.get()).forEach(entry -> add(writer, entry, buffer));
+        } catch (IOException | RuntimeException e) {
+            buffer.close();
+            throw e;
         }
-        return new Encoded(image, new BackupName(timeMs, term, topicsHash()), buffer.toByteString());
+        return new Encoded(image, new BackupName(timeMs, term, topicsHash()), buffer);
     }
 
     /** A follower may be behind, so it counts only where no leader answers. */
@@ -135,32 +155,29 @@ final class BackupWriter {
 
     /** Writes a backup, and reads it back. */
     static void upload(ObjectStore objects, Encoded backup) throws IOException {
-        ByteString bytes = backup.bytes();
         String key = BackupDirectory.keyOf(backup.name());
-        objects.put(key, new ObjectStore.Content() {
-            @Override
-            public long size() {
-                return bytes.size();
-            }
-
-            @Override
-            public InputStream open() {
-                return bytes.newInput();
-            }
-        });
-        if (!objects.get(key).map(ObjectStore.Versioned::bytes).equals(Optional.of(bytes.asReadOnlyByteBuffer()))) {
+        objects.put(key, backup.bytes());
+        if (checksum(PartStream.of(objects, key, backup.bytes().size()))
+                != checksum(backup.bytes().open())) {
             throw new IOException(key + " was written, but the store does not return it intact");
         }
         ObjectStore.requireMarker(objects);
     }
 
-    private static void add(BackupFormat.Writer writer, BackupEntry entry, ByteString.Output buffer) {
+    private static long checksum(InputStream bytes) throws IOException {
+        try (CheckedInputStream checked = new CheckedInputStream(bytes, new CRC32C())) {
+            checked.transferTo(OutputStream.nullOutputStream());
+            return checked.getChecksum().getValue();
+        }
+    }
+
+    private void add(BackupFormat.Writer writer, BackupEntry entry, Spool buffer) {
         try {
             writer.add(entry);
             // The rest is for what the compressor still holds.
-            if (buffer.size() > MetadataBackup.MAX_BYTES - (1 << 20)) {
-                throw new IOException("the compressed metadata is larger than " + (MetadataBackup.MAX_BYTES >> 20)
-                        + " MB; delete unused groups");
+            if (buffer.size() > EARLIER_MAX_BYTES - (1 << 20) && !image.has(FeatureLevels.Feature.LARGE_BACKUPS)) {
+                throw new IOException("the compressed metadata is larger than " + (EARLIER_MAX_BYTES >> 20)
+                        + " MB; run 'barnabas upgrade finish', or delete unused groups");
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -10,6 +10,7 @@ import io.barnabas.net.broker.objectstore.StorageLayout;
 import io.barnabas.net.common.text.Causes;
 import io.barnabas.tasks.InternalErrors;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
@@ -23,7 +24,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The metadata backups that precede deletions of uploaded topics, because a deletion also removes the groups' positions. The
- * node that receives the request takes the backup. The deletion waits until it is in memory, but not for the store.
+ * node that receives the request takes the backup. The deletion waits until it is captured, but not for the store.
  */
 final class FinalBackups implements AutoCloseable {
 
@@ -32,12 +33,16 @@ final class FinalBackups implements AutoCloseable {
     private static final Duration UPLOAD_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
 
+    /** The size of all backups that wait for the store, unless there is only one. */
+    private static final int WAITING_BYTES = 64 << 20;
+
     private final ReplicaAccess broker;
     private final MetadataQuorum quorum;
     private final ClusterStorage storage;
+    private final Path directory;
     private final ExecutorService captures = thread("backup-capture");
     private final ExecutorService uploads = thread("backup-upload");
-    private final Semaphore freeBytes = new Semaphore(MetadataBackup.MAX_BYTES);
+    private final Semaphore freeBytes = new Semaphore(WAITING_BYTES);
     private Batch waiting = new Batch();
 
     /** The deletions that share one backup. */
@@ -47,10 +52,11 @@ final class FinalBackups implements AutoCloseable {
         }
     }
 
-    FinalBackups(ReplicaAccess broker, MetadataQuorum quorum, ClusterStorage storage) {
+    FinalBackups(ReplicaAccess broker, MetadataQuorum quorum, ClusterStorage storage, Path directory) {
         this.broker = broker;
         this.quorum = quorum;
         this.storage = storage;
+        this.directory = directory;
     }
 
     private static ExecutorService thread(String name) {
@@ -89,19 +95,21 @@ final class FinalBackups implements AutoCloseable {
             MetadataBackups.await(quorum.propose(MetadataCommand.NOTHING));
             if (new BackupWriter(quorum.image(), quorum.groupRecords()).hasPositionsIn(batch.topics())) {
                 BackupWriter.Encoded backup =
-                        BackupWriter.capture(broker, quorum, quorum.status().term());
-                if (!freeBytes.tryAcquire(backup.bytes().size())) {
+                        BackupWriter.capture(broker, quorum, quorum.status().term(), directory);
+                int bytes = (int) Math.min(backup.bytes().size(), WAITING_BYTES);
+                if (!freeBytes.tryAcquire(bytes)) {
+                    backup.close();
                     throw new IOException("too many backups are waiting for the store");
                 }
                 long deadlineNs = System.nanoTime() + UPLOAD_TIMEOUT.toNanos();
                 uploads.execute(() -> {
-                    try {
+                    try (backup) {
                         upload(backup, deadlineNs);
                     } catch (IOException | InterruptedException | RuntimeException e) {
                         InternalErrors.reportIfUnexpected("the backup of deleted topics", e);
                         warn(batch.topics(), e);
                     } finally {
-                        freeBytes.release(backup.bytes().size());
+                        freeBytes.release(bytes);
                     }
                 });
             }

@@ -16,6 +16,7 @@ import io.barnabas.tasks.Task;
 import io.barnabas.tasks.TaskRunner;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -47,6 +48,7 @@ public final class MetadataBackups implements AutoCloseable {
     private final MetadataQuorum quorum;
     private final TaskRunner tasks;
     private final ClusterStorage storage;
+    private final Path directory;
     private final ScheduledExecutorService threads = TaskRunner.newThreads("backup", 2);
 
     private volatile @Nullable Tenure tenure;
@@ -76,11 +78,13 @@ public final class MetadataBackups implements AutoCloseable {
         }
     }
 
-    MetadataBackups(ReplicaAccess broker, MetadataQuorum quorum, TaskRunner tasks, ClusterStorage storage) {
+    MetadataBackups(
+            ReplicaAccess broker, MetadataQuorum quorum, TaskRunner tasks, ClusterStorage storage, Path directory) {
         this.broker = broker;
         this.quorum = quorum;
         this.tasks = tasks;
         this.storage = storage;
+        this.directory = directory;
     }
 
     /** Starts the duty, which does nothing while the cluster has no store or another node leads the quorum. */
@@ -174,10 +178,11 @@ public final class MetadataBackups implements AutoCloseable {
     private void write(Tenure now) throws IOException {
         ObjectStore.requireMarker(now.objects);
         barrier(now);
-        BackupWriter.Encoded backup = BackupWriter.capture(broker, quorum, now.term);
-        BackupWriter.upload(now.objects, backup);
-        now.writtenMs = OptionalLong.of(backup.name().timeMs());
-        now.writtenTopics = topicsOf(backup.image());
+        try (BackupWriter.Encoded backup = BackupWriter.capture(broker, quorum, now.term, directory)) {
+            BackupWriter.upload(now.objects, backup);
+            now.writtenMs = OptionalLong.of(backup.name().timeMs());
+            now.writtenTopics = topicsOf(backup.image());
+        }
     }
 
     private void sweepIfDue() {

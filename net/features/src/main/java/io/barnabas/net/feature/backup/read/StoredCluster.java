@@ -210,7 +210,7 @@ public final class StoredCluster {
             }
             Optional<MetadataBackup> backup = taken.containsKey(run.getFirst())
                     ? Optional.of(taken.get(run.getFirst()))
-                    : backups.firstIntact(run, skipped);
+                    : backups.firstIntact(run, skipped).map(intact -> taken.getOrDefault(intact.name(), intact));
             boolean isLackedLater = hasEnded && run.getFirst().timeMs() <= timeMs;
             hasEnded |= backup.isPresent();
             Optional<StoredTopic> found = backup.stream()

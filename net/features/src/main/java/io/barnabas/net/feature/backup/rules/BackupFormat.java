@@ -103,22 +103,46 @@ public final class BackupFormat {
 
     /** Reads the entries between the first and the last line. They are known to be intact only when this returns. */
     public static void read(InputStream bytes, Consumer<BackupEntry> reader) throws IOException {
-        try (InputStream text = new GZIPInputStream(bytes);
-                MappingIterator<JsonNode> lines = JSON.readerFor(JsonNode.class).readValues(text)) {
+        try (Reader entries = new Reader(bytes)) {
+            for (Optional<BackupEntry> entry = entries.next(); entry.isPresent(); entry = entries.next()) {
+                reader.accept(entry.get());
+            }
+        }
+    }
+
+    /** A reader of the entries between the first and the last line. They are known to be intact only at the end. */
+    public static final class Reader implements Closeable {
+
+        private final MappingIterator<JsonNode> lines;
+        private long entries;
+
+        public Reader(InputStream bytes) throws IOException {
+            this.lines = JSON.readerFor(JsonNode.class).readValues(new GZIPInputStream(bytes));
             int format = lines.hasNextValue()
                     ? lines.nextValue().path("backup").path("format").asInt()
                     : 0;
             if (format != VERSION) {
                 throw format > VERSION ? new NewerFormatException(format) : new IOException("it is not a backup");
             }
-            for (long entries = 0; lines.hasNextValue(); entries++) {
+        }
+
+        /** Returns the next entry; empty, once, at the end. */
+        public Optional<BackupEntry> next() throws IOException {
+            while (lines.hasNextValue()) {
                 Optional<BackupEntry> entry = entry(lines.nextValue());
-                if (entry.equals(Optional.of(new BackupEntry.End(entries))) && !lines.hasNextValue()) {
-                    return;
+                if (entry.equals(Optional.of(new BackupEntry.End(entries++))) && !lines.hasNextValue()) {
+                    return Optional.empty();
                 }
-                entry.ifPresent(reader);
+                if (entry.isPresent()) {
+                    return entry;
+                }
             }
             throw new IOException("lines are missing");
+        }
+
+        @Override
+        public void close() throws IOException {
+            lines.close();
         }
     }
 
