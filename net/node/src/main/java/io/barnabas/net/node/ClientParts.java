@@ -194,7 +194,8 @@ final class ClientParts {
                         new ProductionFeature.Site(
                                 files.warning(config.sockets().maxConnections()), OpenListeners.of(config)),
                         Optional.of(new TableFeature.Http(
-                                config.http().listener(), encrypted.first().isPresent()))));
+                                config.http().listener(), encrypted.first().isPresent())),
+                        cluster::metadataBacklogs));
     }
 
     /** Creates the Kafka listeners, without binding their ports yet. */

@@ -24,6 +24,7 @@ import io.barnabas.net.broker.objectstore.ClusterStorage;
 import io.barnabas.net.broker.objectstore.QuorumLogStarts;
 import io.barnabas.net.common.config.NodeKeys;
 import io.barnabas.net.common.config.TopicConfigs;
+import io.barnabas.net.common.text.CatchUp;
 import io.barnabas.net.node.data.DataDirectories;
 import io.barnabas.net.node.data.DataDirectory;
 import io.barnabas.net.node.data.FileNeeds;
@@ -146,6 +147,12 @@ final class ClusterParts {
                 : transport.outdatedVoters().stream()
                         .map(RecoveryFindings::outdatedVoter)
                         .toList();
+    }
+
+    /** See {@link RaftTransport#backlogs}. */
+    Map<Integer, CatchUp.Trend> metadataBacklogs() {
+        RaftTransport transport = metadataTransport;
+        return transport == null ? Map.of() : transport.backlogs();
     }
 
     NetworkState network() {

@@ -1,6 +1,7 @@
 package io.barnabas.net.node;
 
 import io.barnabas.net.admin.AdminApis;
+import io.barnabas.net.admin.message.MetadataBacklogs;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.admin.AdminHandler;
 import io.barnabas.net.broker.api.config.NodeChecks;
@@ -14,6 +15,7 @@ import io.barnabas.net.broker.extension.KafkaApis;
 import io.barnabas.net.broker.health.CertificateSurvey;
 import io.barnabas.net.broker.health.FindingSource;
 import io.barnabas.net.broker.health.HealthCheck;
+import io.barnabas.net.broker.health.MetadataSurvey;
 import io.barnabas.net.broker.health.ReplicaBacklogs;
 import io.barnabas.net.broker.health.TaskSurvey;
 import io.barnabas.net.broker.http.ConsoleSessions;
@@ -26,6 +28,7 @@ import io.barnabas.net.broker.security.access.AccessControl;
 import io.barnabas.net.broker.security.login.HttpSignIn;
 import io.barnabas.net.broker.security.login.Mechanisms;
 import io.barnabas.net.broker.security.quota.ClientQuotas;
+import io.barnabas.net.common.text.CatchUp;
 import io.barnabas.net.feature.backup.BackupFeature;
 import io.barnabas.net.feature.balance.BalanceFeature;
 import io.barnabas.net.feature.console.ConsoleFeature;
@@ -91,6 +94,7 @@ public final class NodeServices {
      *
      * @param connections the number of connected clients, by listener
      * @param byPartition whether each partition has series of its own
+     * @param metadataBacklogs the nodes that are fetching metadata from this one, by their ids
      */
     public record Monitoring(
             Map<String, IntSupplier> connections,
@@ -98,7 +102,8 @@ public final class NodeServices {
             RequestLatencies latencies,
             boolean byPartition,
             ProductionFeature.Site site,
-            Optional<TableFeature.Http> http) {}
+            Optional<TableFeature.Http> http,
+            Supplier<Map<Integer, CatchUp.Trend>> metadataBacklogs) {}
 
     public NodeServices(Broker broker, Options options) {
         this.broker = broker;
@@ -130,6 +135,13 @@ public final class NodeServices {
                         (_, _) -> CompletableFuture.completedFuture(
                                 broker.budget().heapBytes()));
         extensions.findings().add(new TaskSurvey(broker));
+        extensions
+                .admin()
+                .serve(
+                        AdminApis.METADATA_BACKLOGS,
+                        (_, _) -> CompletableFuture.completedFuture(new MetadataBacklogs(
+                                monitoring.metadataBacklogs().get())));
+        extensions.findings().add(new MetadataSurvey(broker));
         CertificateSurvey certificates = new CertificateSurvey(broker, monitoring.certificates());
         extensions.admin().serve(AdminApis.NODE_CERTIFICATES, AdminHandler.blocking(_ -> certificates.ofThisNode()));
         extensions.admin().serve(AdminApis.CLUSTER_CERTIFICATES, (_, _) -> certificates.ofCluster());

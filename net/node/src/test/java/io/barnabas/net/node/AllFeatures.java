@@ -44,7 +44,8 @@ public final class AllFeatures {
                         new RequestLatencies(),
                         true,
                         new ProductionFeature.Site(Optional.empty(), List.of()),
-                        Optional.empty()));
+                        Optional.empty(),
+                        Map::of));
     }
 
     public static NodeServices services(Broker broker) {

@@ -21,6 +21,7 @@ import io.barnabas.net.admin.health.rules.ClusterCertificates;
 import io.barnabas.net.admin.health.rules.NodeCertificates;
 import io.barnabas.net.admin.health.rules.Verdict;
 import io.barnabas.net.admin.message.Event;
+import io.barnabas.net.admin.message.MetadataBacklogs;
 import io.barnabas.net.admin.message.NodeSetup;
 import io.barnabas.net.admin.message.Nothing;
 import io.barnabas.net.admin.message.OwnershipMessages;
@@ -94,6 +95,13 @@ public final class AdminApis {
             DESCRIBE_CLUSTER,
             CHOSEN_NODE,
             new JsonEnvelope<>(Nothing.class, TaskProblem.All.class));
+
+    public static final AdminApi<Nothing, MetadataBacklogs> METADATA_BACKLOGS = row(
+            "metadata backlogs",
+            carrier(DESCRIBE_LOG_DIRS, 4, 10_162, "reports on nodes that fetch metadata"),
+            DESCRIBE_CLUSTER,
+            CHOSEN_NODE,
+            new JsonEnvelope<>(Nothing.class, MetadataBacklogs.class));
 
     public static final AdminApi<Nothing, NodeCertificates> NODE_CERTIFICATES = row(
             "node certificates",

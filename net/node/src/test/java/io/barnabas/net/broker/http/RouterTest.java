@@ -142,7 +142,8 @@ class RouterTest {
                                 served.latencies(),
                                 true,
                                 plain.monitoring().site(),
-                                Optional.empty())));
+                                Optional.empty(),
+                                Map::of)));
         HttpListener bound = HttpListener.bind("127.0.0.1", 0, Optional.empty(), () -> "the node starts");
         bound.open(services.pages(Optional::empty, List.of("barnabas.example.org")));
         return bound;

@@ -32,6 +32,8 @@ public record Finding(
         UNDER_REPLICATED,
         /** The new replicas of moves do not gain on their leaders. */
         MOVE_BEHIND,
+        /** A node is fetching the metadata, or does not gain on the metadata log. */
+        METADATA_BEHIND,
         RESTORE_UNFINISHED,
         REMOTE_STORAGE,
         STORAGE_OVERTAKEN,
