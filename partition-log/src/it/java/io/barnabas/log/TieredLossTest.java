@@ -252,8 +252,9 @@ class TieredLossTest {
                 }
             });
             partition.hosts.configure(partition.id, compacted);
-            until(() -> assertThat(partition.store.count("put")).isGreaterThan(4));
-            assertThat(partition.manifest().endOffset()).isPositive();
+            until(() -> assertThat(partition.manifest().endOffset()).isPositive());
+            long puts = partition.store.count("put");
+            until(() -> assertThat(partition.store.count("put")).isGreaterThan(puts + 2));
             assertThat(partition.leader().offsets().localStartOffset()).isZero();
 
             partition.store.fail();
