@@ -36,8 +36,10 @@ final class ShareGroup implements Group {
     private final Groups groups;
     private final String id;
     private final TreeMap<String, ShareMemberState> members = new TreeMap<>();
-    /** The group epoch that each member was last told. */
-    private final Map<String, Integer> told = new HashMap<>();
+    /** The epoch and the assignment that this coordinator has last told each member. */
+    private final Map<String, Told> told = new HashMap<>();
+
+    private record Told(int epoch, Map<UUID, Set<Integer>> assignment) {}
 
     private final ShareHolders progress;
     private ShareGroupState state;
@@ -120,8 +122,10 @@ final class ShareGroup implements Group {
             assign(resubscribed, turn);
         }
         groups.deadlines().set(id, Kind.SESSION, request.memberId(), turn.nowMs() + sessionTimeoutMs(turn.image()));
-        told.put(request.memberId(), state.groupEpoch());
-        boolean tell = request.memberEpoch() != state.groupEpoch()
+        Told current = new Told(state.groupEpoch(), assignedTo(request.memberId()));
+        // The assignment also changes within an epoch: with the preferred leaders, and with the coordinator's release.
+        boolean tell = !current.equals(told.put(request.memberId(), current))
+                || request.memberEpoch() != state.groupEpoch()
                 || request.subscribedTopics().isPresent();
         turn.answer(
                 ticket,
@@ -129,7 +133,7 @@ final class ShareGroup implements Group {
                         request.memberId(),
                         state.groupEpoch(),
                         heartbeatIntervalMs(turn.image()),
-                        tell ? Optional.of(assignedTo(request.memberId())) : Optional.empty()));
+                        tell ? Optional.of(current.assignment()) : Optional.empty()));
     }
 
     private Optional<Refused> refusal(ShareHeartbeat request) {
@@ -177,10 +181,16 @@ final class ShareGroup implements Group {
         members.values().forEach(member -> subscribed.addAll(member.subscribedTopics()));
         long hash = SubscribedTopics.hash(subscribed, turn.image());
         Map<String, Integer> partitionCounts = new TreeMap<>();
+        Map<String, List<Integer>> leaders = new HashMap<>();
         Map<String, UUID> ids = new HashMap<>();
         for (String name : subscribed) {
             turn.image().topic(name).ifPresent(topic -> {
                 partitionCounts.put(name, topic.partitions().size());
+                leaders.put(
+                        name,
+                        topic.partitions().stream()
+                                .map(partition -> partition.wanted().getFirst())
+                                .toList());
                 ids.put(name, topic.id());
             });
         }
@@ -191,7 +201,7 @@ final class ShareGroup implements Group {
         }
         SortedMap<String, Set<String>> subscriptions = new TreeMap<>();
         members.forEach((memberId, member) -> subscriptions.put(memberId, member.subscribedTopics()));
-        assignment = ShareSpread.of(subscriptions, partitionCounts, ids);
+        assignment = ShareSpread.of(subscriptions, leaders, ids);
     }
 
     /** Notes the size of a topic in which the group gets a position before any member has subscribed to it. */
@@ -231,7 +241,7 @@ final class ShareGroup implements Group {
                 members.values().stream()
                         .map(member -> new GroupResponse.ShareMember(
                                 member,
-                                told.getOrDefault(member.memberId(), member.joinedEpoch()),
+                                told.get(member.memberId()) instanceof Told last ? last.epoch() : member.joinedEpoch(),
                                 assignedTo(member.memberId())))
                         .toList());
     }

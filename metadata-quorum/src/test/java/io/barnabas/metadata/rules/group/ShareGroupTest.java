@@ -10,6 +10,7 @@ import io.barnabas.metadata.rules.group.GroupResponse.ShareTaken;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -35,10 +37,10 @@ class ShareGroupTest {
         assertThat(join("a").assignment()).contains(Map.of(topic, Set.of(0, 1)));
         ShareHeartbeatDone second = join("b");
         assertThat(second.memberEpoch()).isEqualTo(3);
-        assertThat(second.assignment()).contains(Map.of(topic, Set.of(1)));
-        assertThat(beat("a", 2).assignment()).contains(Map.of(topic, Set.of(0)));
+        assertThat(second.assignment()).contains(Map.of(topic, Set.of(0, 1)));
+        assertThat(beat("a", 2).assignment()).contains(Map.of(topic, Set.of(0, 1)));
         assertThat(beat("a", 3).assignment()).as("nothing has changed").isEmpty();
-        assertThat(join("c").assignment()).as("more members than partitions").contains(Map.of(topic, Set.of(0)));
+        assertThat(join("c").assignment()).as("more members than partitions").contains(Map.of(topic, Set.of(0, 1)));
         assertThat(shard.machine().list())
                 .containsExactly(new GroupSummary(GROUP, "share", "Stable", GroupSummary.Type.SHARE));
     }
@@ -95,6 +97,9 @@ class ShareGroupTest {
         }
         shard.restart();
         for (String member : List.of("c", "a", "b")) {
+            assertThat(beat(member, 4).assignment())
+                    .as("the former coordinator may have had another release")
+                    .contains(before.get(member));
             assertThat(beat(member, 4).assignment()).isEmpty();
             assertThat(all(member)).isEqualTo(before.get(member));
         }
@@ -293,7 +298,7 @@ class ShareGroupTest {
         assertThat(shard.store().progress(GROUP)).isEmpty();
     }
 
-    /** Whoever subscribes to what: no partition is without a reader, no member idle that could read, none crowded. */
+    /** Whoever subscribes to what: no partition depends on a few readers, no member idle that could read, none crowded. */
     @Test
     void spreadsAreFairWhateverIsSubscribedTo() {
         for (long seed = 0; seed < 2_000; seed++) {
@@ -304,6 +309,8 @@ class ShareGroupTest {
                 counts.put("t" + topic, random.nextInt(1, 9));
                 ids.put("t" + topic, new UUID(0, topic));
             }
+            Map<String, List<Integer>> leaders = new HashMap<>();
+            counts.forEach((topic, count) -> leaders.put(topic, Collections.nCopies(count, 1)));
             boolean alike = random.nextBoolean();
             TreeMap<String, Set<String>> members = new TreeMap<>();
             for (int member = random.nextInt(12); member >= 0; member--) {
@@ -311,7 +318,7 @@ class ShareGroupTest {
                 topics.removeIf(topic -> !alike && random.nextInt(3) == 0);
                 members.put("m" + member, Set.copyOf(topics));
             }
-            Map<String, Map<UUID, Set<Integer>>> spread = ShareSpread.of(members, counts, ids);
+            Map<String, Map<UUID, Set<Integer>>> spread = ShareSpread.of(members, leaders, ids);
             assertThat(spread.keySet()).isEqualTo(members.keySet());
             int most = 0;
             int fewest = Integer.MAX_VALUE;
@@ -328,14 +335,33 @@ class ShareGroupTest {
                 assertThat(most - fewest).as("seed %s", seed).isLessThan(2);
             }
             counts.forEach((topic, count) -> {
-                long read = spread.values().stream()
-                        .flatMap(own -> own.getOrDefault(ids.get(topic), Set.of()).stream())
-                        .distinct()
+                long subscribers = members.values().stream()
+                        .filter(topics -> topics.contains(topic))
                         .count();
-                boolean wanted = members.values().stream().anyMatch(topics -> topics.contains(topic));
-                assertThat(read).isEqualTo(wanted ? count : 0);
+                for (int partition : IntStream.range(0, count).toArray()) {
+                    assertThat(spread.values().stream()
+                                    .filter(own -> own.getOrDefault(ids.get(topic), Set.of())
+                                            .contains(partition))
+                                    .count())
+                            .isBetween(Math.min(subscribers, ShareSpread.MIN_READERS), subscribers);
+                }
             });
         }
+    }
+
+    @Test
+    void furtherReadersFetchFromNoFurtherNodeIfThereAreEnough() {
+        TreeMap<String, Set<String>> members = new TreeMap<>();
+        IntStream.range(0, 24).forEach(member -> members.put("m" + member, Set.of("t")));
+        List<Integer> leaders =
+                IntStream.range(0, 24).map(partition -> partition % 3).boxed().toList();
+        UUID id = new UUID(0, 1);
+
+        assertThat(ShareSpread.of(members, Map.of("t", leaders), Map.of("t", id))
+                        .values())
+                .allSatisfy(
+                        own -> assertThat(own.get(id).stream().map(leaders::get).distinct())
+                                .hasSize(1));
     }
 
     private ShareHeartbeatDone join(String member) {
