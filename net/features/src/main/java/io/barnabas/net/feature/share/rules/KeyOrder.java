@@ -8,9 +8,8 @@ import io.barnabas.net.feature.share.rules.DeliveryState.Done;
 import io.barnabas.net.feature.share.rules.ShareLedger.KnownRun;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -57,20 +56,34 @@ public final class KeyOrder {
     /** The offsets of one key, from its head on. */
     private static final class Chain {
         private final @Nullable Key key;
-        private final Deque<Long> offsets = new ArrayDeque<>(1);
+        private Deque<Long> offsets = new ArrayDeque<>(1);
+        private int removed;
         private long blockedSinceMs;
 
         Chain(@Nullable Key key) {
             this.key = key;
         }
+
+        Long removeHead() {
+            Long head = offsets.removeFirst();
+            if (++removed > offsets.size() / 3 + 8) {
+                // A deque never shrinks by itself.
+                offsets = new ArrayDeque<>(offsets);
+                removed = 0;
+            }
+            return head;
+        }
     }
 
     private final ShareLedger ledger;
     private final RecordStates states;
-    private final Map<Long, Chain> byKey = new HashMap<>();
+    /** All collections are trees, since a hash table would keep its largest size. */
+    private final Map<Long, Chain> byKey = new TreeMap<>();
+
     private final NavigableMap<Long, Chain> byHead = new TreeMap<>();
     private final NavigableSet<Long> undeliveredHeads = new TreeSet<>();
-    private final Set<Chain> blocked = new HashSet<>();
+    private final Set<Chain> blocked = new TreeSet<>(
+            Comparator.comparingLong(chain -> requireNonNull(chain.key).hash()));
     /** The scanned offsets without a record that are not durably finished. */
     private final OffsetRanges<Boolean> unknown = new OffsetRanges<>();
 
@@ -226,10 +239,10 @@ public final class KeyOrder {
         undeliveredHeads.remove(chain.offsets.getFirst());
         waiting -= chain.offsets.size() - 1;
         while (!chain.offsets.isEmpty() && isDurablyDone(chain.offsets.getFirst())) {
-            removed.add(chain.offsets.removeFirst());
+            removed.add(chain.removeHead());
         }
         chain.blockedSinceMs = nowMs;
-        if (chain.offsets.size() < 2) {
+        if (chain.key != null && chain.offsets.size() < 2) {
             blocked.remove(chain);
         }
         if (!chain.offsets.isEmpty()) {
@@ -238,6 +251,11 @@ public final class KeyOrder {
         } else if (chain.key != null) {
             byKey.remove(chain.key.hash());
         }
+    }
+
+    /** The number of scanned records that wait for no other. */
+    public int heads() {
+        return byHead.size();
     }
 
     /** The number of scanned records that wait behind a head. */

@@ -26,6 +26,8 @@ public final class ShareLedger {
 
     /** The heap for a range of unfinished records. */
     public static final int RANGE_BYTES = 80;
+    /** The further heap for a range that was delivered, which has a state of its own. */
+    private static final int STATE_BYTES = 24;
 
     private final RecordStates states;
     /** The log start offset: the log has no records below it any more. */
@@ -76,7 +78,7 @@ public final class ShareLedger {
 
     /** An estimate of the heap in use. */
     public long bytes() {
-        return (long) states.ranges() * RANGE_BYTES;
+        return (long) states.ranges() * RANGE_BYTES + (long) states.delivered().size() * STATE_BYTES;
     }
 
     /** The offset below which every record is done. */
