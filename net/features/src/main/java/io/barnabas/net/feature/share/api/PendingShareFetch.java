@@ -113,6 +113,7 @@ final class PendingShareFetch {
         int copiedBytes = 0;
         long records = 0;
         boolean failed = false;
+        List<Wanted> served = new ArrayList<>();
         OptionalLong changeMs = OptionalLong.empty();
         int maxBytes = Math.min(request.maxBytes(), broker.settings().maxFetchBytes());
         for (Wanted one : wanted) {
@@ -136,6 +137,7 @@ final class PendingShareFetch {
                             long acquired = found.acquired().stream()
                                     .mapToLong(run -> run.lastOffset() - run.firstOffset() + 1)
                                     .sum();
+                            served.add(one);
                             records += acquired;
                             traffic.read(
                                     here.partition().replica(), found.records().sizeInBytes(), acquired);
@@ -154,6 +156,7 @@ final class PendingShareFetch {
                 }
             }
         }
+        session.served(served);
         long waitNanos = deadlineNanos - System.nanoTime();
         if (failed || records > 0 || wanted.isEmpty() || waitNanos <= 0) {
             if (!response.complete(answers)) {

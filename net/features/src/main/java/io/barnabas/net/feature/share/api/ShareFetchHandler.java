@@ -108,7 +108,7 @@ public final class ShareFetchHandler implements ApiHandler<ShareFetchRequestData
         boolean reads = !ends && request.maxBytes() > 0 && request.maxRecords() > 0;
         CompletableFuture<Void> written = CompletableFuture.allOf(outcomes.toArray(CompletableFuture[]::new));
         CompletableFuture<SortedMap<Wanted, PartitionData>> fetched = new PendingShareFetch(
-                        broker, traffic, leaders, context, request, session, reads ? session.inTurn() : List.of())
+                        broker, traffic, leaders, context, request, session, reads ? session.beginFetch() : List.of())
                 .start(written);
         CompletableFuture<ShareFetchResponseData> answer = written.thenCombine(fetched, (done, partitions) -> {
             outcomes.forEach(outcome -> PendingShareFetch.tell(partitions, outcome.join()));

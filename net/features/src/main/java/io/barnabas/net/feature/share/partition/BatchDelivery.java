@@ -50,6 +50,11 @@ final class BatchDelivery implements Delivery {
     }
 
     @Override
+    public long candidates(ShareSettings settings) {
+        return ledger.unfinished(replica.offsets().limit(settings.isolation()));
+    }
+
+    @Override
     public void trim() {
         ledger.trim(replica.offsets().logStartOffset());
     }

@@ -14,6 +14,9 @@ sealed interface Delivery permits BatchDelivery, OrderedDelivery {
     /** Finishes the records that the log no longer has. */
     void trim();
 
+    /** Returns the number of unfinished records that are expected to wait for no other. */
+    long candidates(ShareSettings settings);
+
     /** Acquires records, at most {@code maxBytes} unless the first batch alone is larger; empty when none is available now. */
     Optional<Found> acquire(String member, Demand demand, int maxBytes, ShareSettings settings);
 

@@ -98,6 +98,14 @@ final class OrderedDelivery implements Delivery {
     }
 
     @Override
+    public long candidates(ShareSettings settings) {
+        // While most keys are distinct, those that are not scanned yet are likely to be so too.
+        return order.waiting() < order.heads()
+                ? ledger.unfinished(replica.offsets().limit(isolation)) - order.waiting()
+                : order.heads();
+    }
+
+    @Override
     public void trim() {
         order.trim(replica.offsets().logStartOffset());
     }

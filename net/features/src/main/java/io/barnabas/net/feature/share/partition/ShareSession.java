@@ -1,9 +1,8 @@
 package io.barnabas.net.feature.share.partition;
 
 import io.barnabas.log.PartitionReplica;
-import java.util.ArrayList;
+import io.barnabas.net.feature.share.rules.Pace;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -33,6 +32,7 @@ public final class ShareSession {
     private final SharedPartitions partitions;
     private final LinkedHashSet<Wanted> wanted = new LinkedHashSet<>();
     private final Map<Wanted, SharedPartition> joined = new HashMap<>();
+    private Pace pace = new Pace(SharedPartition.nowMs());
     private int epoch = 1;
     private boolean ended;
 
@@ -47,9 +47,11 @@ public final class ShareSession {
         return member;
     }
 
-    /** Takes over the partitions of the member's earlier session; the member keeps the records that it has acquired. */
+    /** Takes over the partitions of the member's earlier session; the member keeps its records, and its partitions their turns. */
     synchronized void replace(ShareSession before) {
         synchronized (before) {
+            before.wanted.reversed().stream().filter(wanted::contains).forEach(wanted::addFirst);
+            pace = before.pace;
             joined.putAll(before.joined);
             before.joined.clear();
             before.ended = true;
@@ -71,11 +73,21 @@ public final class ShareSession {
         forgotten.forEach(wanted::remove);
     }
 
-    /** Returns the partitions that the member wants, each time beginning with another one. */
-    public synchronized List<Wanted> inTurn() {
-        List<Wanted> all = new ArrayList<>(wanted);
-        Collections.rotate(all, -epoch);
-        return all;
+    /** Begins a fetch, and returns the partitions that the member wants, those first that were served longest ago. */
+    public synchronized List<Wanted> beginFetch() {
+        pace.beginFetch();
+        return List.copyOf(wanted);
+    }
+
+    /**
+     * Ends the turns of the partitions that a response has records of. The last of several keeps its turn, since it may have got
+     * only the rest of the response.
+     */
+    public synchronized void served(List<Wanted> inOrder) {
+        inOrder.stream()
+                .limit(Math.max(1, inOrder.size() - 1))
+                .filter(wanted::contains)
+                .forEach(wanted::addLast);
     }
 
     /** Returns a partition that this node leads, for the member to read and to acknowledge. */
@@ -84,7 +96,7 @@ public final class ShareSession {
         SharedPartition known = joined.get(which);
         while (true) {
             SharedPartition current = partitions.of(place, replica, leaderEpoch);
-            if (current == known || ended || current.join(member)) {
+            if (current == known || ended || current.join(member, pace)) {
                 joined.put(which, current);
                 return current;
             }

@@ -10,6 +10,7 @@ import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.common.config.GroupConfigs;
 import io.barnabas.net.feature.share.rules.Acknowledgement;
 import io.barnabas.net.feature.share.rules.DeliveryLimits;
+import io.barnabas.net.feature.share.rules.Pace;
 import io.barnabas.net.feature.share.rules.ShareLedger;
 import io.barnabas.net.feature.share.rules.ShareLedger.Demand;
 import io.barnabas.tasks.Callbacks;
@@ -18,11 +19,11 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -74,7 +75,7 @@ public final class SharedPartition {
     private Optional<ShareLedger> ledger = Optional.empty();
 
     private int stateEpoch;
-    private final Set<String> members = new HashSet<>();
+    private final Map<String, Pace> members = new HashMap<>();
 
     /** Fetches that found nothing, in the order in which they are woken, one by one. */
     private final Deque<Waiter> waiters = new ArrayDeque<>();
@@ -224,8 +225,8 @@ public final class SharedPartition {
     }
 
     /** Adds a member that reads here; returns false when the partition is closed. */
-    synchronized boolean join(String member) {
-        if (closed != Errors.NONE || !members.add(member)) {
+    synchronized boolean join(String member, Pace pace) {
+        if (closed != Errors.NONE || members.putIfAbsent(member, pace) != null) {
             return false;
         }
         if (ledger.isPresent() && settings().isOrdered()) {
@@ -279,7 +280,7 @@ public final class SharedPartition {
         record Failed(Errors error) implements Found {}
     }
 
-    /** Acquires records for a member, at most {@code maxBytes} unless the first batch alone is larger. */
+    /** Acquires a member's portion of the records, at most {@code maxBytes} unless the first batch alone is larger. */
     public synchronized Found acquire(String member, Demand demand, int maxBytes) {
         if (closed != Errors.NONE) {
             return new Found.Failed(closed);
@@ -290,7 +291,14 @@ public final class SharedPartition {
         boolean expired = ledger.get().expire(settings.limits(), nowMs());
         Delivery current = delivery(settings);
         current.trim();
-        Optional<Found> found = current.acquire(member, demand, maxBytes, settings);
+        Pace pace = members.getOrDefault(member, new Pace(nowMs()));
+        long work = ledger.get().work(current.candidates(settings), settings.limits(), nowMs());
+        long portion = pace.portion(demand.records(), members.size(), work, settings.limits());
+        Optional<Found> found =
+                portion == 0 ? Optional.empty() : current.acquire(member, demand.within(portion), maxBytes, settings);
+        if (found.orElse(null) instanceof Found.Records records) {
+            pace.served(ShareLedger.Acquired.count(records.acquired()), nowMs());
+        }
         if (expired) {
             save(new CompletableFuture<>());
         }
@@ -382,6 +390,9 @@ public final class SharedPartition {
             return CompletableFuture.completedFuture(closed == Errors.NONE ? Errors.INVALID_RECORD_STATE : closed);
         }
         ShareSettings settings = settings();
+        if (members.get(member) instanceof Pace pace) {
+            pace.acknowledged(said, nowMs());
+        }
         boolean renews = said.stream().anyMatch(one -> one.kind() == Acknowledgement.Kind.RENEW);
         if (renews && !settings.mayRenew()) {
             return CompletableFuture.completedFuture(Errors.INVALID_RECORD_STATE);

@@ -77,6 +77,11 @@ final class RecordStates {
         return delivered.offsets();
     }
 
+    /** The number of unfinished records below the end offset. */
+    long unfinishedCount() {
+        return delivered.offsets() + overtaken.offsets();
+    }
+
     int ranges() {
         return delivered.all().size() + overtaken.all().size();
     }

@@ -106,6 +106,29 @@ public final class ShareLedger {
         return free <= 0 && offset == startOffset() ? 1 : free;
     }
 
+    /** Returns the number of unfinished records below the end of the log. */
+    public long unfinished(long logEnd) {
+        return states.unfinishedCount() + Math.max(0, logEnd - states.endOffset());
+    }
+
+    /**
+     * Returns the number of records to divide among the members now. Those that are held count as half finished.
+     *
+     * @param candidates unfinished records, with all delivered ones
+     */
+    public long work(long candidates, DeliveryLimits limits, long nowMs) {
+        long held = 0;
+        long blocked = 0;
+        for (Range<DeliveryState> run : states.delivered()) {
+            if (run.value() instanceof Held) {
+                held += run.length();
+            } else if (!run.value().isReady(nowMs)) {
+                blocked += run.length();
+            }
+        }
+        return Math.max(0, Math.min(candidates - held / 2, limits.maxOpen()) - blocked);
+    }
+
     /** Returns when a record next becomes available, if no member does anything. */
     public OptionalLong nextChangeMs(long nowMs) {
         long earliestMs = Long.MAX_VALUE;
@@ -124,12 +147,26 @@ public final class ShareLedger {
      *
      * @param strictly whether the member takes no more; otherwise the batch that reaches the number is delivered whole
      * @param rangeRecords the length from which an acquired range ends with its batch: the request's BatchSize
+     * @param portion the most that the member gets, also of one batch
      */
-    public record Demand(int records, boolean strictly, int rangeRecords) {
+    public record Demand(int records, boolean strictly, int rangeRecords, long portion) {
+
+        public Demand(int records, boolean strictly, int rangeRecords) {
+            this(records, strictly, rangeRecords, Long.MAX_VALUE);
+        }
 
         /** A demand for ranges of any length. */
         public Demand(int records, boolean strictly) {
             this(records, strictly, Integer.MAX_VALUE);
+        }
+
+        public Demand within(long most) {
+            return new Demand((int) Math.min(records, most), strictly, rangeRecords, most);
+        }
+
+        /** The most records that the member gets. */
+        public long most() {
+            return strictly ? records : portion;
         }
     }
 
@@ -183,12 +220,17 @@ public final class ShareLedger {
             this.demand = demand;
             this.limits = limits;
             this.nowMs = nowMs;
-            this.most = demand.strictly() ? demand.records() : Long.MAX_VALUE;
+            this.most = demand.most();
         }
 
         /** Acquires the available records of a batch from an offset on; returns whether the next batch may follow. */
         private boolean take(ReadBatch batch, long from) {
             long offset = Math.max(batch.firstOffset(), from);
+            long left = demand.portion() - taken;
+            if (taken >= left && batch.lastOffset() - offset >= left) {
+                // The portion is half full, and the batch would have to be sent again for its other records.
+                return false;
+            }
             while (taken < demand.records() && offset <= batch.lastOffset()) {
                 Range<DeliveryState> run = states.from(offset);
                 long last = Math.min(run.last(), batch.lastOffset());
@@ -366,7 +408,14 @@ public final class ShareLedger {
      *
      * @param deliveries how often the records were delivered, this delivery included
      */
-    public record Acquired(long firstOffset, long lastOffset, int deliveries) {}
+    public record Acquired(long firstOffset, long lastOffset, int deliveries) {
+
+        public static long count(List<Acquired> runs) {
+            return runs.stream()
+                    .mapToLong(run -> run.lastOffset() - run.firstOffset() + 1)
+                    .sum();
+        }
+    }
 
     /**
      * The delivery state of neighbouring records, as the partition's next leader needs it.
