@@ -128,8 +128,8 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: "An ordered queue gets no further keys"
-          description: "Too many records wait behind a stuck or hot key, released records take all locks, or the log cannot be read. 'barnabas status' shows the group and the cause."
+          summary: "A queue gets no further records"
+          description: "Too many records wait behind a stuck or hot key, released records take all locks, all workers of a partition hang, or the log cannot be read. 'barnabas status' shows the group and the cause."
       - alert: TransactionHangs
         expr: sum(barnabas_health_findings{kind="transaction_hanging"}) > 0
         for: 1m

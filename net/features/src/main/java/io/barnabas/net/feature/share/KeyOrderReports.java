@@ -34,12 +34,11 @@ final class KeyOrderReports {
 
     private KeyOrderReports() {}
 
-    /** Adds the partitions of a node in which other keys are held back too, those with the most waiting records first. */
+    /** Adds the partitions of a node that deliver no further records, those with the most waiting records first. */
     static void addTo(
             DescribeLogDirsResponseData response, int version, Access user, List<KeyOrderCondition> conditions) {
         if (version >= ReplicaCondition.FIRST_VERSION) {
             List<KeyOrderCondition> blocked = conditions.stream()
-                    .filter(condition -> condition.obstacle() != null)
                     .sorted(Comparator.comparingLong(KeyOrderCondition::waitingRecords)
                             .reversed())
                     .limit(MAX_REPORTED)
@@ -67,13 +66,16 @@ final class KeyOrderReports {
             case BACKOFFS ->
                 "Find out why the workers release so many records. Meanwhile, raise the group's"
                         + " share.partition.max.record.locks, or lower its share.retry.backoff.ms";
+            case NO_WORKERS ->
+                "Restart the workers that 'barnabas group describe' lists for it, and find out why they hang";
             case UNREADABLE -> "Fix the cause. The leader retries, and skips nothing";
         };
         return new Finding(
                 Severity.WARNING,
                 Finding.Kind.QUEUE_BLOCKED,
-                "Group " + Controls.line(queue.group()) + " gets no further keys from " + partition + ": "
-                        + obstacle.text() + ".",
+                "Group " + Controls.line(queue.group()) + " gets no further "
+                        + (obstacle.kind() == KeyOrderCondition.Obstacle.Kind.NO_WORKERS ? "records" : "keys")
+                        + " from " + partition + ": " + obstacle.text() + ".",
                 remedy,
                 List.of(node),
                 List.of(partition));

@@ -46,6 +46,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 public final class ShareFeature implements Feature {
 
     private static final Duration PAUSE = Duration.ofSeconds(10);
+    private static final Duration SWEEP_PAUSE = Duration.ofSeconds(1);
 
     private final Broker broker;
     private final RecordAccess records;
@@ -72,7 +73,8 @@ public final class ShareFeature implements Feature {
                 .add((response, version, _) ->
                         DeadLetterCondition.addTo(response, sessions.unwrittenDeadLetters(), version));
         node.logDirs()
-                .add((response, version, user) -> KeyOrderReports.addTo(response, version, user, sessions.keyOrders()));
+                .add((response, version, user) ->
+                        KeyOrderReports.addTo(response, version, user, sessions.blockedQueues()));
         node.addFindings(KeyOrderReports::findings);
         node.addMetrics(() -> KeyOrderReports.metrics(sessions.keyOrders()));
         node.addFindings(DeadLetterFindings::of);
@@ -92,6 +94,10 @@ public final class ShareFeature implements Feature {
     @Override
     public void start() {
         tasks = List.of(
+                broker.tasks()
+                        .start(
+                                new Task("expiring the locks of share groups", SWEEP_PAUSE, sessions::sweep),
+                                "share-sweep"),
                 broker.tasks()
                         .start(
                                 new Task("searching for unwritten dead letters", PAUSE, letterSearch::search),

@@ -3,12 +3,15 @@ package io.barnabas.net.feature.share;
 import static io.barnabas.net.broker.connection.Api.api;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.barnabas.log.PartitionReplica.Acks;
+import io.barnabas.log.PartitionReplica.Leadership;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.image.ConfigResource;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.admin.report.KeyOrderCondition.Obstacle;
 import io.barnabas.net.broker.connection.ApiTable;
 import io.barnabas.net.broker.connection.Gate;
 import io.barnabas.net.broker.connection.ListenerSecurity;
@@ -21,7 +24,9 @@ import io.barnabas.net.broker.connection.testing.ServedBroker;
 import io.barnabas.net.broker.events.EventLog;
 import io.barnabas.net.feature.share.api.ShareFetchHandler;
 import io.barnabas.net.feature.share.partition.LetterTopics;
+import io.barnabas.net.feature.share.partition.SharePlace;
 import io.barnabas.net.feature.share.partition.ShareSessions;
+import io.barnabas.net.feature.share.partition.SharedPartition;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -29,6 +34,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -50,6 +56,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A leader serves every partition and every member of a share group, with and without an order. Its heap counts as 512 MB. */
@@ -108,6 +115,65 @@ class ShareFetchTest {
         }
 
         assertThat(Math.min(taken[0], taken[1])).isGreaterThan(100);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"key", "none"})
+    void locksExpireWithoutAFetchAndAreReportedUntilAWorkerComes(String order) throws IOException {
+        fill(order, 1, 1, 5, 10);
+        set("share.record.lock.duration.ms", "1000");
+        assertThat(offsets(new Member(10, true).poll().getFirst())).hasSize(5);
+
+        await().atMost(Duration.ofMinutes(1)).until(() -> {
+            sessions.sweep();
+            return !sessions.blockedQueues().isEmpty();
+        });
+
+        assertThat(sessions.blockedQueues()).extracting("obstacle.kind").containsExactly(Obstacle.Kind.NO_WORKERS);
+        assertThat(view().orElseThrow().underWay())
+                .isNotEmpty()
+                .allMatch(records -> records.member().isEmpty());
+        assertThat(new Member(10, true)
+                        .poll()
+                        .getFirst()
+                        .acquiredRecords()
+                        .getFirst()
+                        .deliveryCount())
+                .isEqualTo((short) 2);
+        assertThat(sessions.blockedQueues()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"key,topic", "key,leadership", "key,assignment", "none,topic", "none,leadership", "none,assignment"})
+    void theStateEndsWhileTheMemberStaysConnected(String order, String end) throws IOException {
+        fill(order, 1, 1, 200, 100);
+        Member member = new Member(10, true);
+        member.poll();
+        sessions.sweep();
+        assertThat(view()).isPresent();
+
+        switch (end) {
+            case "topic" -> broker.quorum().apply(new MetadataCommand.DeleteTopic(topic.id()));
+            case "leadership" -> broker.fake("jobs", 0).lead(new Leadership(2, 9, false));
+            default -> {
+                member.forget();
+                sessions.sweep();
+                assertThat(view())
+                        .as("the member may still acknowledge its records")
+                        .isPresent();
+                member.commit();
+                member.forget();
+            }
+        }
+        sessions.sweep();
+
+        assertThat(view()).isEmpty();
+        var memory = broker.recordMemory().orderedQueues();
+        assertThat(memory.taken()).as("only the cache is set aside").isEqualTo(memory.size() / 4);
+    }
+
+    private Optional<SharedPartition.View> view() {
+        return sessions.view(new SharePlace(GROUP, topic.id(), 0));
     }
 
     private void set(String name, String value) {

@@ -34,6 +34,8 @@ public record KeyOrderCondition(
             WAITING_RECORDS,
             /** Released records take all locks. */
             BACKOFFS,
+            /** Locks have expired, and no worker fetches. This is also reported for a group without an order. */
+            NO_WORKERS,
             /** The log cannot be read. */
             @JsonEnumDefaultValue
             UNREADABLE

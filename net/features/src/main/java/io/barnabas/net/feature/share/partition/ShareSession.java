@@ -103,6 +103,13 @@ public final class ShareSession {
         }
     }
 
+    /** Drops the closed partitions, and leaves those that the member no longer wants and holds no records of. */
+    synchronized void sweep() {
+        joined.entrySet()
+                .removeIf(entry -> !entry.getValue().isUsable()
+                        || (!wanted.contains(entry.getKey()) && entry.getValue().leaveIfIdle(member)));
+    }
+
     /** Ends the session: the member leaves its partitions and releases its records. */
     void end() {
         List<SharedPartition> left;

@@ -45,6 +45,21 @@ public final class ShareSessions {
         return partitions.keyOrders();
     }
 
+    /** The partitions that deliver no further records, with and without an order. */
+    public List<KeyOrderCondition> blockedQueues() {
+        return partitions.blockedQueues();
+    }
+
+    /** Ends what no request may come to end: expired locks, and the state of lost topics, leaderships and assignments. */
+    public void sweep() {
+        partitions.sweep();
+        List<ShareSession> all;
+        synchronized (sessions) {
+            all = List.copyOf(sessions.values());
+        }
+        all.forEach(ShareSession::sweep);
+    }
+
     SharedPartitions partitions() {
         return partitions;
     }

@@ -6,8 +6,10 @@ import io.barnabas.log.PartitionReplica.Registration;
 import io.barnabas.metadata.rules.image.FeatureLevels.Feature;
 import io.barnabas.net.admin.message.share.UnfinishedRecords;
 import io.barnabas.net.admin.report.KeyOrderCondition;
+import io.barnabas.net.admin.report.KeyOrderCondition.Obstacle;
 import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.common.config.GroupConfigs;
+import io.barnabas.net.common.text.Words;
 import io.barnabas.net.feature.share.rules.Acknowledgement;
 import io.barnabas.net.feature.share.rules.DeliveryLimits;
 import io.barnabas.net.feature.share.rules.Pace;
@@ -76,6 +78,8 @@ public final class SharedPartition {
 
     private int stateEpoch;
     private final Map<String, Pace> members = new HashMap<>();
+    /** Whether a lock has expired since the last fetch. */
+    private boolean isAbandoned;
 
     /** Fetches that found nothing, in the order in which they are woken, one by one. */
     private final Deque<Waiter> waiters = new ArrayDeque<>();
@@ -249,6 +253,34 @@ public final class SharedPartition {
         closeIfUnused();
     }
 
+    /** Removes a member unless it holds records, and returns whether it has left. */
+    synchronized boolean leaveIfIdle(String member) {
+        boolean isIdle = ledger.isEmpty() || !ledger.get().holdsAny(member);
+        if (isIdle) {
+            leave(member);
+        }
+        return isIdle;
+    }
+
+    /** Closes the partition if its topic or this leadership has ended, and otherwise releases the expired locks. */
+    synchronized void sweep() {
+        PartitionReplica.Leadership now = replica.leadership();
+        if (!now.local()
+                || now.epoch() > leaderEpoch
+                || broker.image().topic(place.topicId()).isEmpty()) {
+            // The acknowledgements under way may still be stored.
+            if (!writing) {
+                close(Errors.NOT_LEADER_OR_FOLLOWER);
+            }
+        } else if (closed == Errors.NONE
+                && ledger.isPresent()
+                && ledger.get().expire(settings().limits(), nowMs())) {
+            isAbandoned = true;
+            save(new CompletableFuture<>());
+            passOn();
+        }
+    }
+
     private synchronized boolean hasMembers() {
         return !members.isEmpty();
     }
@@ -291,6 +323,7 @@ public final class SharedPartition {
         boolean expired = ledger.get().expire(settings.limits(), nowMs());
         Delivery current = delivery(settings);
         current.trim();
+        isAbandoned = false;
         Pace pace = members.getOrDefault(member, new Pace(nowMs()));
         long work = ledger.get().work(current.candidates(settings), settings.limits(), nowMs());
         long portion = pace.portion(demand.records(), members.size(), work, settings.limits());
@@ -367,6 +400,22 @@ public final class SharedPartition {
                         && settings().isOrdered()
                 ? Optional.of(ordered.condition(settings().limits()))
                 : Optional.empty();
+    }
+
+    /** Returns why no further records are delivered, unless nothing holds them back. */
+    synchronized Optional<KeyOrderCondition> blocked() {
+        long idleMs = members.values().stream()
+                .mapToLong(pace -> pace.idleMs(nowMs()))
+                .min()
+                .orElse(0);
+        if (isAbandoned && idleMs >= 2 * settings().limits().lockMs()) {
+            Obstacle obstacle = new Obstacle(
+                    Obstacle.Kind.NO_WORKERS,
+                    "locks have expired, and no worker has fetched for " + Words.duration(Duration.ofMillis(idleMs)));
+            return Optional.of(new KeyOrderCondition(
+                    place.group(), replica.topic(), place.partition(), 0, 0, obstacle, List.of()));
+        }
+        return keyOrder().filter(condition -> condition.obstacle() != null);
     }
 
     /**

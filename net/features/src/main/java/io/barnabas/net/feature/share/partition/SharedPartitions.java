@@ -30,6 +30,16 @@ final class SharedPartitions {
         this.deadLetters = new DeadLetterWriter(broker, letterTopics);
     }
 
+    void sweep() {
+        partitions.values().forEach(SharedPartition::sweep);
+    }
+
+    List<KeyOrderCondition> blockedQueues() {
+        return partitions.values().stream()
+                .flatMap(partition -> partition.blocked().stream())
+                .toList();
+    }
+
     Set<DeadLetterCondition> unwrittenDeadLetters() {
         return deadLetters.unwritten();
     }

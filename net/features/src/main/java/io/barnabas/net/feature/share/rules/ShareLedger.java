@@ -337,6 +337,12 @@ public final class ShareLedger {
         return takeBack(held -> held.member().equals(member), limits);
     }
 
+    public boolean holdsAny(String member) {
+        return states.delivered().stream()
+                .anyMatch(
+                        run -> run.value() instanceof Held held && held.member().equals(member));
+    }
+
     /** Releases records whose acquisition lock has expired. Returns whether there were any. */
     public boolean expire(DeliveryLimits limits, long nowMs) {
         return takeBack(held -> held.untilMs() <= nowMs, limits);
