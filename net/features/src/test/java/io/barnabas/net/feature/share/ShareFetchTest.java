@@ -53,6 +53,7 @@ import org.apache.kafka.common.requests.ReadShareGroupStateResponse;
 import org.apache.kafka.common.requests.WriteShareGroupStateResponse;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -172,6 +173,76 @@ class ShareFetchTest {
         assertThat(memory.taken()).as("only the cache is set aside").isEqualTo(memory.size() / 4);
     }
 
+    @Test
+    void recordsThatExceedTheCacheAreReadAboutOnce() throws IOException {
+        fill("key", 60, 3, 1, 200_000);
+        Member member = new Member(10, true);
+        for (int taken = 0; taken < 180; ) {
+            taken += member.poll().stream()
+                    .mapToInt(data -> offsets(data).size())
+                    .sum();
+        }
+
+        assertThat(IntStream.range(0, 60)
+                        .map(partition -> broker.fake("jobs", partition).reads())
+                        .sum())
+                .isBetween(180, 240);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"key", "none"})
+    void membersWithDefaultsShareOneLargeBatchThatIsSentAboutOnce(String order) throws IOException {
+        fill(order, 1, 1, 6_000, 100);
+        for (int i = 0; i < 24; i++) {
+            new Member(500, false).commit();
+        }
+        List<Long> taken = new ArrayList<>();
+        long bytes = 0;
+        // Nobody has acknowledged anything when the last member of the first round fetches.
+        for (int turn = 0; taken.size() < 6_000; turn++) {
+            PartitionData data = members.get(turn % 24).poll().getFirst();
+            List<Long> sent = new ArrayList<>();
+            ((MemoryRecords) data.records()).records().forEach(record -> sent.add(record.offset()));
+            assertThat(sent).containsAll(offsets(data));
+            assertThat(offsets(data)).hasSizeBetween(1, 2_000 / 24);
+            taken.addAll(offsets(data));
+            bytes += data.records().sizeInBytes();
+        }
+
+        assertThat(taken).doesNotHaveDuplicates();
+        assertThat(bytes).isLessThan(4 * 6_000 * 120);
+    }
+
+    @Test
+    void largeBatchesOfSeveralPartitionsAreDividedAlthoughTheyExceedTheCacheTogether() throws IOException {
+        fill("none", 5, 1, 9_000, 100);
+        Member member = new Member(300, true);
+        long bytes = 0;
+        for (int taken = 0; taken < 45_000; ) {
+            for (PartitionData data : member.poll()) {
+                taken += offsets(data).size();
+                bytes += data.records().sizeInBytes();
+            }
+        }
+
+        assertThat(bytes).isLessThan(2 * 45_000 * 120);
+    }
+
+    @Test
+    void scatteredRecordsOfADividedBatchFillAFetch() throws IOException {
+        set("share.order", "key");
+        topic = broker.createTopic("jobs", 1);
+        append(0, IntStream.range(0, 600).map(offset -> offset / 2), 100);
+        Member member = new Member(300, true);
+        assertThat(offsets(member.poll().getFirst())).hasSize(300);
+        set("share.order", "none");
+
+        PartitionData data = new Member(10, true).poll().getFirst();
+
+        assertThat(offsets(data)).containsExactly(1L, 3L, 5L, 7L, 9L, 11L, 13L, 15L, 17L, 19L);
+        assertThat(data.records().sizeInBytes()).isLessThan(2_000);
+    }
+
     private Optional<SharedPartition.View> view() {
         return sessions.view(new SharePlace(GROUP, topic.id(), 0));
     }
@@ -187,14 +258,17 @@ class ShareFetchTest {
         set("share.order", order);
         topic = broker.createTopic("jobs", partitions);
         for (int i = 0; i < partitions * batches; i++) {
-            SimpleRecord[] batch = IntStream.range(i * records, (i + 1) * records)
-                    .mapToObj(key ->
-                            new SimpleRecord(1, ("k" + key).getBytes(StandardCharsets.UTF_8), new byte[valueBytes]))
-                    .toArray(SimpleRecord[]::new);
-            broker.fake("jobs", i % partitions)
-                    .append(MemoryRecords.withRecords(Compression.NONE, batch).buffer(), Acks.MAJORITY)
-                    .join();
+            append(i % partitions, IntStream.range(i * records, (i + 1) * records), valueBytes);
         }
+    }
+
+    private void append(int partition, IntStream keys, int valueBytes) {
+        SimpleRecord[] batch = keys.mapToObj(
+                        key -> new SimpleRecord(1, ("k" + key).getBytes(StandardCharsets.UTF_8), new byte[valueBytes]))
+                .toArray(SimpleRecord[]::new);
+        broker.fake("jobs", partition)
+                .append(MemoryRecords.withRecords(Compression.NONE, batch).buffer(), Acks.MAJORITY)
+                .join();
     }
 
     private static List<Long> offsets(PartitionData data) {

@@ -45,6 +45,8 @@ final class PendingShareFetch {
 
     private static final Logger LOG = LoggerFactory.getLogger(PendingShareFetch.class);
     private static final byte STRICTLY = 1;
+    /** No event reports that the cache has room again. */
+    private static final OptionalLong READ_RETRY_MS = OptionalLong.of(50);
 
     private final BrokerView broker;
     private final TopicTraffic traffic;
@@ -89,7 +91,7 @@ final class PendingShareFetch {
      */
     CompletableFuture<SortedMap<Wanted, PartitionData>> start(CompletableFuture<?> written) {
         Callbacks.whenComplete(response, (done, error) -> stopWaiting());
-        if (written.isDone() || !(othersWait() || isOrdered())) {
+        if (written.isDone() || !(isOrdered() || othersWaitOrGetCopies())) {
             attempt();
         } else {
             Callbacks.whenComplete(written, (done, error) -> wakeUp());
@@ -102,10 +104,10 @@ final class PendingShareFetch {
         return ShareSettings.of(broker, request.groupId()).isOrdered();
     }
 
-    private boolean othersWait() {
+    private boolean othersWaitOrGetCopies() {
         return wanted.stream()
                 .anyMatch(one -> leaders.find(context, session, one) instanceof SharedLeaders.Lookup.Here here
-                        && here.partition().isAwaited());
+                        && (here.partition().isAwaited() || here.partition().dividesBatches()));
     }
 
     private void attempt() {
@@ -113,6 +115,7 @@ final class PendingShareFetch {
         int copiedBytes = 0;
         long records = 0;
         boolean failed = false;
+        boolean isFirst = true;
         List<Wanted> served = new ArrayList<>();
         OptionalLong changeMs = OptionalLong.empty();
         int maxBytes = Math.min(request.maxBytes(), broker.settings().maxFetchBytes());
@@ -130,13 +133,12 @@ final class PendingShareFetch {
                 case SharedLeaders.Lookup.Here here -> {
                     visited.add(here.partition());
                     Demand demand = demand((int) (request.maxRecords() - records));
-                    switch (here.partition().acquire(session.member(), demand, maxBytes - bytes)) {
+                    switch (here.partition().acquire(session.member(), demand, maxBytes - bytes, isFirst)) {
                         case Found.Records found -> {
                             bytes += found.records().sizeInBytes();
                             copiedBytes += found.records() instanceof MemoryRecords copied ? copied.sizeInBytes() : 0;
-                            long acquired = found.acquired().stream()
-                                    .mapToLong(run -> run.lastOffset() - run.firstOffset() + 1)
-                                    .sum();
+                            long acquired = ShareLedger.Acquired.count(found.acquired());
+                            isFirst = false;
                             served.add(one);
                             records += acquired;
                             traffic.read(
@@ -148,6 +150,10 @@ final class PendingShareFetch {
                                             .toList());
                         }
                         case Found.Nothing nothing -> changeMs = earlier(changeMs, nothing.changeMs());
+                        case Found.Reading _ -> {
+                            isFirst = false;
+                            changeMs = earlier(changeMs, READ_RETRY_MS);
+                        }
                         case Found.Failed gone -> {
                             failed = true;
                             partition(one).setErrorCode(gone.error().code());

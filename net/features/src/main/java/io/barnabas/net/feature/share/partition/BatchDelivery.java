@@ -19,7 +19,7 @@ import org.apache.kafka.common.record.internal.BaseRecords;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Delivers records without an order, in the batches of the log, which the node never opens. */
+/** Delivers records without an order, in the batches of the log. The node opens only those that {@link BatchCopies} divides. */
 final class BatchDelivery implements Delivery {
 
     private static final Logger LOG = LoggerFactory.getLogger(BatchDelivery.class);
@@ -28,6 +28,7 @@ final class BatchDelivery implements Delivery {
     private final SharePlace place;
     private final PartitionReplica replica;
     private final ShareLedger ledger;
+    private final BatchCopies copies;
     private final ShareReader reader;
 
     /**
@@ -37,16 +38,22 @@ final class BatchDelivery implements Delivery {
     private long recordBytes = 1 << 10;
 
     /** @param onReady called on another thread when a read has ended that was not answered at once */
-    BatchDelivery(SharePlace place, PartitionReplica replica, ShareLedger ledger, Runnable onReady) {
+    BatchDelivery(
+            SharePlace place, PartitionReplica replica, ShareLedger ledger, BatchCopies copies, Runnable onReady) {
         this.place = place;
         this.replica = replica;
         this.ledger = ledger;
+        this.copies = copies;
         this.reader = new ShareReader(replica, onReady);
     }
 
     @Override
     public boolean suits(ShareSettings settings) {
-        return !settings.isOrdered();
+        return !settings.isOrdered() && settings.isolation() == copies.isolation();
+    }
+
+    boolean dividesBatches() {
+        return copies.isUsed();
     }
 
     @Override
@@ -61,15 +68,22 @@ final class BatchDelivery implements Delivery {
 
     @Override
     public OptionalLong nextOffset(ShareSettings settings) {
-        return reader.isWaiting() ? OptionalLong.empty() : ledger.nextOffset(settings.limits(), nowMs());
+        return reader.isWaiting() || copies.isReading()
+                ? OptionalLong.empty()
+                : ledger.nextOffset(settings.limits(), nowMs());
     }
 
     @Override
-    public Optional<Found> acquire(String member, Demand demand, int maxBytes, ShareSettings settings) {
+    public Optional<Found> acquire(
+            String member, Demand demand, int maxBytes, boolean isFirst, ShareSettings settings) {
+        if (copies.isReading()) {
+            return Optional.empty();
+        }
         OptionalLong next = ledger.nextOffset(settings.limits(), nowMs());
         while (next.isPresent()) {
             long from = next.getAsLong();
-            Optional<Found> found = read(member, demand, maxBytes, from, settings);
+            Optional<Found> found = copies.acquire(member, from, demand, maxBytes, settings.limits())
+                    .or(() -> read(member, demand, maxBytes, from, settings));
             next = ledger.nextOffset(settings.limits(), nowMs());
             // The batches read held nothing for members and were skipped: there may be records behind them.
             boolean movedOn = next.isPresent() && next.getAsLong() != from;
@@ -108,6 +122,10 @@ final class BatchDelivery implements Delivery {
                                     header.lastOffset(),
                                     !header.isControl() && !isAborted(header, records.aborted())))
                             .toList();
+                    long most = Math.min(demand.most(), settings.limits().maxOpen());
+                    if (batches.getFirst().isForMembers() && copies.divide(headers.getFirst(), from, most)) {
+                        yield Optional.empty();
+                    }
                     List<ShareLedger.Acquired> acquired =
                             ledger.acquire(member, from, batches, demand, settings.limits(), nowMs());
                     given = !acquired.isEmpty();
@@ -164,5 +182,6 @@ final class BatchDelivery implements Delivery {
     @Override
     public void close() {
         reader.close();
+        copies.close();
     }
 }

@@ -17,8 +17,8 @@ sealed interface Delivery permits BatchDelivery, OrderedDelivery {
     /** Returns the number of unfinished records that are expected to wait for no other. */
     long candidates(ShareSettings settings);
 
-    /** Acquires records, at most {@code maxBytes} unless the first batch alone is larger; empty when none is available now. */
-    Optional<Found> acquire(String member, Demand demand, int maxBytes, ShareSettings settings);
+    /** Acquires records as {@link SharedPartition#acquire} does; empty when none is available now. */
+    Optional<Found> acquire(String member, Demand demand, int maxBytes, boolean isFirst, ShareSettings settings);
 
     /** Returns an offset that makes a fetch worthwhile once the log has it; empty while something else is awaited. */
     OptionalLong nextOffset(ShareSettings settings);

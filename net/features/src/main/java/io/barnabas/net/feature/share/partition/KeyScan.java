@@ -3,29 +3,36 @@ package io.barnabas.net.feature.share.partition;
 import com.google.common.hash.HashFunction;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
+import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.rules.BatchHeader;
 import io.barnabas.log.rules.Pieces;
 import io.barnabas.log.rules.RecordStream;
 import io.barnabas.log.rules.codec.UnreadableRecordsException;
 import io.barnabas.net.broker.RecordMemory;
+import io.barnabas.net.broker.recordio.PartitionReader;
 import io.barnabas.net.broker.recordio.RecordReader;
 import io.barnabas.net.feature.share.rules.KeyOrder;
+import io.barnabas.tasks.InternalErrors;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.utils.internals.ByteUtils;
 
-/** One read of an ordered queue's log, which hashes the keys of some records and copies them. It blocks, and takes no lock. */
+/** One read of a queue's log, which hashes the keys of some records and copies them. It blocks, and takes no lock. */
 final class KeyScan implements RecordReader.Visitor {
 
     private static final SecureRandom SECRETS = new SecureRandom();
     /** With a secret, so that no client can construct a key that holds back another one. */
     private static final HashFunction HASH = Hashing.sipHash24(SECRETS.nextLong(), SECRETS.nextLong());
 
+    private static final Duration DOWNLOAD_TIMEOUT = Duration.ofSeconds(5);
     private static final int SHOWN_KEY_BYTES = 64;
     /** From this size on, a record that has a batch to itself is sent from the log. */
     private static final int LARGE_BYTES = 256 << 10;
@@ -53,6 +60,24 @@ final class KeyScan implements RecordReader.Visitor {
         this.wanted = wanted;
         this.room = room;
         this.largestCopy = largestCopy;
+    }
+
+    /** Reads a replica on another thread, which then calls one of the consumers. */
+    void start(
+            SharePlace place,
+            PartitionReplica replica,
+            IsolationLevel isolation,
+            RecordMemory memory,
+            Consumer<Result> onResult,
+            Consumer<Exception> onFailure) {
+        Thread.ofVirtual().name("key-scan").start(() -> {
+            try {
+                onResult.accept(read(PartitionReader.awaitingDownloads(replica, isolation, DOWNLOAD_TIMEOUT), memory));
+            } catch (IOException | RuntimeException e) {
+                InternalErrors.reportIfUnexpected("reading the records of " + place, e);
+                onFailure.accept(e);
+            }
+        });
     }
 
     Result read(RecordReader.Source log, RecordMemory memory) throws IOException {

@@ -9,18 +9,15 @@ import io.barnabas.net.admin.report.KeyOrderCondition;
 import io.barnabas.net.admin.report.KeyOrderCondition.Obstacle;
 import io.barnabas.net.broker.RecordMemory;
 import io.barnabas.net.broker.connection.SliceRecords;
-import io.barnabas.net.broker.recordio.PartitionReader;
 import io.barnabas.net.common.record.BytesText;
 import io.barnabas.net.common.text.Causes;
+import io.barnabas.net.feature.share.partition.OrderMemory.Need;
 import io.barnabas.net.feature.share.partition.SharedPartition.Found;
 import io.barnabas.net.feature.share.rules.DeliveryLimits;
 import io.barnabas.net.feature.share.rules.KeyOrder;
 import io.barnabas.net.feature.share.rules.ShareLedger;
 import io.barnabas.net.feature.share.rules.ShareLedger.Acquired;
 import io.barnabas.net.feature.share.rules.ShareLedger.Demand;
-import io.barnabas.tasks.InternalErrors;
-import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -42,7 +39,6 @@ import org.slf4j.LoggerFactory;
 final class OrderedDelivery implements Delivery {
 
     private static final Logger LOG = LoggerFactory.getLogger(OrderedDelivery.class);
-    private static final Duration DOWNLOAD_TIMEOUT = Duration.ofSeconds(5);
     private static final long RETRY_MS = 500;
     /** Shorter failures, such as those during an election, are not reported. */
     private static final long REPORTED_AFTER_MS = 10_000;
@@ -65,6 +61,9 @@ final class OrderedDelivery implements Delivery {
     private boolean hasJustReloaded;
     /** The memory for the keys that the present scan may find. */
     private long reservedBytes;
+
+    /** Whether a fetch has found no room for a read. It then tries again, so the other waiting fetches need no read. */
+    private boolean isDeferred;
 
     private boolean lacksMemory;
     private boolean isClosed;
@@ -98,6 +97,11 @@ final class OrderedDelivery implements Delivery {
     }
 
     @Override
+    public void trim() {
+        order.trim(replica.offsets().logStartOffset());
+    }
+
+    @Override
     public long candidates(ShareSettings settings) {
         // While most keys are distinct, those that are not scanned yet are likely to be so too.
         return order.waiting() < order.heads()
@@ -106,12 +110,8 @@ final class OrderedDelivery implements Delivery {
     }
 
     @Override
-    public void trim() {
-        order.trim(replica.offsets().logStartOffset());
-    }
-
-    @Override
-    public Optional<Found> acquire(String member, Demand demand, int maxBytes, ShareSettings settings) {
+    public Optional<Found> acquire(
+            String member, Demand demand, int maxBytes, boolean isFirst, ShareSettings settings) {
         long nowMs = nowMs();
         List<RecordCopy> copies = new ArrayList<>();
         OptionalLong evicted = OptionalLong.empty();
@@ -138,9 +138,15 @@ final class OrderedDelivery implements Delivery {
             List<Acquired> acquired = order.acquire(member, offsets, demand, settings.limits(), nowMs);
             copies.removeIf(copy -> copy.offset() > acquired.getLast().lastOffset());
             found = Optional.of(new Found.Records(RecordCopy.encode(copies), acquired));
+            memory.delivered(copies);
         }
-        read(evicted);
-        return found;
+        if (found.isPresent()) {
+            read(evicted, Need.AHEAD);
+            return found;
+        }
+        boolean isDue = read(evicted, isFirst ? Need.NOW : Need.IN_TURN);
+        isDeferred = isDue && !isReading;
+        return isDue ? Optional.of(new Found.Reading()) : Optional.empty();
     }
 
     /** Returns the batch at an offset. If compaction has just removed the record, the client acknowledges a gap. */
@@ -167,7 +173,7 @@ final class OrderedDelivery implements Delivery {
             return copy.isLeftInLog() && largeRecords.isWaiting() ? OptionalLong.empty() : first;
         }
         boolean isAtEnd = !hasUnscanned();
-        read(first);
+        read(first, isDeferred ? Need.IN_TURN : Need.NOW);
         return isAtEnd && !isReading && order.needsScan() ? OptionalLong.of(order.scanOffset()) : OptionalLong.empty();
     }
 
@@ -177,13 +183,13 @@ final class OrderedDelivery implements Delivery {
 
     /** Continues to scan while no fetch waits, so that the pace of a hot key is not that of the search for other keys. */
     void readAhead() {
-        read(OptionalLong.empty());
+        read(OptionalLong.empty(), Need.AHEAD);
     }
 
-    /** Begins a reload from an evicted record on, or a scan, if either is due. */
-    private void read(OptionalLong evicted) {
+    /** Begins a reload from an evicted record on, or a scan, if the cache has room. Returns whether either is due. */
+    private boolean read(OptionalLong evicted, Need need) {
         if (isReading) {
-            return;
+            return false;
         }
         boolean isScanDue = order.needsScan() && order.waiting() < KeyOrder.MAX_WAITING && hasUnscanned();
         // Ranges that are not scanned yet do not count, or a new leader could never begin.
@@ -191,33 +197,39 @@ final class OrderedDelivery implements Delivery {
         int scannable = isScanDue ? memory.scannable(usedBytes, order.waiting()) : 0;
         lacksMemory = isScanDue && scannable == 0;
         long scanOffset = order.scanOffset();
-        hasJustReloaded = evicted.isPresent() && (scannable == 0 || !hasJustReloaded);
+        boolean hasRoom = memory.admits(need);
+        // The search for other keys behind waiting records needs no cache.
+        if (!hasRoom && (scannable == 0 || order.waiting() == 0)) {
+            return evicted.isPresent() || scannable > 0;
+        }
+        hasJustReloaded = hasRoom && evicted.isPresent() && (scannable == 0 || !hasJustReloaded);
         if (hasJustReloaded) {
-            start(Arrays.stream(order.unfinished(evicted.getAsLong(), OrderMemory.MAX_READ_RECORDS))
-                    .filter(offset -> offset < scanOffset)
-                    .toArray());
+            start(
+                    Arrays.stream(order.unfinished(evicted.getAsLong(), OrderMemory.MAX_READ_RECORDS))
+                            .filter(offset -> offset < scanOffset)
+                            .toArray(),
+                    true);
         } else if (scannable > 0) {
             int count = Math.clamp(replica.offsets().limit(isolation) - scanOffset, 1, scannable);
             reservedBytes = (long) count * KeyOrder.HEAD_BYTES;
             account();
-            start(order.unfinished(scanOffset, count));
+            start(order.unfinished(scanOffset, count), hasRoom);
         }
+        return isReading;
     }
 
-    private void start(long[] offsets) {
+    private void start(long[] offsets, boolean hasRoom) {
         isReading = true;
-        KeyScan scan = new KeyScan(offsets, memory.beginRead(), memory.largestCopy());
-        Thread.ofVirtual().name("key-scan").start(() -> {
-            try {
-                KeyScan.Result result = scan.read(
-                        PartitionReader.awaitingDownloads(replica, isolation, DOWNLOAD_TIMEOUT), recordMemory);
-                endRead(() -> take(result));
-            } catch (IOException | RuntimeException e) {
-                InternalErrors.reportIfUnexpected("reading the keys of " + place, e);
-                CompletableFuture.delayedExecutor(RETRY_MS, TimeUnit.MILLISECONDS)
-                        .execute(() -> endRead(() -> failed(offsets[0], Causes.message(e))));
-            }
-        });
+        isDeferred = false;
+        new KeyScan(offsets, memory.beginRead(), memory.largestCopy())
+                .start(
+                        place,
+                        replica,
+                        isolation,
+                        recordMemory,
+                        result -> endRead(() -> take(result, hasRoom)),
+                        error -> CompletableFuture.delayedExecutor(RETRY_MS, TimeUnit.MILLISECONDS)
+                                .execute(() -> endRead(() -> failed(offsets[0], Causes.message(error)))));
     }
 
     private void endRead(Runnable step) {
@@ -232,10 +244,10 @@ final class OrderedDelivery implements Delivery {
         });
     }
 
-    private void take(KeyScan.Result result) {
+    private void take(KeyScan.Result result, boolean hasRoom) {
         order.read(result.from(), result.below(), result.records(), nowMs());
-        // The first record is needed first, so it is the last to be evicted.
-        result.copies().reversed().forEach(memory::cache);
+        long nowMs = nowMs();
+        memory.cache(result.copies(), offset -> hasRoom && order.isDue(offset, nowMs));
         if (failure != null && result.from() <= failure.offset() && failure.offset() < result.below()) {
             failure = null;
         }

@@ -308,12 +308,19 @@ public final class SharedPartition {
          */
         record Nothing(OptionalLong changeMs) implements Found {}
 
+        /** The records have to be read into the cache first. That read has just begun, or it waits for room. */
+        record Reading() implements Found {}
+
         /** The partition cannot be read here, or not now. */
         record Failed(Errors error) implements Found {}
     }
 
-    /** Acquires a member's portion of the records, at most {@code maxBytes} unless the first batch alone is larger. */
-    public synchronized Found acquire(String member, Demand demand, int maxBytes) {
+    /**
+     * Acquires a member's portion of the records, at most {@code maxBytes} unless the first batch alone is larger.
+     *
+     * @param isFirst whether the fetch has neither found records nor begun a read in another partition
+     */
+    public synchronized Found acquire(String member, Demand demand, int maxBytes, boolean isFirst) {
         if (closed != Errors.NONE) {
             return new Found.Failed(closed);
         } else if (ledger.isEmpty() || !joinWrite.isDone()) {
@@ -327,8 +334,9 @@ public final class SharedPartition {
         Pace pace = members.getOrDefault(member, new Pace(nowMs()));
         long work = ledger.get().work(current.candidates(settings), settings.limits(), nowMs());
         long portion = pace.portion(demand.records(), members.size(), work, settings.limits());
-        Optional<Found> found =
-                portion == 0 ? Optional.empty() : current.acquire(member, demand.within(portion), maxBytes, settings);
+        Optional<Found> found = portion == 0
+                ? Optional.empty()
+                : current.acquire(member, demand.within(portion), maxBytes, isFirst, settings);
         if (found.orElse(null) instanceof Found.Records records) {
             pace.served(ShareLedger.Acquired.count(records.acquired()), nowMs());
         }
@@ -363,7 +371,19 @@ public final class SharedPartition {
                             broker.recordMemory(),
                             orderMemory.get().open(),
                             this::afterRead)
-                    : new BatchDelivery(place, replica, open, this::passOn);
+                    : new BatchDelivery(
+                            place,
+                            replica,
+                            open,
+                            new BatchCopies(
+                                    place,
+                                    replica,
+                                    open,
+                                    settings.isolation(),
+                                    broker.recordMemory(),
+                                    orderMemory,
+                                    this::afterRead),
+                            this::passOn);
         }
         return delivery;
     }
@@ -568,6 +588,11 @@ public final class SharedPartition {
                 waiters.remove(waiter);
             }
         };
+    }
+
+    /** Whether members get copies in the heap although the group has no order. */
+    public synchronized boolean dividesBatches() {
+        return delivery instanceof BatchDelivery batches && batches.dividesBatches();
     }
 
     /** Whether a fetch waits for records. */

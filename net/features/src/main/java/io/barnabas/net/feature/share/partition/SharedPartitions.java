@@ -1,6 +1,5 @@
 package io.barnabas.net.feature.share.partition;
 
-import com.google.common.base.Suppliers;
 import io.barnabas.log.PartitionReplica;
 import io.barnabas.net.admin.report.DeadLetterCondition;
 import io.barnabas.net.admin.report.KeyOrderCondition;
@@ -10,28 +9,41 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
 
 /** The partitions led by this node that share groups read. */
 final class SharedPartitions {
 
     private final ReplicaAccess broker;
-    private final Supplier<OrderMemory> orderMemory;
     private final ProgressClient progress;
     private final DeadLetterWriter deadLetters;
     private final Map<SharePlace, SharedPartition> partitions = new ConcurrentHashMap<>();
+    /** Takes its memory only when a group needs it. */
+    private @Nullable OrderMemory orderMemory;
 
     SharedPartitions(ReplicaAccess broker, LetterTopics letterTopics) {
         this.broker = broker;
-        this.orderMemory =
-                Suppliers.memoize(() -> new OrderMemory(broker.recordMemory().orderedQueues()));
         this.progress = new ProgressClient(broker);
         this.deadLetters = new DeadLetterWriter(broker, letterTopics);
     }
 
+    private synchronized OrderMemory orderMemory() {
+        if (orderMemory == null) {
+            orderMemory = new OrderMemory(broker.recordMemory().orderedQueues());
+        }
+        return orderMemory;
+    }
+
     void sweep() {
         partitions.values().forEach(SharedPartition::sweep);
+        OrderMemory used;
+        synchronized (this) {
+            used = orderMemory;
+        }
+        if (used != null) {
+            used.sweep();
+        }
     }
 
     List<KeyOrderCondition> blockedQueues() {
@@ -69,7 +81,7 @@ final class SharedPartitions {
                                 broker,
                                 progress,
                                 deadLetters,
-                                orderMemory,
+                                this::orderMemory,
                                 place,
                                 replica,
                                 leaderEpoch,

@@ -258,6 +258,11 @@ public final class KeyOrder {
         return byHead.size();
     }
 
+    /** Whether a record is the next of its key, and waits only for a member. */
+    public boolean isDue(long offset, long nowMs) {
+        return byHead.containsKey(offset) && states.from(offset).value().isReady(nowMs);
+    }
+
     /** The number of scanned records that wait behind a head. */
     public int waiting() {
         return waiting;

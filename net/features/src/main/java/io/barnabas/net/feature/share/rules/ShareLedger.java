@@ -129,6 +129,15 @@ public final class ShareLedger {
         return Math.max(0, Math.min(candidates - held / 2, limits.maxOpen()) - blocked);
     }
 
+    /** Returns the first offset from this one on that is ready for a delivery. It may be beyond the end of the log. */
+    public long nextReady(long from, long nowMs) {
+        long next = from;
+        for (Range<DeliveryState> run = states.from(next); !run.value().isReady(nowMs); run = states.from(next)) {
+            next = run.last() + 1;
+        }
+        return next;
+    }
+
     /** Returns when a record next becomes available, if no member does anything. */
     public OptionalLong nextChangeMs(long nowMs) {
         long earliestMs = Long.MAX_VALUE;

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.log.MemoryShare;
 import io.barnabas.net.feature.share.rules.KeyOrder;
+import io.barnabas.seeds.HeapSize;
 import java.util.List;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -30,6 +32,24 @@ class OrderMemoryTest {
 
         accounts.forEach(OrderMemory.Account::close);
         assertThat(share.taken()).isEqualTo(forCache);
+    }
+
+    @Test
+    void theCacheKeepsTheSmallestRecordsWithinItsBytesAndDropsThemWithTheirPartition() {
+        OrderMemory memory = new OrderMemory(new MemoryShare("ordered queues", 4 << 20));
+        OrderMemory.Account account = memory.open();
+        account.cache(
+                LongStream.range(0, 20_000)
+                        .mapToObj(offset -> new RecordCopy(offset, 0, false, 0, new byte[5]))
+                        .toList(),
+                offset -> offset % 2 == 0);
+
+        assertThat(HeapSize.of(memory)).isBetween(1L << 19, 1L << 20);
+        assertThat(account.admits(OrderMemory.Need.IN_TURN)).isFalse();
+        account.close();
+        memory.sweep();
+        assertThat(HeapSize.of(memory)).isLessThan(100_000);
+        assertThat(memory.open().admits(OrderMemory.Need.AHEAD)).isTrue();
     }
 
     @Test
