@@ -93,7 +93,7 @@ public record Finding(
             case DEAD_LETTERS_UNWRITTEN -> "Dead letters cannot be written";
             case DELIVERY_OVERDUE, DELIVERY_REFUSED -> "Scheduled records are not delivered";
             case TRANSACTION_HANGING -> "A transaction hangs";
-            case QUEUE_BLOCKED -> "An ordered queue is blocked";
+            case QUEUE_BLOCKED -> "A queue is blocked";
             case TABLE -> "A table has a problem";
             default -> "";
         };
