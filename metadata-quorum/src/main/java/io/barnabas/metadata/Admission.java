@@ -134,8 +134,7 @@ final class Admission {
     void resume() {
         guarded(() -> {
             boolean returning = mark.read() == MemberState.RETURNING;
-            // The leader makes other nodes listeners when they register. A configured voter may have to name the
-            // cluster first, and could not register before it follows.
+            // Other nodes ask to become listeners when they catch up; see OwnCatchUp.
             if (returning || follows && config.isVoter()) {
                 while (!isInConfiguration()) {
                     Thread.sleep(PAUSE_MS);
@@ -305,7 +304,7 @@ final class Admission {
     }
 
     /** Whether a leader's configuration contains this node; if not, asks that leader to add it as a listener. */
-    private boolean isInConfiguration() throws InterruptedException {
+    boolean isInConfiguration() throws InterruptedException {
         for (Map.Entry<RaftPeerId, Answer> answer : askOthers().entrySet()) {
             if (answer.getValue() instanceof Answer.Holds holds
                     && holds.leads().isPresent()

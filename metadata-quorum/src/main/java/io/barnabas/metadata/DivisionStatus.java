@@ -2,7 +2,9 @@ package io.barnabas.metadata;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
@@ -43,31 +45,46 @@ final class DivisionStatus {
         return silentMs > Math.max(SILENT_AFTER_MS, 2L * division.properties().maxRpcTimeoutMs());
     }
 
-    /** Returns the members that have a role; {@code own} is the last index on this node's disk. */
-    static List<QuorumStatus.Member> members(RaftServer.Division division, RaftPeerRole role, long own) {
+    /** Whether this node leads, or a leader has sent it something within an election timeout. */
+    static boolean hearsLeader(RaftServer.Division division) {
+        DivisionInfo info = division.getInfo();
+        return info.getLeaderId() != null
+                && info.getRoleInfoProto().getFollowerInfo().getLeaderInfo().getLastRpcElapsedTimeMs()
+                        <= division.properties().maxRpcTimeoutMs();
+    }
+
+    /** On the leader, returns the last entry of each node to which it sends the log, also of those that it is adding. */
+    static Map<Integer, Long> matchIndices(RaftServer.Division division) {
+        Map<Integer, Long> indices = new HashMap<>();
+        followers(division).forEach((node, follower) -> indices.put(node, follower.logEndIndex()));
+        indices.put(RaftPeers.nodeId(division.getId()), Long.MAX_VALUE);
+        return indices;
+    }
+
+    private static Map<Integer, QuorumStatus.Member> followers(RaftServer.Division division) {
         long now = System.currentTimeMillis();
         List<ServerRpcProto> followers =
                 division.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList();
         long[] matched = division.getInfo().getFollowerMatchIndices();
+        Map<Integer, QuorumStatus.Member> members = new HashMap<>();
+        for (int i = 0; matched != null && i < Math.min(matched.length, followers.size()); i++) {
+            ServerRpcProto follower = followers.get(i);
+            int node = RaftPeers.nodeId(RaftPeerId.valueOf(follower.getId().getId()));
+            members.put(node, new QuorumStatus.Member(node, matched[i], now - follower.getLastRpcElapsedTimeMs()));
+        }
+        return members;
+    }
+
+    /** Returns the members that have a role; {@code own} is the last index on this node's disk. */
+    static List<QuorumStatus.Member> members(RaftServer.Division division, RaftPeerRole role, long own) {
+        Map<Integer, QuorumStatus.Member> followers = followers(division);
         List<QuorumStatus.Member> members = new ArrayList<>();
         for (RaftPeer peer : settled(division.getRaftConf(), role)) {
-            if (peer.getId().equals(division.getId())) {
-                members.add(new QuorumStatus.Member(RaftPeers.nodeId(peer.getId()), own, now));
-                continue;
-            }
-            QuorumStatus.Member member = new QuorumStatus.Member(RaftPeers.nodeId(peer.getId()), -1, -1);
-            for (int i = 0; matched != null && i < Math.min(matched.length, followers.size()); i++) {
-                if (followers
-                        .get(i)
-                        .getId()
-                        .getId()
-                        .toStringUtf8()
-                        .equals(peer.getId().toString())) {
-                    member = new QuorumStatus.Member(
-                            member.nodeId(), matched[i], now - followers.get(i).getLastRpcElapsedTimeMs());
-                }
-            }
-            members.add(member);
+            int node = RaftPeers.nodeId(peer.getId());
+            members.add(
+                    peer.getId().equals(division.getId())
+                            ? new QuorumStatus.Member(node, own, System.currentTimeMillis())
+                            : followers.getOrDefault(node, new QuorumStatus.Member(node, -1, -1)));
         }
         return members;
     }

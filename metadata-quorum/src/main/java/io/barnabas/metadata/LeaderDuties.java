@@ -1,6 +1,7 @@
 package io.barnabas.metadata;
 
 import io.barnabas.metadata.rules.AdaptiveElectionTimeout;
+import io.barnabas.metadata.rules.LogLag;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.NodeLiveness;
 import io.barnabas.metadata.rules.image.MetadataImage;
@@ -49,6 +50,14 @@ final class LeaderDuties implements AutoCloseable {
     private final RatisMetadataQuorum quorum;
     private final StoredMembership stored;
     private final NodeLiveness liveness;
+
+    /** Like {@link #strangersMs}, guarded by {@link #liveness}. */
+    private final LogLag lag;
+
+    /** When nodes last sent a heartbeat that are not registered. They fetch the metadata before they register. */
+    private final Map<Integer, Long> strangersMs = new HashMap<>();
+
+    private final long nodeTimeoutMs;
     private final LongSupplier clockMs;
     private final ScheduledExecutorService timer = TaskRunner.newThreads("metadata-leader-duties", 1);
     /** The commands of the last liveness check; like {@link #invitation}, used by the timer's thread only. */
@@ -87,6 +96,8 @@ final class LeaderDuties implements AutoCloseable {
         this.quorum = quorum;
         this.stored = stored;
         this.liveness = new NodeLiveness(nodeTimeoutMs);
+        this.lag = new LogLag(nodeTimeoutMs);
+        this.nodeTimeoutMs = nodeTimeoutMs;
         this.clockMs = clockMs;
         this.adaptiveTimeout = new AdaptiveElectionTimeout(electionTimeoutMs, clockMs.getAsLong());
     }
@@ -104,9 +115,17 @@ final class LeaderDuties implements AutoCloseable {
         network = changed;
     }
 
-    boolean heartbeat(MetadataImage image, int nodeId, long epoch) {
+    /** Records a heartbeat, and returns whether the node is registered with that epoch. */
+    boolean heartbeat(MetadataImage image, int nodeId, long epoch) throws NodeBehindException {
         synchronized (liveness) {
-            return liveness.heartbeat(image, nodeId, epoch, clockMs.getAsLong());
+            long now = clockMs.getAsLong();
+            NodeInfo node = image.node(nodeId).orElse(null);
+            if (node == null) {
+                strangersMs.put(nodeId, now);
+            } else if (node.epoch() == epoch && lag.refuses(node, now)) {
+                throw new NodeBehindException("node " + nodeId + " is too far behind in the metadata log");
+            }
+            return liveness.heartbeat(image, nodeId, epoch, now);
         }
     }
 
@@ -129,12 +148,24 @@ final class LeaderDuties implements AutoCloseable {
         if (!mayLead || !division.getInfo().isLeaderReady()) {
             return;
         }
+        observeLag(division);
         if (verdicts.isDone()) {
             verdicts = judge(division.getInfo().getCurrentTerm());
             lookAtSuspects();
         }
         if (invitation.isDone()) {
             invitation = updateMembers(division);
+        }
+    }
+
+    private void observeLag(RaftServer.Division division) {
+        long term = division.getInfo().getCurrentTerm();
+        long committed = division.getRaftLog().getLastCommittedIndex();
+        Map<Integer, Long> matched = DivisionStatus.matchIndices(division);
+        synchronized (liveness) {
+            long now = clockMs.getAsLong();
+            lag.observe(term, committed, matched, now);
+            strangersMs.values().removeIf(heard -> now - heard > nodeTimeoutMs);
         }
     }
 
@@ -284,15 +315,19 @@ final class LeaderDuties implements AutoCloseable {
     }
 
     /**
-     * Returns the configuration with all live registered nodes that are outside it as listeners, and without listeners that
-     * were unregistered; empty when that is the present one.
+     * Returns the configuration with all running registered nodes that are outside it as listeners, and without listeners that
+     * are neither registered nor about to be; empty when that is the present one.
      */
     private Optional<Members> withRegisteredListeners(Members present, MetadataImage image) {
         List<RaftPeer> listeners = new ArrayList<>(present.listeners());
-        listeners.removeIf(peer -> image.node(RaftPeers.nodeId(peer.getId())).isEmpty());
-        for (NodeInfo node : image.nodes().values()) {
-            if (!node.fenced() && !seenMs.containsKey(RaftPeers.peerId(node.id()))) {
-                listeners.add(RaftPeers.listener(node.id(), node.metadataAddress()));
+        synchronized (liveness) {
+            listeners.removeIf(
+                    peer -> image.node(RaftPeers.nodeId(peer.getId())).isEmpty()
+                            && !strangersMs.containsKey(RaftPeers.nodeId(peer.getId())));
+            for (NodeInfo node : image.nodes().values()) {
+                if ((!node.fenced() || lag.isWaiting(node.id())) && !seenMs.containsKey(RaftPeers.peerId(node.id()))) {
+                    listeners.add(RaftPeers.listener(node.id(), node.metadataAddress()));
+                }
             }
         }
         return listeners.equals(present.listeners())

@@ -188,8 +188,7 @@ final class MetadataDiskWatch implements AutoCloseable {
             return Check.OTHERS_SLOW;
         }
         long begunNs = System.nanoTime();
-        OptionalLong index =
-                division.getInfo().isLeader() ? storeOnFollowers(division) : quorum.commitNothing(OTHERS_TIMEOUT);
+        OptionalLong index = division.getInfo().isLeader() ? storeOnFollowers(division) : commitNothing();
         long othersMs = msSince(begunNs);
         if (index.isEmpty()) {
             return Check.OTHERS_SLOW;
@@ -199,6 +198,14 @@ final class MetadataDiskWatch implements AutoCloseable {
             return Check.BEHIND;
         }
         return othersMs > FAST_MS ? Check.OTHERS_SLOW : Check.SLOW;
+    }
+
+    private OptionalLong commitNothing() {
+        try {
+            return OptionalLong.of(quorum.commitNothing(OTHERS_TIMEOUT));
+        } catch (MetadataUnavailableException e) {
+            return OptionalLong.empty();
+        }
     }
 
     /** Returns the index of a new entry once enough followers have it. Ratis commits nothing that the leader's disk lacks. */

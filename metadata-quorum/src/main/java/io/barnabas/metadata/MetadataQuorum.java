@@ -48,7 +48,23 @@ public interface MetadataQuorum extends AutoCloseable {
      */
     Subscription subscribe(Consumer<MetadataImage> listener);
 
-    /** Sends a heartbeat to the quorum's leader; completes with false when the leader no longer knows this node's epoch. */
+    /**
+     * Completes when this node is no more than about a second behind the quorum, however long that takes. A node outside the
+     * quorum's configuration becomes a listener for that. Fails as {@link #propose} does while there is no majority.
+     */
+    default CompletableFuture<?> fetchMetadata() {
+        return catchUp();
+    }
+
+    /** Whether {@link #fetchMetadata} waits for entries that the quorum has committed. */
+    default boolean isFetching() {
+        return false;
+    }
+
+    /**
+     * Sends a heartbeat to the quorum's leader; completes with false when the leader no longer knows this node's epoch. Fails
+     * with a {@link NodeBehindException} when this node has to {@link #fetchMetadata} first.
+     */
     CompletableFuture<Boolean> heartbeat(long nodeEpoch);
 
     /** The Raft index up to which this node has applied all commands. */

@@ -84,7 +84,7 @@ final class MetadataStateMachine extends BaseStateMachine {
         void snapshotDue();
 
         /** A node has sent a heartbeat; returns false when its epoch is unknown. */
-        boolean heartbeat(int nodeId, long epoch);
+        boolean heartbeat(int nodeId, long epoch) throws NodeBehindException;
 
         /** This node can no longer write the Raft log, or apply its entries. */
         void storageFailed(String reason);
@@ -311,6 +311,9 @@ final class MetadataStateMachine extends BaseStateMachine {
         } catch (InvalidProtocolBufferException e) {
             return CompletableFuture.failedFuture(
                     new StateMachineException("not a heartbeat: " + e.getMessage(), e, false));
+        } catch (NodeBehindException e) {
+            // Not a reply, which a node would take for a renewal of its session.
+            return CompletableFuture.failedFuture(new StateMachineException(String.valueOf(e.getMessage()), false));
         }
     }
 

@@ -32,6 +32,7 @@ import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.SetConfigurationRequest;
+import org.apache.ratis.protocol.exceptions.StateMachineException;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.storage.RaftStorage;
@@ -71,6 +72,7 @@ public final class RatisMetadataQuorum implements MetadataQuorum {
     private final ReadIndexPolls readIndex;
     private final VoterChanges voterChanges;
     private final Admission admission;
+    private final OwnCatchUp catchUp;
     /** Completes when the server runs the metadata's Raft group, which a node without files joins later. */
     private final CompletableFuture<Void> admitted = new CompletableFuture<>();
 
@@ -98,7 +100,7 @@ public final class RatisMetadataQuorum implements MetadataQuorum {
             }
 
             @Override
-            public boolean heartbeat(int nodeId, long epoch) {
+            public boolean heartbeat(int nodeId, long epoch) throws NodeBehindException {
                 return duties.heartbeat(image(), nodeId, epoch);
             }
 
@@ -157,6 +159,7 @@ public final class RatisMetadataQuorum implements MetadataQuorum {
                 new VoterPolls(client, requests),
                 requests,
                 new AdmissionSteps(config, mark, this, local, duties, voterChanges, () -> admitted.complete(null)));
+        this.catchUp = new OwnCatchUp(this, admission, config);
     }
 
     private static RaftProperties raftProperties(MetadataQuorumConfig config, boolean hasOtherVoters) {
@@ -359,17 +362,25 @@ public final class RatisMetadataQuorum implements MetadataQuorum {
         return requests.locally(CommandCodec.message(command));
     }
 
-    /** Has the leader commit an empty command, and returns its index without waiting for this node; empty after a timeout. */
-    OptionalLong commitNothing(Duration timeout) {
-        try {
-            return OptionalLong.of(requests.send(
-                            CommandCodec.message(MetadataCommand.NOTHING),
-                            RaftClientRequest.writeRequestType(),
-                            timeout)
-                    .getLogIndex());
-        } catch (MetadataUnavailableException e) {
-            return OptionalLong.empty();
-        }
+    /** Has the leader commit an empty command, and returns its index without waiting for this node. */
+    long commitNothing(Duration timeout) throws MetadataUnavailableException {
+        return requests.send(
+                        CommandCodec.message(MetadataCommand.NOTHING), RaftClientRequest.writeRequestType(), timeout)
+                .getLogIndex();
+    }
+
+    @Override
+    public CompletableFuture<?> fetchMetadata() {
+        return onThreadOfItsOwn(() -> {
+            awaitAdmission();
+            catchUp.await();
+            return true;
+        });
+    }
+
+    @Override
+    public boolean isFetching() {
+        return catchUp.isFetching();
     }
 
     CompletableFuture<RaftClientReply> setConfiguration(SetConfigurationRequest.Arguments arguments) {
@@ -389,11 +400,17 @@ public final class RatisMetadataQuorum implements MetadataQuorum {
         byte[] bytes = Heartbeat.CODEC.encode(new Heartbeat(config.nodeId(), nodeEpoch));
         Message message = Message.valueOf(UnsafeByteOperations.unsafeWrap(bytes));
         return onThreadOfItsOwn(() -> {
-            RaftClientReply reply = requests.send(message, RaftClientRequest.readRequestType(), config.nodeTimeout());
-            return Heartbeat.Reply.CODEC
-                    .decode(reply.getMessage().getContent().toByteArray())
-                    .known();
-        });
+                    RaftClientReply reply =
+                            requests.send(message, RaftClientRequest.readRequestType(), config.nodeTimeout());
+                    return Heartbeat.Reply.CODEC
+                            .decode(reply.getMessage().getContent().toByteArray())
+                            .known();
+                })
+                // A leader's state machine has no other reason to refuse a heartbeat.
+                .exceptionallyCompose(error -> CompletableFuture.failedFuture(
+                        error.getCause() instanceof StateMachineException
+                                ? new NodeBehindException("this node is too far behind in the metadata log")
+                                : error));
     }
 
     @Override

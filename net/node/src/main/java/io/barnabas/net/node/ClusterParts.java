@@ -232,7 +232,7 @@ final class ClusterParts {
                 quorum,
                 context.tasks(),
                 control,
-                // After a recovery the configured voters have no vote, and get no entries before they register.
+                // After a recovery the configured voters have no vote.
                 config.isVoter() && !recovery.own().isRecovered(),
                 config.sessionTimeout(),
                 new MetadataCommand.RegisterNode(
@@ -261,6 +261,11 @@ final class ClusterParts {
     boolean needsJournal() {
         ReplicaHost host = replicas;
         return host != null && !host.isCheckpointed();
+    }
+
+    boolean isFetchingMetadata() {
+        Membership member = membership;
+        return member != null && member.isFetching();
     }
 
     boolean isHeard() {

@@ -2,6 +2,7 @@ package io.barnabas.net.node;
 
 import io.barnabas.metadata.MetadataDisk;
 import io.barnabas.metadata.MetadataQuorum;
+import io.barnabas.metadata.NodeBehindException;
 import io.barnabas.metadata.rules.CommandReply;
 import io.barnabas.metadata.rules.CommandResult;
 import io.barnabas.metadata.rules.MetadataCommand;
@@ -72,6 +73,9 @@ final class Membership {
     /** Whether this node sends no heartbeats, so that it stays fenced. */
     private volatile boolean isWithdrawn;
 
+    /** Whether this node sends no heartbeats until it has the metadata, because the quorum's leader has found it too far behind. */
+    private volatile boolean isCatchingUp;
+
     private volatile boolean isLeaderUnreachable;
 
     private long complainedNs = System.nanoTime() - COMPLAIN_EVERY_NS;
@@ -92,46 +96,28 @@ final class Membership {
     }
 
     /**
-     * Waits until the quorum answers this node and the node has applied what was committed while it was away, however long
+     * Waits until the quorum answers this node and the node has caught up with the metadata log, however long
      * that takes: once the node has registered, other nodes count on it.
      */
     CompletableFuture<Void> reach() {
-        control.execute(this::ask);
+        control.execute(() -> fetchThen(() -> reached.complete(null)));
         return reached;
     }
 
-    private void ask() {
+    private void fetchThen(Runnable next) {
         if (state != State.JOINING) {
             return;
         }
-        // A new node without a vote gets no entries before it registers.
-        boolean follows = voter || quorum.image().node(registration.nodeId()).isPresent();
-        CompletableFuture<?> contact = follows ? catchUp() : quorum.heartbeat(epoch);
         Callbacks.whenCompleteAsync(
-                contact,
+                quorum.fetchMetadata(),
                 (done, error) -> {
                     if (error == null) {
-                        reached.complete(null);
+                        next.run();
                     } else {
-                        noAnswer(error, this::ask);
+                        noAnswer(error, () -> fetchThen(next));
                     }
                 },
                 control);
-    }
-
-    /** The first heartbeat shows that a proposal fails later because of this node, and not for want of a leader. */
-    private CompletableFuture<?> catchUp() {
-        return quorum.heartbeat(epoch).thenCompose(answered -> proposeNothing());
-    }
-
-    private CompletableFuture<?> proposeNothing() {
-        long before = quorum.appliedIndex();
-        return quorum.propose(MetadataCommand.NOTHING)
-                .<Object>thenApply(result -> result)
-                // A node that was removed while it was away gets no entries either.
-                .exceptionallyCompose(error -> quorum.appliedIndex() > before
-                        ? CompletableFuture.failedFuture(error)
-                        : quorum.heartbeat(epoch).thenApply(known -> known));
     }
 
     private void noAnswer(Throwable error, Runnable again) {
@@ -234,7 +220,10 @@ final class Membership {
         if (isLed()) {
             ledNs = System.nanoTime();
         }
-        if (state != State.MEMBER || isWithdrawn || heartbeatsInFlight.get() >= MAX_HEARTBEATS_IN_FLIGHT) {
+        if (state != State.MEMBER
+                || isWithdrawn
+                || isCatchingUp
+                || heartbeatsInFlight.get() >= MAX_HEARTBEATS_IN_FLIGHT) {
             return;
         }
         heartbeatsInFlight.incrementAndGet();
@@ -244,16 +233,32 @@ final class Membership {
                 quorum.heartbeat(sentWith),
                 (known, error) -> {
                     heartbeatsInFlight.decrementAndGet();
-                    if (error != null) {
+                    if (error != null && Causes.of(error) instanceof NodeBehindException) {
+                        refused();
+                    } else if (error != null) {
                         complain("a heartbeat got no response: " + Causes.message(error));
                     } else if (!known && state == State.MEMBER && epoch == sentWith) {
                         LOG.warn("the metadata quorum does not know epoch {} of this node; registering again", epoch);
                         state = State.JOINING;
-                        register();
+                        fetchThen(this::register);
                     } else if (known) {
                         heard(sentNs);
                     }
                 },
+                control);
+    }
+
+    /** The leader sees only what this node has stored, so a node without a session also applies that before it returns. */
+    private void refused() {
+        if (isCatchingUp || isHeard()) {
+            return;
+        }
+        complain("this node is behind in the metadata log, and stays fenced until it has caught up");
+        isCatchingUp = true;
+        Callbacks.whenCompleteAsync(
+                quorum.fetchMetadata(),
+                // After a failure, the leader refuses the next heartbeat again.
+                (_, _) -> isCatchingUp = false,
                 control);
     }
 
@@ -320,7 +325,12 @@ final class Membership {
 
     /** Whether other nodes most likely have newer metadata than this one; from any thread. */
     boolean isBehind() {
-        return isCutOff() || isWithdrawn || isLeaderUnreachable;
+        return isCutOff() || isWithdrawn || isCatchingUp || isLeaderUnreachable;
+    }
+
+    /** Whether this node waits for metadata that the quorum has committed; from any thread. */
+    boolean isFetching() {
+        return quorum.isFetching();
     }
 
     private boolean isLed() {

@@ -276,7 +276,7 @@ final class NodeStartup {
     }
 
     private String describeObstacle() {
-        return obstacle
+        return (cluster.isFetchingMetadata() ? "the node is starting: " + Readiness.FETCHING : obstacle)
                 + cluster.outdatedVoters().stream()
                         .map(voter -> ". " + voter.line())
                         .collect(Collectors.joining());

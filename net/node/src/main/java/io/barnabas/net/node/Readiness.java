@@ -22,6 +22,8 @@ import java.util.UUID;
  */
 final class Readiness {
 
+    static final String FETCHING = "this node is fetching the metadata; 'barnabas status' shows the time left";
+
     private static final int MOST_NAMED = 5;
 
     private final Broker broker;
@@ -77,6 +79,9 @@ final class Readiness {
         if (broker.quorum().disk() != MetadataDisk.WORKING) {
             return Optional.of("the metadata disk of node " + broker.nodeId()
                     + " hangs or is very slow, or the node has stopped applying metadata");
+        }
+        if (broker.quorum().isFetching()) {
+            return Optional.of(FETCHING);
         }
         if (broker.isCutOff()) {
             return Optional.of("this node does not know a leader of the metadata quorum");

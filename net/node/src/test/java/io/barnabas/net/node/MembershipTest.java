@@ -140,6 +140,30 @@ class MembershipTest {
         await().atMost(TIMEOUT).until(() -> NodeOverrides.isDecommissioned(quorum.image(), 1));
     }
 
+    @Test
+    void aNodeThatFallsBehindSendsClientsAwayUntilItHasCaughtUp() {
+        CompletableFuture<Void> fetched = new CompletableFuture<>();
+        quorum.behindUntil(fetched);
+        await().atMost(TIMEOUT).until(membership::isBehind);
+        assertThat(membership.isHeard()).isFalse();
+        fetched.complete(null);
+        await().atMost(TIMEOUT).until(() -> membership.isHeard() && !membership.isBehind());
+    }
+
+    @Test
+    void aNodeThatWasUnregisteredRegistersAgainOnlyWithTheMetadata() {
+        CompletableFuture<Void> fetched = new CompletableFuture<>();
+        control.execute(() -> {
+            quorum.behindUntil(fetched);
+            quorum.unregister(1);
+        });
+        await().during(SESSION)
+                .atMost(TIMEOUT)
+                .until(() -> quorum.image().node(1).isEmpty());
+        fetched.complete(null);
+        await().atMost(TIMEOUT).until(() -> quorum.image().isLive(1));
+    }
+
     private static QuorumStatus ledBy(int leader) {
         return new QuorumStatus(leader, 1, 0, List.of(), List.of());
     }

@@ -3,6 +3,7 @@ package io.barnabas.net.broker.connection.testing;
 import io.barnabas.metadata.GroupRecords;
 import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.MetadataUnavailableException;
+import io.barnabas.metadata.NodeBehindException;
 import io.barnabas.metadata.QuorumStatus;
 import io.barnabas.metadata.rules.CommandReply;
 import io.barnabas.metadata.rules.CommandResult;
@@ -26,6 +27,7 @@ public final class FakeQuorum implements MetadataQuorum {
     private volatile QuorumStatus status = new QuorumStatus(1, 1, 0, new ArrayList<>(), new ArrayList<>());
     private volatile long unregisteredEpoch = Long.MIN_VALUE;
     private volatile boolean available = true;
+    private volatile CompletableFuture<?> fetched = CompletableFuture.completedFuture(null);
 
     @Override
     public MetadataImage image() {
@@ -90,7 +92,20 @@ public final class FakeQuorum implements MetadataQuorum {
     }
 
     @Override
+    public CompletableFuture<?> fetchMetadata() {
+        return fetched.thenCompose(_ -> propose(MetadataCommand.NOTHING));
+    }
+
+    /** Leaves this node far behind in the log until a future completes. */
+    public void behindUntil(CompletableFuture<?> done) {
+        fetched = done;
+    }
+
+    @Override
     public CompletableFuture<Boolean> heartbeat(long nodeEpoch) {
+        if (!fetched.isDone() && nodeEpoch != unregisteredEpoch) {
+            return CompletableFuture.failedFuture(new NodeBehindException("behind"));
+        }
         return available
                 ? CompletableFuture.completedFuture(nodeEpoch != unregisteredEpoch)
                 : CompletableFuture.failedFuture(new MetadataUnavailableException("no majority", null));
