@@ -1,11 +1,11 @@
-package io.barnabas.net.broker.health;
+package io.barnabas.net.feature.balance;
 
 import io.barnabas.net.admin.health.NodeReports;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.extension.Extensions;
 import io.barnabas.net.broker.extension.Feature;
-import io.barnabas.net.broker.health.rules.BacklogTrends;
 import io.barnabas.net.common.text.CatchUp;
+import io.barnabas.net.feature.balance.rules.BacklogTrends;
 import io.barnabas.tasks.RunningTask;
 import io.barnabas.tasks.Task;
 import java.time.Duration;

@@ -1,4 +1,4 @@
-package io.barnabas.net.broker.health.rules;
+package io.barnabas.net.feature.balance.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

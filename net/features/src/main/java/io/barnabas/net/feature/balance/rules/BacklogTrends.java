@@ -1,4 +1,4 @@
-package io.barnabas.net.broker.health.rules;
+package io.barnabas.net.feature.balance.rules;
 
 import io.barnabas.log.ReplicaBacklog;
 import io.barnabas.net.common.text.CatchUp;
