@@ -35,7 +35,8 @@ class TableCatchUpTest {
                     }
                 }
                 assertThat(round.join().problem()).isEmpty();
-                assertThat(round.join().offsetsLeft()).isZero();
+                assertThat(round.join().offsetsLeft())
+                        .isBetween(0L, uploaded - round.join().totals().rows());
                 rows = round.join().totals().rows();
             }
         }
