@@ -10,7 +10,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.ExecutionException;
@@ -68,8 +67,9 @@ final class BusyLoad {
         this.bytesPerSecond = plan.conditions().linkBytesPerSecond() * LINK_PERCENT / 100;
     }
 
+    /** Names the replication factor, because a default of 1 would leave nothing to catch up. */
     static void create(Admin admin) throws InterruptedException, ExecutionException {
-        Topics.creates(new NewTopic(TOPIC, Optional.of(PARTITIONS), Optional.empty()).configs(RETENTION), admin);
+        Topics.creates(new NewTopic(TOPIC, PARTITIONS, (short) RandomPlan.FIRST_NODES).configs(RETENTION), admin);
     }
 
     /** As {@link Clusters#heal}, and notes whether all replicas return to the ISR under this load. */
