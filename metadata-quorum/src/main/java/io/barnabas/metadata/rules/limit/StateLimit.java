@@ -7,11 +7,11 @@ public enum StateLimit {
     TOPICS("topics and partitions", 30, "Delete unused topics"),
     ACCESS("ACLs, users and quotas", 4, "Delete unused ACLs, users or quotas"),
     SETTINGS("settings of groups and client metrics", 1, "Delete the settings of unused groups and subscriptions"),
-    GROUPS("groups", 10, "Delete unused groups or restart with a lower offsets.retention.minutes"),
+    GROUPS("groups", 12.5, "Delete unused groups or restart with a lower offsets.retention.minutes"),
     MEMBERS("group members", 6, "Stop unused consumers"),
     SHARED_PARTITIONS("partitions of share groups", 2, "Delete unused share groups"),
     TRANSACTIONAL_IDS(
-            "transactional ids", 14, "Reuse transactional ids or restart with a lower transactional.id.expiration.ms"),
+            "transactional ids", 14.5, "Reuse transactional ids or restart with a lower transactional.id.expiration.ms"),
     SCHEMAS("schemas", 12.5, "Delete unused schemas permanently"),
     OPEN_TRANSACTIONS("partitions and groups of open transactions", 4, "End large open transactions");
 
