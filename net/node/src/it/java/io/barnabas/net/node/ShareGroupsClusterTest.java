@@ -44,14 +44,18 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Stock share consumers (KIP-932) on a cluster whose nodes go away. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 @Tag("cluster")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ShareGroupsClusterTest {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
@@ -361,7 +365,9 @@ class ShareGroupsClusterTest {
         assertThat(letters.get("v20")).containsEntry("__dlq.errors.delivery.count", "3");
     }
 
+    /** Comes last: leaders return for some time after the restarts, and each change delivers the locked records again. */
     @Test
+    @Order(Integer.MAX_VALUE)
     void nothingIsForgottenWhenLeadersAndCoordinatorsGo() throws Exception {
         create("moving", 3, 3);
         set("movers", "share.auto.offset.reset", "earliest");
