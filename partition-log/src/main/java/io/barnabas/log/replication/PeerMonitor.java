@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -148,7 +149,7 @@ final class PeerMonitor implements ReplicaNetwork.Receiver, AutoCloseable {
             postToAll(ReplicaDriver::wokeFromPause);
         }
         lookedNs = System.nanoTime();
-        for (int node : disconnected) {
+        for (int node : List.copyOf(disconnected)) {
             disconnected.remove(node);
             postToAll(running -> running.inbox().disconnected(node));
         }
