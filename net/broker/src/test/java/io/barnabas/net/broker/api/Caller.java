@@ -55,6 +55,11 @@ public final class Caller implements AutoCloseable {
         principal = name;
     }
 
+    /** The memory that handlers have counted for the requests. */
+    public long heldBytes() {
+        return memory.taken();
+    }
+
     public Caller() {
         this("INTERNAL");
     }

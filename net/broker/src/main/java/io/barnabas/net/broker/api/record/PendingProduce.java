@@ -64,6 +64,11 @@ final class PendingProduce {
         }
     }
 
+    /** Whether no append was added yet. */
+    boolean isEmpty() {
+        return appends.isEmpty();
+    }
+
     /** Adds an append; {@code answer} is given its outcome once, and writes it into the response. */
     Append add(PartitionReplica replica, Consumer<AppendOutcome> answer) {
         Append append = new Append(replica, answer);

@@ -60,6 +60,12 @@ public final class ProduceHandler implements ApiHandler<ProduceRequestData, Prod
 
     private static final long NO_APPEND_TIME = -1;
 
+    /** The objects that wait for a batch's outcome, here and in its replica. They outweigh a small batch many times. */
+    private static final int BATCH_OVERHEAD = 1_500;
+
+    /** The objects of a request that waits for batches. */
+    private static final int REQUEST_OVERHEAD = 2_000;
+
     private final Broker broker;
     private final AppendPolicy appendPolicy;
     private final Partitions partitions;
@@ -227,6 +233,7 @@ public final class ProduceHandler implements ApiHandler<ProduceRequestData, Prod
                 .filter(BatchHeader::isIdempotent)
                 .map(sent -> sentBatch(in, led, sent))
                 .orElse(null);
+        int overhead = BATCH_OVERHEAD + (in.pending().isEmpty() ? REQUEST_OVERHEAD : 0);
         PendingProduce.Append append = in.pending().add(led.replica(), outcome -> {
             if (outcome instanceof AppendOutcome.Appended) {
                 counts.written(bytes, count);
@@ -242,6 +249,7 @@ public final class ProduceHandler implements ApiHandler<ProduceRequestData, Prod
         });
         // The client may have its response, and the request may be over, before the last append attempt is made.
         HeldMemory held = in.context().memory().another();
+        held.add(overhead);
         Callbacks.whenComplete(
                 submission.submit(idempotent == null ? ProducerContext.NONE : idempotent, held), (outcome, error) -> {
                     held.giveBack();
@@ -275,6 +283,7 @@ public final class ProduceHandler implements ApiHandler<ProduceRequestData, Prod
      */
     private static CompletableFuture<AppendOutcome> copy(
             Partitions.Lookup.Led led, List<ByteBuffer> batches, Acks acks, HeldMemory held) {
+        held.add((batches.size() - 1L) * BATCH_OVERHEAD);
         return batches.stream()
                 .map(batch -> led.replica().append(batch, acks, ProducerContext.NONE, held.another()::giveBack))
                 .reduce((all, next) -> all.thenCombine(
