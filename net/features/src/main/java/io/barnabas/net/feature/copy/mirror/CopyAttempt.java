@@ -75,7 +75,7 @@ final class CopyAttempt {
             long sentNs, long readNs, long receivedNs, boolean hasTopicIds, boolean isFull, boolean isThrottled) {}
 
     /** Converted batches that wait for {@link #append}. */
-    record Piece(CopyAttempt attempt, CopiedBatches batches, int sourceEpoch) {
+    record Piece(CopyAttempt attempt, CopiedBatches batches, int count, int sourceEpoch) {
         int bytes() {
             return batches.batches().remaining();
         }
@@ -84,6 +84,7 @@ final class CopyAttempt {
     private final MirrorPartition partition;
     private final MirrorPartition.Route route;
     private final AtomicLong heldBytes = new AtomicLong();
+    private final AtomicLong uncommittedBatches = new AtomicLong();
     private Phase phase = Phase.NEW;
     private long activeNs;
     private CompletableFuture<?> awaited = CompletableFuture.completedFuture(null);
@@ -131,6 +132,11 @@ final class CopyAttempt {
         return route.leaderEpoch();
     }
 
+    /** The batches of the pieces that have no outcome yet. */
+    long uncommittedBatches() {
+        return uncommittedBatches.get();
+    }
+
     void fail(MirrorProblem problem) {
         partition.failed(this, problem);
     }
@@ -139,8 +145,9 @@ final class CopyAttempt {
      * Goes on with the steps that need only the destination; returns whether the source can be asked.
      *
      * @param limit the size of a response. A partition whose disk is slow holds no more, which leaves memory for the others.
+     * @param maxBatches the number of uncommitted batches at which the partition waits
      */
-    boolean isReady(int limit) {
+    boolean isReady(int limit, int maxBatches) {
         if (phase == Phase.NEW) {
             phase = Phase.READING_TAIL;
             awaited = partition.destination().tail();
@@ -163,7 +170,7 @@ final class CopyAttempt {
                 resume();
             }
         }
-        return heldBytes.get() < limit && !partition.isBackedUp();
+        return heldBytes.get() < limit && uncommittedBatches.get() < maxBatches && !partition.isBackedUp();
     }
 
     /** Whether a fetch that waits for new records of other partitions would hold this one up. */
@@ -242,8 +249,9 @@ final class CopyAttempt {
      * Takes this partition's part of a response, and returns the batches to append.
      *
      * @param data null if the fetch session left the partition out
+     * @param maxBatches further batches are left for the next fetch
      */
-    Optional<Piece> fetched(@Nullable PartitionData data, Exchange exchange) {
+    Optional<Piece> fetched(@Nullable PartitionData data, Exchange exchange, int maxBatches) {
         boolean wasUnwatched = exchange.sentNs() - activeNs > UNWATCHED_NS;
         activeNs = exchange.receivedNs();
         if (data != null && !isServed(data)) {
@@ -264,7 +272,9 @@ final class CopyAttempt {
                 compare(overlap, records, aborted, exchange);
                 return Optional.empty();
             }
-            return highWatermark == MirrorPartition.UNKNOWN ? Optional.empty() : copy(records, aborted, exchange);
+            return highWatermark == MirrorPartition.UNKNOWN
+                    ? Optional.empty()
+                    : copy(records, aborted, exchange, maxBatches);
         } catch (IllegalArgumentException | KafkaException e) {
             fail(new MirrorProblem(Kind.UNREADABLE, Causes.message(e), e));
             return Optional.empty();
@@ -332,7 +342,8 @@ final class CopyAttempt {
         }
     }
 
-    private Optional<Piece> copy(ByteBuffer records, List<AbortedTransaction> aborted, Exchange exchange) {
+    private Optional<Piece> copy(
+            ByteBuffer records, List<AbortedTransaction> aborted, Exchange exchange, int maxBatches) {
         phase = Phase.COPYING;
         long offset = fetchOffset();
         boolean isAtEnd = next >= lastStableOffset;
@@ -344,8 +355,10 @@ final class CopyAttempt {
         }
         Optional<Piece> piece = Optional.empty();
         if (records.hasRemaining() || next < start) {
-            FetchedBatches batches =
-                    FetchedBatches.of(records, offset, partition.destination().maxBatches());
+            FetchedBatches batches = FetchedBatches.of(
+                    records,
+                    offset,
+                    Math.min(maxBatches, partition.destination().maxBatches()));
             if (next < start) {
                 note(new Removed(Removed.Cause.RETENTION, next, start));
             }
@@ -379,7 +392,8 @@ final class CopyAttempt {
         // Small batches: what does not fit into one append would be fetched again and again.
         maxBytes = batches.isCut() ? batches.bytes().remaining() : (int) Math.min(Integer.MAX_VALUE, maxBytes * 5L / 4);
         next = copied.endOffset();
-        return Optional.of(new Piece(this, copied, batches.lastEpoch()));
+        uncommittedBatches.addAndGet(batches.count());
+        return Optional.of(new Piece(this, copied, batches.count(), batches.lastEpoch()));
     }
 
     /** Returns the reason why the copy stays behind although nothing fails. */
@@ -421,6 +435,7 @@ final class CopyAttempt {
         int bytes = piece.bytes();
         long end = piece.batches().endOffset();
         int epoch = piece.sourceEpoch();
+        int count = piece.count();
         if (!partition.beginAppend(this, bytes)) {
             released.run();
             return;
@@ -431,6 +446,9 @@ final class CopyAttempt {
                     heldBytes.addAndGet(-bytes);
                     released.run();
                 }),
-                (_, error) -> partition.appended(this, bytes, end, epoch, error));
+                (_, error) -> {
+                    uncommittedBatches.addAndGet(-count);
+                    partition.appended(this, bytes, end, epoch, error);
+                });
     }
 }

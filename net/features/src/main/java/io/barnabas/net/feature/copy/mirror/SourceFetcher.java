@@ -66,6 +66,10 @@ final class SourceFetcher {
     private @Nullable KafkaConnection connection;
     private final FetchSessionHandler session;
     private int limit = FetchSize.FIRST;
+
+    /** The batches without an outcome when the round began, and those that it has taken since. */
+    private long uncommittedBatches;
+
     private long throttledNs = System.nanoTime() - THROTTLE_MEMORY_NS;
 
     /**
@@ -136,8 +140,11 @@ final class SourceFetcher {
         List<CopyAttempt> unlisted = new ArrayList<>();
         boolean isInAHurry = false;
         long nowNs = System.nanoTime();
+        uncommittedBatches =
+                attempts.stream().mapToLong(CopyAttempt::uncommittedBatches).sum();
+        int maxBatches = maxBatches();
         for (CopyAttempt attempt : attempts) {
-            boolean isReady = attempt.isReady(limit);
+            boolean isReady = attempt.isReady(limit, maxBatches);
             if (isReady) {
                 (attempt.needsOffsets() ? unlisted : ready).add(attempt);
             }
@@ -162,6 +169,10 @@ final class SourceFetcher {
         } else {
             fetch(ready, isInAHurry ? SHORT_WAIT_MS : WAIT_MS);
         }
+    }
+
+    private int maxBatches() {
+        return FetchSize.batches(memory.getAsLong(), uncommittedBatches);
     }
 
     private long pauseNs() {
@@ -240,7 +251,8 @@ final class SourceFetcher {
     }
 
     private void take(CopyAttempt attempt, @Nullable PartitionData data, Exchange exchange) {
-        attempt.fetched(data, exchange).ifPresent(piece -> {
+        attempt.fetched(data, exchange, maxBatches()).ifPresent(piece -> {
+            uncommittedBatches += piece.count();
             heldBytes.addAndGet(piece.bytes());
             pieces.add(piece);
         });

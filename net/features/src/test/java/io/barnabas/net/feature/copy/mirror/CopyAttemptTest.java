@@ -55,6 +55,7 @@ class CopyAttemptTest {
 
     private long nowNs = System.nanoTime();
     private int epoch;
+    private int maxBatches = Integer.MAX_VALUE;
     private boolean hasTopicIds = true;
     private boolean isThrottled;
     private CopyAttempt attempt;
@@ -197,7 +198,7 @@ class CopyAttemptTest {
 
         elect(0, 20_000);
         for (int fetches = 0; fetches < 12 && problem().isEmpty() && log.end < 20_000; fetches++) {
-            assertThat(attempt.isReady(LIMIT)).isTrue();
+            assertThat(attempt.isReady(LIMIT, maxBatches)).isTrue();
             serve(data(20_000, request().fetchOffset <= 1 ? batch(value, 1) : batch(value, 19_999)));
         }
 
@@ -242,11 +243,11 @@ class CopyAttemptTest {
         elect(11, 13);
         serve(data(13, batch("a", 10, 11, 12)));
         assertThat(log.removals).containsExactly(new Removed(Removed.Cause.RETENTION, 3, 11));
-        assertThat(attempt.isReady(LIMIT)).isFalse();
+        assertThat(attempt.isReady(LIMIT, maxBatches)).isFalse();
         assertThat(log.end).isEqualTo(3);
 
         log.noted.complete(null);
-        assertThat(attempt.isReady(LIMIT)).isTrue();
+        assertThat(attempt.isReady(LIMIT, maxBatches)).isTrue();
         assertThat(log.offsets()).containsExactly(0L, 1L, 2L, 10L, 11L, 12L);
     }
 
@@ -257,7 +258,7 @@ class CopyAttemptTest {
         elect(11, 13);
         serve(data(13, batch("a", 11, 12)));
 
-        assertThat(attempt.isReady(LIMIT)).isFalse();
+        assertThat(attempt.isReady(LIMIT, maxBatches)).isFalse();
         assertThat(reason()).isEqualTo("no quorum");
         assertThat(log.end).isEqualTo(3);
     }
@@ -277,7 +278,7 @@ class CopyAttemptTest {
             end += 2;
             start = trip % 8 == 0 ? end - 40 : start;
             assertThat(partition.attempt(fetcher, nowNs)).isSameAs(attempt);
-            if (!attempt.isReady(LIMIT)) {
+            if (!attempt.isReady(LIMIT, maxBatches)) {
                 if (++waited % 2 == 0) {
                     log.noted.complete(null);
                 }
@@ -392,6 +393,23 @@ class CopyAttemptTest {
         assertThat(problem()).contains(Kind.NOT_AUTHORIZED);
     }
 
+    @Test
+    void aPartitionTakesNoMoreBatchesThanItIsAllowedUntilTheyAreCommitted() {
+        copyThreeRecords();
+        log.committed = new CompletableFuture<>();
+        maxBatches = 2;
+
+        serve(data(6, batch("a", 3), batch("a", 4), batch("a", 5)));
+        assertThat(log.end).isEqualTo(5);
+        assertThat(attempt.isReady(LIMIT, maxBatches)).isFalse();
+
+        log.committed.complete(null);
+        assertThat(attempt.isReady(LIMIT, maxBatches)).isTrue();
+        serve(data(6, batch("a", 5)));
+        assertThat(log.offsets()).containsExactly(0L, 1L, 2L, 3L, 4L, 5L);
+        assertThat(attempt.uncommittedBatches()).isZero();
+    }
+
     private void copyThreeRecords() {
         elect(0, 3);
         serve(data(3, batch("a", 0, 1, 2)));
@@ -404,7 +422,7 @@ class CopyAttemptTest {
         partition.located(new MirrorPartition.Route(fetcher, ++epoch, TOPIC_ID));
         nowNs = System.nanoTime();
         attempt = partition.attempt(fetcher, nowNs);
-        assertThat(attempt.isReady(LIMIT)).isTrue();
+        assertThat(attempt.isReady(LIMIT, maxBatches)).isTrue();
         attempt.listed(start, end);
     }
 
@@ -417,7 +435,10 @@ class CopyAttemptTest {
     }
 
     private void serve(@Nullable PartitionData data) {
-        attempt.fetched(data, new CopyAttempt.Exchange(nowNs, nowNs, nowNs, hasTopicIds, false, isThrottled))
+        attempt.fetched(
+                        data,
+                        new CopyAttempt.Exchange(nowNs, nowNs, nowNs, hasTopicIds, false, isThrottled),
+                        maxBatches)
                 .ifPresent(piece -> attempt.append(piece, () -> {}));
     }
 

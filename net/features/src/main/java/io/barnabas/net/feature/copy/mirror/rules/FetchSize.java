@@ -16,6 +16,11 @@ public final class FetchSize {
     /** A fetcher holds a response, and the converted batches of up to three. */
     private static final int RESPONSES_IN_MEMORY = 4;
 
+    /** The objects that a batch takes in its destination until it is committed. */
+    private static final int BATCH_OVERHEAD = 600;
+
+    private static final int FEWEST_BATCHES = 100;
+
     private FetchSize() {}
 
     /**
@@ -42,5 +47,17 @@ public final class FetchSize {
     /** Whether a fetcher that still holds so many bytes of batches may ask for more. */
     public static boolean hasRoom(int limit, long heldBytes) {
         return heldBytes < (RESPONSES_IN_MEMORY - 2L) * limit;
+    }
+
+    /**
+     * Returns how many batches a partition may take from a response. One that has so many uncommitted is not fetched. It gets half
+     * of the room that is left, so a partition that cannot commit leaves room for the others.
+     *
+     * @param memory as for {@link #next}; the objects of batches may take half as much again
+     * @param uncommitted the batches of all the fetcher's partitions that have no outcome yet
+     */
+    public static int batches(long memory, long uncommitted) {
+        long room = memory / 2 / BATCH_OVERHEAD - uncommitted;
+        return Math.clamp(room / 2, FEWEST_BATCHES, Integer.MAX_VALUE);
     }
 }

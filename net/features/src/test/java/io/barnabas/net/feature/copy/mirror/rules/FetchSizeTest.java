@@ -27,4 +27,17 @@ class FetchSizeTest {
         assertThat(FetchSize.hasRoom(limit, 4 * MB)).isFalse();
         assertThat(FetchSize.next(MB, MB, 0, 0)).isEqualTo(FetchSize.SMALLEST);
     }
+
+    @Test
+    void partitionsThatCannotCommitHoldFewBatchesAndLeaveRoomForOthers() {
+        long memory = 17 * MB;
+        long uncommitted = FetchSize.batches(memory, 0);
+        assertThat(FetchSize.batches(memory, uncommitted)).isGreaterThan(3_000);
+
+        for (int partition = 1; partition < 100; partition++) {
+            uncommitted += FetchSize.batches(memory, uncommitted);
+        }
+        assertThat(uncommitted * 600).isLessThan(memory);
+        assertThat(FetchSize.batches(memory, uncommitted)).isPositive();
+    }
 }
