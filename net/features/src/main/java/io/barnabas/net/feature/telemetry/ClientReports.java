@@ -47,7 +47,20 @@ public final class ClientReports {
     private static final int MOST_VALUES = 200;
     private static final int LONGEST_NAME = 200;
 
-    private final Map<Uuid, Report> reports = new ConcurrentHashMap<>();
+    /** The objects of a report and of each value, beside their texts. */
+    private static final int REPORT_OVERHEAD = 400;
+
+    private static final int VALUE_OVERHEAD = 100;
+
+    private final Map<Uuid, Kept> reports = new ConcurrentHashMap<>();
+    private final long maxBytes;
+
+    private record Kept(Report report, long bytes) {}
+
+    /** @param maxBytes the heap for all reports; further clients are left out */
+    ClientReports(long maxBytes) {
+        this.maxBytes = maxBytes;
+    }
 
     /**
      * The newest report of a client.
@@ -103,11 +116,26 @@ public final class ClientReports {
                         .ifPresent(value -> values.merge(
                                 metric.getName().substring(PREFIX.length()).intern(), value, Math::max)));
         long nowNs = System.nanoTime();
-        reports.values().removeIf(report -> nowNs - report.expiresNs() > 0);
-        if (reports.size() < MOST_CLIENTS || reports.containsKey(client)) {
-            long expiresNs = nowNs + TimeUnit.MILLISECONDS.toNanos(intervalMs + 3L * INTERVAL_MS);
-            reports.put(client, new Report(clientId == null ? "" : clientId, principal, address, values, expiresNs));
+        reports.values().removeIf(kept -> nowNs - kept.report().expiresNs() > 0);
+        long expiresNs = nowNs + TimeUnit.MILLISECONDS.toNanos(intervalMs + 3L * INTERVAL_MS);
+        Report report = new Report(clientId == null ? "" : clientId, principal, address, values, expiresNs);
+        long bytes = heapBytes(report);
+        long others = reports.entrySet().stream()
+                .filter(other -> !other.getKey().equals(client))
+                .mapToLong(other -> other.getValue().bytes())
+                .sum();
+        if (others + bytes <= maxBytes && (reports.size() < MOST_CLIENTS || reports.containsKey(client))) {
+            reports.put(client, new Kept(report, bytes));
         }
+    }
+
+    private static long heapBytes(Report report) {
+        return REPORT_OVERHEAD
+                + report.clientId().length()
+                + report.principal().length()
+                + report.values().keySet().stream()
+                        .mapToLong(name -> VALUE_OVERHEAD + name.length())
+                        .sum();
     }
 
     private static Optional<Double> value(Metric metric) {
@@ -129,9 +157,9 @@ public final class ClientReports {
     public Map<Uuid, Report> recent() {
         long nowNs = System.nanoTime();
         Map<Uuid, Report> recent = new LinkedHashMap<>();
-        reports.forEach((client, report) -> {
-            if (nowNs - report.expiresNs() <= 0) {
-                recent.put(client, report);
+        reports.forEach((client, kept) -> {
+            if (nowNs - kept.report().expiresNs() <= 0) {
+                recent.put(client, kept.report());
             }
         });
         return recent;

@@ -13,7 +13,7 @@ public record TelemetryFeature(Broker broker, AccessControl control) implements 
 
     @Override
     public void register(Extensions node) {
-        ClientReports reports = new ClientReports();
+        ClientReports reports = new ClientReports(Runtime.getRuntime().maxMemory() / 16);
         node.apis()
                 .add(Api.api(
                         ApiKeys.GET_TELEMETRY_SUBSCRIPTIONS,
