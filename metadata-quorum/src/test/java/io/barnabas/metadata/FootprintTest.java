@@ -15,7 +15,10 @@ import io.barnabas.metadata.rules.access.ResourcePattern;
 import io.barnabas.metadata.rules.group.GroupMachine;
 import io.barnabas.metadata.rules.group.GroupRequest;
 import io.barnabas.metadata.rules.group.GroupSettings;
+import io.barnabas.metadata.rules.group.streams.StreamsClient;
+import io.barnabas.metadata.rules.group.streams.Topology;
 import io.barnabas.metadata.rules.image.ConfigResource;
+import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.limit.StateLimit;
 import io.barnabas.metadata.rules.transaction.Producer;
@@ -46,7 +49,7 @@ class FootprintTest {
 
     private static void assertCovers(String kind, Map<StateLimit, Long> counted, long measured) {
         long sum = counted.values().stream().mapToLong(Long::longValue).sum();
-        assertThat(measured).as(kind).isPositive().isLessThanOrEqualTo(sum);
+        assertThat(measured).as(kind).isBetween((long) COUNT, sum);
     }
 
     /** Applies a command as it comes from the log, where equal names are different objects. */
@@ -98,7 +101,8 @@ class FootprintTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"group", "classic member", "consumer", "share member", "shared partition"})
+    @ValueSource(
+            strings = {"group", "classic member", "consumer", "share member", "streams member", "shared partition"})
     void entriesOfGroups(String kind, @TempDir Path directory) throws Exception {
         try (GroupStore store = new GroupStore()) {
             store.restore(directory.resolve("live"), Optional.empty());
@@ -109,6 +113,7 @@ class FootprintTest {
     private void measure(String kind, GroupMachine groups) throws Exception {
         createCluster();
         apply(command("topic", "t"));
+        image = image.withFeatureLevel(FeatureLevels.NEWEST);
         groups.loaded(0, image);
         groups.handle(new GroupRequest.MoveShares("q", List.of()), ids++, 0, image);
         long before = HeapSize.of(groups);
@@ -157,6 +162,27 @@ class FootprintTest {
                         Optional.of(Map.of()));
             case "share member" ->
                 new GroupRequest.ShareHeartbeat(group, member, 0, none, client, host, Optional.of(Set.of("t")));
+            case "streams member" -> {
+                Topology.Subtopology part =
+                        new Topology.Subtopology(Set.of("t"), Map.of(), Set.of(), Map.of(), List.of());
+                yield new GroupRequest.StreamsHeartbeat(
+                        group,
+                        member,
+                        0,
+                        new StreamsClient(
+                                client,
+                                host,
+                                none,
+                                none,
+                                Optional.of(10_000),
+                                Optional.of("p" + number),
+                                Optional.empty(),
+                                Optional.of(Map.of())),
+                        Optional.of(new Topology(0, Map.of("0", part))),
+                        new GroupRequest.TaskReport(Optional.of(Map.of()), Optional.empty(), Optional.empty()),
+                        0,
+                        false);
+            }
             default -> new GroupRequest.TakeShare("q", topic, "t", number, 1);
         };
     }
