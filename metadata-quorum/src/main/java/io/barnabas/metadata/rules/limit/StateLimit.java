@@ -11,7 +11,9 @@ public enum StateLimit {
     MEMBERS("group members", 6, "Stop unused consumers"),
     SHARED_PARTITIONS("partitions of share groups", 2, "Delete unused share groups"),
     TRANSACTIONAL_IDS(
-            "transactional ids", 14.5, "Reuse transactional ids or restart with a lower transactional.id.expiration.ms"),
+            "transactional ids",
+            14.5,
+            "Reuse transactional ids or restart with a lower transactional.id.expiration.ms"),
     SCHEMAS("schemas", 12.5, "Delete unused schemas permanently"),
     OPEN_TRANSACTIONS("partitions and groups of open transactions", 4, "End large open transactions");
 
