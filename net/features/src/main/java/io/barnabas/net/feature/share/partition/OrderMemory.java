@@ -41,7 +41,7 @@ final class OrderMemory {
         AHEAD,
         /** A fetch would take the records, but has others. */
         IN_TURN,
-        /** A fetch has nothing else, so the read may displace records that nobody has taken. */
+        /** A fetch has no other records, so the read may evict those that no member has acquired. */
         NOW
     }
 
