@@ -6,12 +6,12 @@ import java.util.function.IntPredicate;
 
 /**
  * Decides for one leadership how close the followers are. One that keeps up has what was committed a moment ago. One that is near may be
- * a second or two behind, as a distant one or one with a slow disk always is under load. For one thread at a time.
+ * up to a second behind, as a distant one or one with a slow disk always is under load. For one thread at a time.
  */
 public final class LeaderView {
 
     private static final long MAX_LAG_NS = 200_000_000L;
-    private static final long NEAR_LAG_NS = 1_000_000_000L;
+    private static final long NEAR_LAG_NS = 450_000_000L;
 
     /** The free space of the partition's nodes. */
     public interface Space {

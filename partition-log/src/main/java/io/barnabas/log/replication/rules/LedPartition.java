@@ -20,7 +20,7 @@ public record LedPartition(
      *
      * @param isAlive whether its node is heard
      * @param keepsUp whether it has durably what was committed a moment ago
-     * @param isNear whether it has durably what was committed a second or two ago
+     * @param isNear whether it has durably what was committed up to a second ago
      * @param lacksRoom whether its disk is full while the leader's is not, so that it should not lead
      * @param offset the offset up to which its disk has the log; -1 when that is unknown
      * @param leaderOffset the same for the leader's disk

@@ -35,7 +35,7 @@ class LeaderViewTest {
     @Test
     void aFollowerWithAConstantDelayIsNearButDoesNotKeepUp() {
         for (long now = 10_000; now < 20_000; now += 250) {
-            LedPartition distant = look(now, 1, now, now - 900);
+            LedPartition distant = look(now, 1, now, now - 450);
             if (now > 11_000) {
                 assertThat(distant.isNear(2)).isTrue();
                 assertThat(distant.keepsUp(2)).isFalse();
