@@ -1,9 +1,7 @@
 package io.barnabas.chaos.rules.everything;
 
 import io.barnabas.cli.conditions.rules.Conditions;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 import java.util.SplittableRandom;
 
 /**
@@ -25,22 +23,9 @@ final class BusyPlans {
         if (random.nextInt(3) > 0) {
             return plan;
         }
-        Set<RandomPlan.Feature> features = EnumSet.of(RandomPlan.Feature.BUSY);
-        features.addAll(plan.features());
-        return new RandomPlan(
-                plan.seed(),
-                plan.codec(),
-                plan.maxValueBytes(),
-                plan.balanceMode(),
-                plan.aging(),
-                new Conditions(
-                        any(ROUND_TRIP_MS, random),
-                        any(LINK_MBIT, random),
-                        any(FSYNC_MS, random),
-                        any(BUCKET_MS, random)),
-                features,
-                plan.topics(),
-                plan.steps());
+        Conditions conditions = new Conditions(
+                any(ROUND_TRIP_MS, random), any(LINK_MBIT, random), any(FSYNC_MS, random), any(BUCKET_MS, random));
+        return plan.adding(RandomPlan.Feature.BUSY, conditions, plan.steps());
     }
 
     private static int any(List<Integer> all, SplittableRandom random) {

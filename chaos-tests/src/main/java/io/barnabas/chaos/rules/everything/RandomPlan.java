@@ -1,6 +1,7 @@
 package io.barnabas.chaos.rules.everything;
 
 import io.barnabas.cli.conditions.rules.Conditions;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -186,7 +187,19 @@ public record RandomPlan(
     Optional<RandomPlan> with(List<PlanStep> others) {
         return validationError(features, topics, others).isPresent()
                 ? Optional.empty()
-                : Optional.of(new RandomPlan(
-                        seed, codec, maxValueBytes, balanceMode, aging, conditions, features, topics, others));
+                : Optional.of(with(topics, others));
+    }
+
+    /** Returns this plan with other topics and steps, which must be valid. */
+    RandomPlan with(List<PlanTopic> otherTopics, List<PlanStep> otherSteps) {
+        return new RandomPlan(
+                seed, codec, maxValueBytes, balanceMode, aging, conditions, features, otherTopics, otherSteps);
+    }
+
+    /** Returns this plan with one more feature, and the conditions and steps for it. */
+    RandomPlan adding(Feature feature, Conditions itsConditions, List<PlanStep> itsSteps) {
+        Set<Feature> all = EnumSet.of(feature);
+        all.addAll(features);
+        return new RandomPlan(seed, codec, maxValueBytes, balanceMode, aging, itsConditions, all, topics, itsSteps);
     }
 }

@@ -40,18 +40,7 @@ final class SecurePlans {
                 insert(steps, Action.REPLACE_CA, "", random);
             }
         }
-        Set<RandomPlan.Feature> features = EnumSet.of(RandomPlan.Feature.SECURE);
-        features.addAll(plan.features());
-        return new RandomPlan(
-                plan.seed(),
-                plan.codec(),
-                plan.maxValueBytes(),
-                plan.balanceMode(),
-                plan.aging(),
-                plan.conditions(),
-                features,
-                plan.topics(),
-                steps);
+        return plan.adding(RandomPlan.Feature.SECURE, plan.conditions(), steps);
     }
 
     private static void insert(List<PlanStep> steps, Action action, String topic, SplittableRandom random) {

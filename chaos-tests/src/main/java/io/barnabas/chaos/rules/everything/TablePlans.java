@@ -27,16 +27,7 @@ final class TablePlans {
         if (!topics.equals(plan.topics()) && random.nextInt(4) > 0) {
             insert(steps, FAULTS.get(random.nextInt(FAULTS.size())), random);
         }
-        return new RandomPlan(
-                plan.seed(),
-                plan.codec(),
-                plan.maxValueBytes(),
-                plan.balanceMode(),
-                plan.aging(),
-                plan.conditions(),
-                plan.features(),
-                topics,
-                steps);
+        return plan.with(topics, steps);
     }
 
     private static PlanTopic withTable(PlanTopic topic) {

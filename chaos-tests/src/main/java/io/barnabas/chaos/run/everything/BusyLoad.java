@@ -3,19 +3,17 @@ package io.barnabas.chaos.run.everything;
 import io.barnabas.chaos.rules.check.InSyncUnderLoad;
 import io.barnabas.chaos.rules.everything.RandomPlan;
 import io.barnabas.chaos.run.load.LogReader;
+import io.barnabas.chaos.run.load.ReplicatedTopics;
 import io.barnabas.net.common.text.Causes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.CloseOptions;
@@ -26,7 +24,6 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
-import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /**
@@ -96,13 +93,7 @@ final class BusyLoad {
     private static List<String> lagging(Admin admin) throws InterruptedException {
         List<String> lagging = new ArrayList<>();
         try {
-            Set<String> names = new HashSet<>(admin.listTopics(new ListTopicsOptions().listInternal(true))
-                    .names()
-                    .get());
-            // This topic is a view without replicas.
-            names.remove(Topic.GROUP_METADATA_TOPIC_NAME);
-            for (TopicDescription topic :
-                    admin.describeTopics(names).allTopicNames().get().values()) {
+            for (TopicDescription topic : ReplicatedTopics.describe(admin)) {
                 for (TopicPartitionInfo partition : topic.partitions()) {
                     for (Node node : partition.replicas()) {
                         if (!partition.isr().contains(node)) {

@@ -20,7 +20,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.Node;
@@ -28,7 +27,6 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.TopicConfig;
-import org.apache.kafka.common.internals.Topic;
 
 /**
  * Compares the in-sync replicas of all partitions, after the clients have stopped. A difference counts only if it lasts, since a
@@ -78,13 +76,7 @@ final class ReplicaComparison {
     private List<String> compareAll() throws InterruptedException {
         List<String> problems = new ArrayList<>();
         try {
-            Set<String> names = new HashSet<>(admin.listTopics(new ListTopicsOptions().listInternal(true))
-                    .names()
-                    .get());
-            // This topic is a view without replicas.
-            names.remove(Topic.GROUP_METADATA_TOPIC_NAME);
-            for (TopicDescription topic :
-                    admin.describeTopics(names).allTopicNames().get().values()) {
+            for (TopicDescription topic : ReplicatedTopics.describe(admin)) {
                 for (TopicPartitionInfo info : topic.partitions()) {
                     TopicPartition partition = new TopicPartition(topic.name(), info.partition());
                     if (info.isr().size() > 1 && !agreed.contains(partition)) {
