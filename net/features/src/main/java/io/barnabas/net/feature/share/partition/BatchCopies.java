@@ -5,7 +5,6 @@ import static io.barnabas.net.feature.share.partition.SharedPartition.nowMs;
 import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.rules.BatchHeader;
 import io.barnabas.net.broker.RecordMemory;
-import io.barnabas.net.feature.share.partition.SharedPartition.Found;
 import io.barnabas.net.feature.share.rules.DeliveryLimits;
 import io.barnabas.net.feature.share.rules.ShareLedger;
 import io.barnabas.net.feature.share.rules.ShareLedger.Acquired;

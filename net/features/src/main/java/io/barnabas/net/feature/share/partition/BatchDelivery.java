@@ -7,7 +7,6 @@ import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.ReadOutcome;
 import io.barnabas.log.rules.BatchHeader;
 import io.barnabas.net.broker.connection.SliceRecords;
-import io.barnabas.net.feature.share.partition.SharedPartition.Found;
 import io.barnabas.net.feature.share.rules.ShareLedger;
 import io.barnabas.net.feature.share.rules.ShareLedger.Demand;
 import java.io.IOException;

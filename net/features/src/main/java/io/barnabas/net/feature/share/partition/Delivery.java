@@ -1,6 +1,5 @@
 package io.barnabas.net.feature.share.partition;
 
-import io.barnabas.net.feature.share.partition.SharedPartition.Found;
 import io.barnabas.net.feature.share.rules.ShareLedger.Demand;
 import java.util.Optional;
 import java.util.OptionalLong;

@@ -12,7 +12,6 @@ import io.barnabas.net.broker.connection.SliceRecords;
 import io.barnabas.net.common.record.BytesText;
 import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.feature.share.partition.OrderMemory.Need;
-import io.barnabas.net.feature.share.partition.SharedPartition.Found;
 import io.barnabas.net.feature.share.rules.DeliveryLimits;
 import io.barnabas.net.feature.share.rules.KeyOrder;
 import io.barnabas.net.feature.share.rules.ShareLedger;

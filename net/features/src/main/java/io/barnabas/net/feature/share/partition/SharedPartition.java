@@ -1,14 +1,12 @@
 package io.barnabas.net.feature.share.partition;
 
 import io.barnabas.log.PartitionReplica;
-import io.barnabas.log.PartitionReplica.OffsetQuery;
 import io.barnabas.log.PartitionReplica.Registration;
 import io.barnabas.metadata.rules.image.FeatureLevels.Feature;
 import io.barnabas.net.admin.message.share.UnfinishedRecords;
 import io.barnabas.net.admin.report.KeyOrderCondition;
 import io.barnabas.net.admin.report.KeyOrderCondition.Obstacle;
 import io.barnabas.net.broker.ReplicaAccess;
-import io.barnabas.net.common.config.GroupConfigs;
 import io.barnabas.net.common.text.Words;
 import io.barnabas.net.feature.share.rules.Acknowledgement;
 import io.barnabas.net.feature.share.rules.DeliveryLimits;
@@ -18,21 +16,17 @@ import io.barnabas.net.feature.share.rules.ShareLedger.Demand;
 import io.barnabas.tasks.Callbacks;
 import io.barnabas.tasks.InternalErrors;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.record.internal.BaseRecords;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -81,13 +75,7 @@ public final class SharedPartition {
     /** Whether a lock has expired since the last fetch. */
     private boolean isAbandoned;
 
-    /** Fetches that found nothing, in the order in which they are woken, one by one. */
-    private final Deque<Waiter> waiters = new ArrayDeque<>();
-
-    /** Whether the log will call {@link #grown} when it has grown. */
-    private boolean watching;
-
-    private Optional<Registration> growth = Optional.empty();
+    private final WaitingFetches waiters;
 
     private @Nullable Delivery delivery;
     private @Nullable DeliveryLimits lastLimits;
@@ -121,6 +109,7 @@ public final class SharedPartition {
         this.orderMemory = orderMemory;
         this.leaderEpoch = leaderEpoch;
         this.closing = closing;
+        this.waiters = new WaitingFetches(replica, this::grown);
     }
 
     public PartitionReplica replica() {
@@ -158,7 +147,8 @@ public final class SharedPartition {
                     return taken.startOffset() >= 0
                             ? CompletableFuture.runAsync(
                                     () -> opened(taken.stateEpoch(), restore(taken.startOffset(), taken.known())))
-                            : firstOffset().thenCompose(offset -> begin(taken, offset));
+                            : FirstOffset.of(broker, replica, place.group())
+                                    .thenCompose(offset -> begin(taken, offset));
                 })
                 .exceptionally(error -> {
                     if (!InternalErrors.reportIfUnexpected("opening " + place, error)) {
@@ -167,30 +157,6 @@ public final class SharedPartition {
                     close(Errors.KAFKA_STORAGE_ERROR);
                     return null;
                 });
-    }
-
-    private CompletableFuture<Long> firstOffset() {
-        ShareSettings settings = settings();
-        OffsetQuery query = switch (settings.reset()) {
-            case "earliest" -> new OffsetQuery.Earliest();
-            case "latest" -> new OffsetQuery.Latest();
-            default ->
-                new OffsetQuery.AtOrAfter(broker.nowMs()
-                        - TimeUnit.MILLISECONDS.convert(
-                                Duration.parse(settings.reset().substring(GroupConfigs.BY_DURATION.length()))));
-        };
-        long committed = replica.offsets().highWatermark();
-        if (!(query instanceof OffsetQuery.Earliest)
-                && !replica.knowsHighWatermark()
-                && replica.leadership().local()) {
-            // The start offset is stored for good, so it waits for the high watermark.
-            CompletableFuture<Void> moved = new CompletableFuture<>();
-            replica.whenAbove(committed, () -> moved.complete(null));
-            return moved.thenComposeAsync(_ -> firstOffset());
-        }
-        // Read before the search, which does not see the records that arrive meanwhile.
-        long searchedTo = replica.offsets().highWatermark();
-        return replica.offsetFor(query).thenApply(found -> found.offset() >= 0 ? found.offset() : searchedTo);
     }
 
     /** Writes the start offset before anything is delivered, so that no other leader begins at another offset. */
@@ -224,7 +190,7 @@ public final class SharedPartition {
         if (!ledger.get().givenUp().isEmpty()) {
             save(new CompletableFuture<>());
         }
-        wakeAll();
+        waiters.wakeAll();
         closeIfUnused();
     }
 
@@ -294,25 +260,6 @@ public final class SharedPartition {
     /** Whether the partition is open or opening; once it is closed, another instance has to take its place. */
     boolean isUsable() {
         return closed == Errors.NONE;
-    }
-
-    /** The result of {@link #acquire}. */
-    public sealed interface Found {
-        /** Records that the member has acquired. */
-        record Records(BaseRecords records, List<ShareLedger.Acquired> acquired) implements Found {}
-
-        /**
-         * No records are available now.
-         *
-         * @param changeMs in how many milliseconds there may be some, although no member does anything
-         */
-        record Nothing(OptionalLong changeMs) implements Found {}
-
-        /** The records have to be read into the cache first. That read has just begun, or it waits for room. */
-        record Reading() implements Found {}
-
-        /** The partition cannot be read here, or not now. */
-        record Failed(Errors error) implements Found {}
     }
 
     /**
@@ -562,30 +509,26 @@ public final class SharedPartition {
             closed = told(why);
             lost = unwritten;
             unwritten = new ArrayList<>();
-            growth.ifPresent(Registration::close);
+            waiters.stopWatching();
             closeDelivery();
             letters.close();
-            wakeAll();
+            waiters.wakeAll();
         }
         LOG.debug("{} is closed: {}", place, why);
         closing.accept(this);
         lost.forEach(answer -> answer.complete(told(why)));
     }
 
-    /** A fetch that waits for records. */
-    private record Waiter(Runnable wake) {}
-
     /**
      * Calls {@code wake} once, soon after there may be something to {@link #acquire}. The caller has to call {@link #passOn}
      * after it was woken, and after it has closed the registration.
      */
     public synchronized Registration await(Runnable wake) {
-        Waiter waiter = new Waiter(wake);
-        waiters.add(waiter);
+        waiters.add(wake);
         passOn();
         return () -> {
             synchronized (this) {
-                waiters.remove(waiter);
+                waiters.remove(wake);
             }
         };
     }
@@ -606,37 +549,18 @@ public final class SharedPartition {
             return;
         }
         if (closed != Errors.NONE || !replica.leadership().local()) {
-            wakeAll();
+            waiters.wakeAll();
             return;
         }
         if (ledger.isEmpty() || !joinWrite.isDone()) {
             return;
         }
         ShareSettings settings = settings();
-        OptionalLong next = delivery(settings).nextOffset(settings);
-        if (next.isEmpty()) {
-            return;
-        }
-        if (next.getAsLong() < replica.offsets().limit(settings.isolation())) {
-            waiters.poll().wake().run();
-        } else if (!watching) {
-            watching = true;
-            // On another thread, so that the log does not wait for a fetch that holds this lock.
-            growth = Optional.of(replica.whenAbove(
-                    next.getAsLong(),
-                    settings.isolation(),
-                    () -> Callbacks.watch(CompletableFuture.runAsync(this::grown))));
-        }
+        delivery(settings).nextOffset(settings).ifPresent(next -> waiters.offer(next, settings.isolation()));
     }
 
     private synchronized void grown() {
-        watching = false;
+        waiters.grown();
         passOn();
-    }
-
-    private void wakeAll() {
-        List<Waiter> all = List.copyOf(waiters);
-        waiters.clear();
-        all.forEach(waiter -> waiter.wake().run());
     }
 }
