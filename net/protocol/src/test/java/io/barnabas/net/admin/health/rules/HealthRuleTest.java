@@ -258,4 +258,18 @@ class HealthRuleTest {
                 .anyMatch(finding -> finding.kind() == Finding.Kind.OFFLINE_PARTITIONS)
                 .noneMatch(finding -> finding.advice().contains("partition recover"));
     }
+
+    @Test
+    void aNodeThatIsFetchingTheMetadataNeedsNoStart() {
+        Finding fetching = new Finding(Severity.OK, Kind.METADATA_BEHIND, "Fetching.", "", List.of(2), List.of());
+        scene.down(2);
+        assertThat(scene.verdict().with(List.of(fetching)).findings())
+                .extracting(Finding::advice)
+                .anyMatch(advice -> advice.startsWith("Do not restart"))
+                .noneMatch(advice -> advice.startsWith("Start"));
+
+        scene.down(3);
+        assertThat(scene.verdict().with(List.of(fetching)).findings())
+                .anyMatch(finding -> finding.advice().startsWith("Start the nodes that are down"));
+    }
 }
