@@ -55,7 +55,7 @@ class SnapshotTransferTest {
     private final List<String> lines = new ArrayList<>();
     private LocalServers servers;
 
-    private void beginTransfer(Duration requestTimeout) throws Exception {
+    private void startTwo(Duration requestTimeout) throws Exception {
         servers = new LocalServers(
                 directory,
                 3,
@@ -74,6 +74,10 @@ class SnapshotTransferTest {
                                 LocalServers.config(id, port, Optional.empty(), requestTimeout), link)));
         servers.start("1");
         servers.start("2");
+    }
+
+    private void beginTransfer(Duration requestTimeout) throws Exception {
+        startTwo(requestTimeout);
         writeAndPurge(60);
         link.allow(20_000);
         servers.start("3", new TextLog() {
@@ -164,6 +168,48 @@ class SnapshotTransferTest {
         assertThat(link.sent.get()).isLessThan(5 * LINE_BYTES);
     }
 
+    @Test
+    void entriesThatTheLeaderCannotReadArriveInASnapshot() throws Exception {
+        startTwo(Duration.ofSeconds(10));
+        write(60);
+        for (String id : List.of("1", "2")) {
+            until(() -> servers.lines(id).size() == lines.size());
+            servers.stop(id);
+        }
+        // After a start, closed segments are read from their files.
+        servers.start("1");
+        servers.start("2");
+        until(() -> servers.division(leader()).getInfo().isLeaderReady());
+        until(() -> servers.lines(leader()).size() == lines.size());
+        try (Stream<Path> segments = Files.list(storage(leader()).resolve("current"))) {
+            for (Path segment : segments.filter(
+                            file -> file.getFileName().toString().matches("log_\\d+-\\d+"))
+                    .toList()) {
+                Files.write(segment, new byte[100]);
+            }
+        }
+        assertThat(servers.division(leader()).getRaftLog().getStartIndex())
+                .as("nothing is purged")
+                .isZero();
+        // The blocks that were read last stay in the heap until a collection.
+        System.gc();
+
+        servers.start("3");
+        finish();
+        assertThat(servers.division("3").getStateMachine().getLatestSnapshot()).isNotNull();
+    }
+
+    @Test
+    void aStalledReceiverHasABacklogForAsLongAsItResponds() throws Exception {
+        beginTransfer(Duration.ofMillis(400));
+        await().atMost(Duration.ofMinutes(1))
+                .during(Duration.ofSeconds(5))
+                .until(() -> backlog().gap() > 0);
+
+        servers.stop("3");
+        until(() -> backlog().gap() == 0);
+    }
+
     private void configure(List<RaftPeer> voters, List<RaftPeer> listeners) throws Exception {
         String leader = leader();
         succeeds(servers.server(leader)
@@ -184,7 +230,7 @@ class SnapshotTransferTest {
         assertThat(servers.lines("3")).isEqualTo(lines);
     }
 
-    private void writeAndPurge(int count) throws Exception {
+    private void write(int count) throws Exception {
         String leader = leader();
         List<CompletableFuture<RaftClientReply>> replies = new ArrayList<>();
         for (int i = 0; i < count; i++) {
@@ -194,6 +240,10 @@ class SnapshotTransferTest {
         for (CompletableFuture<RaftClientReply> reply : replies) {
             succeeds(reply);
         }
+    }
+
+    private void writeAndPurge(int count) throws Exception {
+        write(count);
         for (String id : List.of("1", "2")) {
             until(() -> servers.lines(id).size() == lines.size());
             succeeds(servers.server(id)

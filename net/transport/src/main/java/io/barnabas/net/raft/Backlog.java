@@ -11,6 +11,7 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -50,6 +51,8 @@ final class Backlog {
     private volatile long snapshotIndex = RaftLog.INVALID_LOG_INDEX;
 
     private volatile long snapshotBytesLeft;
+
+    private volatile long unreadableIndex = RaftLog.INVALID_LOG_INDEX;
 
     /** The time of the last review, and the commit index at that time. For the thread of the heartbeats. */
     private long reviewedNs = System.nanoTime();
@@ -131,11 +134,22 @@ final class Backlog {
     }
 
     LogEntryProto get(long index) throws IOException {
-        LogEntryProto entry = appender.getRaftLog().get(index);
+        LogEntryProto entry;
+        try {
+            entry = appender.getRaftLog().get(index);
+        } catch (RaftLogIOException e) {
+            unreadableIndex = index;
+            throw e;
+        }
         return entry != null ? entry : kept.get(index);
     }
 
-    /** The bytes that the follower lacks, if it is more than a second behind and has not stalled. */
+    /** The last entry that the leader could not read from its own log, or -1. The follower gets it in a snapshot instead. */
+    long unreadableIndex() {
+        return unreadableIndex;
+    }
+
+    /** The bytes that the follower lacks, if it responds and is more than a second behind. */
     Optional<CatchUp.Trend> trend() {
         return Optional.of(trend).filter(now -> now.gap() > 0);
     }
@@ -150,12 +164,19 @@ final class Backlog {
         if (System.nanoTime() - reviewedNs < REVIEW_EVERY_NS) {
             return;
         }
-        boolean isFetching = matched < reviewedCommit && !hasStalled();
+        boolean isFetching = matched < reviewedCommit && responds();
         reviewedNs = System.nanoTime();
         reviewedCommit = committed;
         if ((isFetching || trend.gap() > 0 || !kept.isEmpty()) && isReviewing.compareAndSet(false, true)) {
             onOwnThread(() -> review(isFetching));
         }
+    }
+
+    private boolean responds() {
+        // Heartbeats come several times within an election timeout.
+        long limitMs = appender.getServer().properties().maxRpcTimeoutMs()
+                + peer.config().requestTimeout().toMillis();
+        return appender.getFollower().getLastRpcResponseTime().elapsedTimeMs() < limitMs;
     }
 
     private void review(boolean isFetching) {

@@ -15,7 +15,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.SnapshotManagementRequest;
 import org.apache.ratis.protocol.exceptions.TimeoutIOException;
+import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -26,7 +29,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends a snapshot to a follower that lacks purged entries: in chunks, or, where the state machine has its own way to copy, by a
+ * Sends a snapshot to a follower that lacks purged or unreadable entries: in chunks, or, where the state machine has its own way to copy, by a
  * notification. While that goes on no entries are sent; heartbeats are.
  */
 final class SnapshotSender {
@@ -59,7 +62,7 @@ final class SnapshotSender {
     /** Starts to send a snapshot if the follower needs one; returns whether it does. */
     boolean beginIfNeeded() {
         if (inChunks) {
-            return needed() != null && begin(this::sendIfNeeded);
+            return (lacksUnreadable() || needed() != null) && begin(this::sendIfNeeded);
         }
         TermIndex firstAvailable = appender.shouldNotifyToInstallSnapshot();
         return firstAvailable != null && begin(() -> notifyFollower(firstAvailable));
@@ -101,6 +104,31 @@ final class SnapshotSender {
                 : snapshot;
     }
 
+    private boolean lacksUnreadable() {
+        return appender.getFollower().getNextIndex() <= backlog.unreadableIndex();
+    }
+
+    /** Returns a snapshot with an entry, and takes one if the latest is older. */
+    private SnapshotInfo including(long index) throws IOException {
+        RaftServer.Division division = appender.getServer();
+        SnapshotInfo snapshot = division.getStateMachine().getLatestSnapshot();
+        if (snapshot == null || snapshot.getIndex() < index) {
+            division.getRaftServer()
+                    .snapshotManagement(SnapshotManagementRequest.newCreate(
+                            ClientId.randomId(),
+                            division.getId(),
+                            division.getMemberId().getGroupId(),
+                            0,
+                            backlog.stallTimeout().toMillis(),
+                            1));
+            snapshot = division.getStateMachine().getLatestSnapshot();
+        }
+        if (snapshot == null || snapshot.getIndex() < index) {
+            throw new IOException("entry " + index + " is neither readable nor in a snapshot");
+        }
+        return snapshot;
+    }
+
     /** Ratis asks for a snapshot for each node that it adds to the configuration, whatever that has. */
     private boolean isNewMember() {
         return appender.getLeaderState().isFollowerBootstrapping(appender.getFollower())
@@ -113,7 +141,7 @@ final class SnapshotSender {
         if (committed >= appender.getFollower().getNextIndex()) {
             continueAfter(committed);
         }
-        SnapshotInfo snapshot = needed();
+        SnapshotInfo snapshot = lacksUnreadable() ? including(backlog.unreadableIndex()) : needed();
         if (snapshot != null) {
             sendChunks(snapshot);
             continueAfter(snapshot.getIndex());

@@ -235,7 +235,7 @@ public final class LogSegment {
             }
             return entries.get(block.positionOf(index));
         } catch (IOException e) {
-            throw new RaftLogIOException("entry " + index + " of " + this + " cannot be read", e);
+            throw new RaftLogIOException("entry " + index + " of " + getFile() + " cannot be read: " + e, e);
         }
     }
 
