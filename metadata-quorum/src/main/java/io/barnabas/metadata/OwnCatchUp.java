@@ -64,9 +64,10 @@ final class OwnCatchUp {
                 isFetching = true;
                 askForLog();
             }
-            if (System.nanoTime() - reportedNs > REPORT_EVERY_NS) {
+            long applied = quorum.appliedIndex();
+            if (applied < index && System.nanoTime() - reportedNs > REPORT_EVERY_NS) {
                 reportedNs = System.nanoTime();
-                LOG.info("fetching the metadata: this node has applied entry {} of {}", quorum.appliedIndex(), index);
+                LOG.info("fetching the metadata: this node has applied entry {} of {}", applied, index);
             }
         }
     }
