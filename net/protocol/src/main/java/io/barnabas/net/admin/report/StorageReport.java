@@ -215,7 +215,8 @@ public record StorageReport(SortedMap<Integer, StorageCondition> nodes, SortedMa
                 "Check that the leaders can access the bucket or mount. They keep retrying, and records"
                         + " stay on the disks until they are uploaded";
             case OPEN_TRANSACTION -> "'barnabas transaction hanging' shows the transaction";
-            case SLOW_UPLOADS -> "Check the network to the bucket, and watch the disks with 'barnabas node log-dirs'";
+            case SLOW_UPLOADS ->
+                "Check the network to the bucket and remote.log.manager.copy.max.bytes.per.second, and watch the disks with 'barnabas node log-dirs'";
             case PAUSED -> "'barnabas config unset topic:" + topic + " remote.log.copy.disable' resumes the uploads";
             case MISSING_SEGMENTS, ABANDONED_SEGMENTS, NONE ->
                 "'barnabas partition describe " + topic + "' shows each partition";

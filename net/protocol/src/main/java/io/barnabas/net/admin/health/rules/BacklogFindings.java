@@ -24,8 +24,7 @@ final class BacklogFindings {
     private BacklogFindings() {}
 
     /**
-     * Returns the finding about under-replicated partitions with the time left, and one about the other nodes whose backlog does not
-     * shrink. Those receive moves.
+     * Returns the finding about under-replicated partitions with the time left, and one about the other nodes with a backlog. Those receive moves.
      */
     static List<Finding> of(Optional<Finding> underReplicated, Collection<NodeReport> reports) {
         SortedMap<Integer, CatchUp.Trend> repairs = new TreeMap<>();
@@ -35,16 +34,12 @@ final class BacklogFindings {
         SortedMap<Integer, CatchUp.Trend> moves = new TreeMap<>(repairs);
         repairs.keySet().retainAll(underReplicated.map(Finding::nodes).orElse(List.of()));
         moves.keySet().removeAll(repairs.keySet());
-        moves.values().removeIf(trend -> !trend.fallsBehind());
         return Stream.concat(underReplicated.map(found -> withTimes(found, repairs)).stream(), ofMoves(moves).stream())
                 .toList();
     }
 
     private static Finding withTimes(Finding found, SortedMap<Integer, CatchUp.Trend> trends) {
-        List<Integer> slow = trends.entrySet().stream()
-                .filter(entry -> entry.getValue().fallsBehind())
-                .map(Map.Entry::getKey)
-                .toList();
+        List<Integer> slow = slow(trends);
         return new Finding(
                 found.severity(),
                 found.kind(),
@@ -55,16 +50,33 @@ final class BacklogFindings {
     }
 
     private static Optional<Finding> ofMoves(SortedMap<Integer, CatchUp.Trend> trends) {
-        List<Integer> slow = List.copyOf(trends.keySet());
-        return slow.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new Finding(
-                        Severity.WARNING,
-                        Finding.Kind.MOVE_BEHIND,
-                        "Moves of replicas do not advance." + sentences(trends),
-                        advice(slow),
-                        slow,
-                        List.of()));
+        List<Integer> slow = slow(trends);
+        if (trends.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                slow.isEmpty()
+                        ? new Finding(
+                                Severity.OK,
+                                Finding.Kind.MOVE_BEHIND,
+                                "Moves are copying replicas." + sentences(trends),
+                                "",
+                                List.copyOf(trends.keySet()),
+                                List.of())
+                        : new Finding(
+                                Severity.WARNING,
+                                Finding.Kind.MOVE_BEHIND,
+                                "Moves of replicas do not advance." + sentences(trends),
+                                advice(slow),
+                                slow,
+                                List.of()));
+    }
+
+    private static List<Integer> slow(SortedMap<Integer, CatchUp.Trend> trends) {
+        return trends.entrySet().stream()
+                .filter(entry -> entry.getValue().fallsBehind())
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     private static String advice(List<Integer> slow) {

@@ -30,7 +30,7 @@ public record Finding(
         REPLICA_STOPPED,
         REPLICAS_DIFFER,
         UNDER_REPLICATED,
-        /** The new replicas of moves do not gain on their leaders. */
+        /** The new replicas of moves are being copied, or do not gain on their leaders. */
         MOVE_BEHIND,
         /** A node is fetching the metadata, or does not gain on the metadata log. */
         METADATA_BEHIND,

@@ -42,7 +42,17 @@ class BacklogFindingsTest {
     }
 
     @Test
-    void onlyAMoveThatFallsBehindIsAFinding() {
+    void aMoveThatGainsIsANoteWithTheTimeLeft() {
+        assertThat(BacklogFindings.of(Optional.empty(), List.of(report(4, new Trend(60 * MB, 30 * MB, 30_000)))))
+                .singleElement()
+                .satisfies(finding -> {
+                    assertThat(finding.severity()).isEqualTo(Severity.OK);
+                    assertThat(finding.line()).endsWith("Node 4 is 60.0 MB behind: about 60 seconds left.");
+                });
+    }
+
+    @Test
+    void onlyAMoveThatFallsBehindIsAWarning() {
         List<NodeReport> reports = List.of(
                 report(4, new Trend(87 * MB, MB, 30_000)),
                 report(5, new Trend(87 * MB, -MB, 30_000)),
