@@ -40,7 +40,6 @@ import org.rocksdb.WriteOptions;
  */
 final class GroupDatabase implements AutoCloseable {
 
-    private static final String TABLE_SUFFIX = ".sst";
     private static final long CACHE_BYTES = 16 << 20;
     private static final long WRITE_BUFFER_BYTES = 8 << 20;
     private static final double BLOOM_BITS = 10;
@@ -125,7 +124,7 @@ final class GroupDatabase implements AutoCloseable {
      */
     private static void adopt(Path file, Path own) throws IOException {
         String name = file.getFileName().toString();
-        if (name.endsWith(MD5FileUtil.MD5_SUFFIX) || name.endsWith(TABLE_SUFFIX) && isLinked(file, own)) {
+        if (name.endsWith(MD5FileUtil.MD5_SUFFIX) || name.endsWith(GroupFiles.TABLE_SUFFIX) && isLinked(file, own)) {
             return;
         }
         Files.copy(file, own);

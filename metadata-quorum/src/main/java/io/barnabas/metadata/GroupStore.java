@@ -47,6 +47,7 @@ final class GroupStore implements GroupRecords, AutoCloseable {
 
     private final StoredGroupLog log;
     private @Nullable GroupDatabase database;
+    private volatile Consumer<String> onDamage = _ -> {};
 
     GroupStore() {
         this(System::currentTimeMillis);
@@ -55,6 +56,11 @@ final class GroupStore implements GroupRecords, AutoCloseable {
     /** @param clock gives tombstones their time, in milliseconds since 1970 */
     GroupStore(LongSupplier clock) {
         log = new StoredGroupLog(lock, this::open, clock);
+    }
+
+    /** Sets the listener for reads that meet a damaged block. */
+    void reportDamageTo(Consumer<String> listener) {
+        onDamage = listener;
     }
 
     /**
@@ -247,7 +253,7 @@ final class GroupStore implements GroupRecords, AutoCloseable {
             }
             entries.status();
         } catch (RocksDBException | InvalidProtocolBufferException e) {
-            throw unreadable(e);
+            throw failed(e);
         } finally {
             lock.readLock().unlock();
         }
@@ -273,7 +279,7 @@ final class GroupStore implements GroupRecords, AutoCloseable {
             }
             return groups;
         } catch (RocksDBException e) {
-            throw unreadable(e);
+            throw failed(e);
         } finally {
             lock.readLock().unlock();
         }
@@ -327,7 +333,7 @@ final class GroupStore implements GroupRecords, AutoCloseable {
             entries.status();
             return values;
         } catch (RocksDBException | InvalidProtocolBufferException e) {
-            throw unreadable(e);
+            throw failed(e);
         } finally {
             lock.readLock().unlock();
         }
@@ -344,7 +350,7 @@ final class GroupStore implements GroupRecords, AutoCloseable {
             byte[] value = open().get(family.apply(open()), GroupKeys.offset(group, topic, partition));
             return value == null ? Optional.empty() : Optional.of(reader.read(group, topic, partition, value));
         } catch (RocksDBException | InvalidProtocolBufferException e) {
-            throw unreadable(e);
+            throw failed(e);
         } finally {
             lock.readLock().unlock();
         }
@@ -356,7 +362,7 @@ final class GroupStore implements GroupRecords, AutoCloseable {
         try {
             return new TransactionStore(open()).pending(group);
         } catch (RocksDBException e) {
-            throw unreadable(e);
+            throw failed(e);
         } finally {
             lock.readLock().unlock();
         }
@@ -368,7 +374,7 @@ final class GroupStore implements GroupRecords, AutoCloseable {
         try {
             new TransactionStore(open()).scan(shard, reader);
         } catch (RocksDBException | InvalidProtocolBufferException e) {
-            throw unreadable(e);
+            throw failed(e);
         } finally {
             lock.readLock().unlock();
         }
@@ -384,6 +390,13 @@ final class GroupStore implements GroupRecords, AutoCloseable {
             throw new UncheckedIOException(new IOException("the group store is closed"));
         }
         return database;
+    }
+
+    private UncheckedIOException failed(Exception read) {
+        if (GroupFiles.isDamage(read)) {
+            onDamage.accept(String.valueOf(read.getMessage()));
+        }
+        return unreadable(read);
     }
 
     static UncheckedIOException unreadable(Exception cause) {

@@ -46,6 +46,7 @@ final class MetadataSnapshots implements StateMachineStorage {
     private static final String IMAGE = "image";
     private static final String CRC = "image.crc";
     private static final String GROUPS = "groups";
+    private static final String MISMATCH = "its checksum does not match";
     /** The directory in which a snapshot is written; the same for all, so that the next one replaces what a crash left. */
     private static final String TEMPORARY = "snapshot.tmp";
     /** The number of snapshots kept. A transfer needs none of them, since it holds its files open. */
@@ -66,12 +67,16 @@ final class MetadataSnapshots implements StateMachineStorage {
         /** @throws IOException when the image does not match its checksum */
         byte[] image() throws IOException {
             byte[] image = Files.readAllBytes(imageFile());
-            Path crc = path.resolve(CRC);
-            if (Files.exists(crc)
-                    && !Files.readString(crc, StandardCharsets.ISO_8859_1).equals(crcOf(image))) {
-                throw new IOException("its checksum does not match");
+            if (!matches(image)) {
+                throw new IOException(MISMATCH);
             }
             return image;
+        }
+
+        private boolean matches(byte[] image) throws IOException {
+            Path crc = path.resolve(CRC);
+            return !Files.exists(crc)
+                    || Files.readString(crc, StandardCharsets.ISO_8859_1).equals(crcOf(image));
         }
 
         Path imageFile() {
@@ -80,6 +85,16 @@ final class MetadataSnapshots implements StateMachineStorage {
 
         Optional<Path> groups() {
             return Files.isDirectory(path) ? Optional.of(path.resolve(GROUPS)) : Optional.empty();
+        }
+
+        /** Returns all its files, in the order of their names. */
+        List<Path> files() throws IOException {
+            try (Stream<Path> files = Files.walk(path)) {
+                return files.filter(file ->
+                                Files.isRegularFile(file) && !file.toString().endsWith(MD5FileUtil.MD5_SUFFIX))
+                        .sorted()
+                        .toList();
+            }
         }
 
         /**
@@ -165,6 +180,22 @@ final class MetadataSnapshots implements StateMachineStorage {
         return Optional.of(all.getFirst());
     }
 
+    /**
+     * Verifies the checksum of a snapshot's image.
+     *
+     * @param storage the Raft storage
+     */
+    void verifyImage(TermIndex applied, Path storage) throws IOException {
+        Snapshot snapshot = new Snapshot(applied, pathOf(directory, applied));
+        if (Files.isDirectory(snapshot.path()) && !snapshot.matches(Files.readAllBytes(snapshot.imageFile()))) {
+            throw new DamagedMetadataException(snapshot.imageFile(), MISMATCH, storage, null);
+        }
+    }
+
+    private static Path pathOf(Path directory, TermIndex applied) {
+        return directory.resolve("snapshot." + applied.getTerm() + "_" + applied.getIndex());
+    }
+
     /** Writes a snapshot durably. */
     void save(TermIndex applied, byte[] image, Groups groups) throws IOException {
         if (latest != null && latest.getTermIndex().equals(applied)) {
@@ -182,7 +213,7 @@ final class MetadataSnapshots implements StateMachineStorage {
         write(temporary.resolve(CRC), crcOf(image).getBytes(StandardCharsets.ISO_8859_1));
         groups.checkpoint(temporary.resolve(GROUPS));
         DurableFiles.force(temporary);
-        Path named = directory.resolve("snapshot." + applied.getTerm() + "_" + applied.getIndex());
+        Path named = pathOf(directory, applied);
         Files.move(temporary, named, StandardCopyOption.ATOMIC_MOVE);
         DurableFiles.force(directory);
         return new Snapshot(applied, named);
@@ -234,15 +265,8 @@ final class MetadataSnapshots implements StateMachineStorage {
      * whole. The reader of the files computes them.
      */
     private static FileListSnapshotInfo info(Snapshot snapshot) throws IOException {
-        try (Stream<Path> files = Files.walk(snapshot.path())) {
-            return new FileListSnapshotInfo(
-                    files.filter(file -> Files.isRegularFile(file)
-                                    && !file.toString().endsWith(MD5FileUtil.MD5_SUFFIX))
-                            .sorted()
-                            .map(file -> new FileInfo(file, null))
-                            .toList(),
-                    snapshot.applied());
-        }
+        return new FileListSnapshotInfo(
+                snapshot.files().stream().map(file -> new FileInfo(file, null)).toList(), snapshot.applied());
     }
 
     @Override

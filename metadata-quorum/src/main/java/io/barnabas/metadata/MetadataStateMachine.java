@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -21,15 +22,15 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.exceptions.StateMachineException;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.storage.FileInfo;
 import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.statemachine.StateMachineStorage;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.apache.ratis.util.LifeCycle;
-import org.rocksdb.RocksDBException;
-import org.rocksdb.Status;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,7 +38,7 @@ import org.slf4j.LoggerFactory;
  * The Ratis state machine of the metadata: decodes commands, applies them by the rules, stores group records, publishes
  * images.
  */
-final class MetadataStateMachine extends BaseStateMachine {
+final class MetadataStateMachine extends BaseStateMachine implements CheckedSnapshots {
 
     private static final Logger LOG = LoggerFactory.getLogger(MetadataStateMachine.class);
 
@@ -89,6 +90,9 @@ final class MetadataStateMachine extends BaseStateMachine {
         /** This node can no longer write the Raft log, or apply its entries. */
         void storageFailed(String reason);
 
+        /** A read has met damage, which the next start would find too. */
+        void damaged(String reason);
+
         /**
          * Ratis closes this node's division: with the node, when it stood for election without a vote, or after a fault of
          * its own. It says so nowhere else.
@@ -103,6 +107,7 @@ final class MetadataStateMachine extends BaseStateMachine {
         this.groupsDirectory = directory.resolve(GROUPS);
         this.segmentNames = new SegmentNames(directory.resolve("current"));
         this.events = events;
+        groups.reportDamageTo(events::damaged);
     }
 
     @Override
@@ -184,13 +189,22 @@ final class MetadataStateMachine extends BaseStateMachine {
         try {
             groups.restore(groupsDirectory, checkpoint);
         } catch (IOException e) {
-            boolean damaged = e instanceof NoSuchFileException
-                    || e.getCause() instanceof RocksDBException cause
-                            && cause.getStatus() != null
-                            && cause.getStatus().getCode() == Status.Code.Corruption;
+            boolean damaged = e instanceof NoSuchFileException || GroupFiles.isDamage(e.getCause());
             if (checkpoint.isPresent() && damaged) {
                 throw new DamagedMetadataException(checkpoint.get(), e.toString(), storageDirectory, e);
             }
+            throw e;
+        }
+    }
+
+    @Override
+    public void check(SnapshotInfo snapshot) throws IOException {
+        List<Path> files = snapshot.getFiles().stream().map(FileInfo::getPath).toList();
+        try {
+            storage.verifyImage(snapshot.getTermIndex(), storageDirectory);
+            GroupFiles.verify(files, storageDirectory);
+        } catch (DamagedMetadataException e) {
+            events.damaged(e.damage());
             throw e;
         }
     }

@@ -93,6 +93,10 @@ final class RaftFiles {
         MetadataSnapshots.finishInstallation(snapshots);
         checkVote(current.resolve("raft-meta"));
         long snapshot = checkSnapshot();
+        if (hasOthers && snapshot >= 0) {
+            // The only copy starts in spite of a damaged block, which stops only the groups in it.
+            GroupFiles.verify(MetadataSnapshots.all(snapshots).getFirst().files(), storage);
+        }
         List<Segment> segments = segments();
         if (!segments.isEmpty() && segments.getFirst().first() > snapshot + 1) {
             throw damaged(

@@ -110,6 +110,18 @@ public final class RatisMetadataQuorum implements MetadataQuorum {
             }
 
             @Override
+            public void damaged(String reason) {
+                try {
+                    // The next start fetches an intact copy from them.
+                    if (stored.hasOtherVoters()) {
+                        storageFailed(reason);
+                    }
+                } catch (IOException e) {
+                    storageFailed(reason + "; " + e);
+                }
+            }
+
+            @Override
             public void closed() {
                 // Refused, and no more than that, when this node closes.
                 onThreadOfItsOwn(() -> {

@@ -1,5 +1,7 @@
 package io.barnabas.net.raft;
 
+import io.barnabas.metadata.CheckedSnapshots;
+import io.barnabas.metadata.DamagedMetadataException;
 import io.barnabas.net.raft.RaftTransportConfig.Window;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -83,6 +85,9 @@ final class SnapshotSender {
                 long pauseMs = NOTIFICATION_PAUSE_MS;
                 try {
                     pauseMs = attempt.run();
+                } catch (DamagedMetadataException e) {
+                    LOG.warn("node {} gets no snapshot: {}", appender.getFollowerId(), e.getMessage());
+                    pauseMs = backlog.stallTimeout().toMillis();
                 } catch (IOException | RuntimeException e) {
                     LOG.info("{}: no snapshot for the follower: {}", appender, e.toString());
                 } finally {
@@ -166,6 +171,9 @@ final class SnapshotSender {
         Window window = peer.config().window();
         Deque<Sent> inFlight = new ArrayDeque<>();
         try (SnapshotChunks chunks = new SnapshotChunks(appender, snapshot)) {
+            if (appender.getServer().getStateMachine() instanceof CheckedSnapshots checked) {
+                checked.check(snapshot);
+            }
             while (chunks.hasNext() || !inFlight.isEmpty()) {
                 if (!appender.isRunning()) {
                     throw new IOException("the leader has stopped replicating to this follower");
