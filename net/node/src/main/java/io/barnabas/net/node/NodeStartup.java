@@ -168,6 +168,7 @@ final class NodeStartup {
         Membership member =
                 cluster.membership(directories.metadata(), marker.storage(), quorum, host, control, recovery);
         await(member.reach());
+        obstacle = "the node is starting: joining the cluster";
 
         nodes.answer(new PeerRpcServer(
                 quorum, groups, led, answers, site::show, new JoinRequests(config, quorum)::answer, nodes::relay));
