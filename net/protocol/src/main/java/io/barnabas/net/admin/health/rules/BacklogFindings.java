@@ -17,9 +17,8 @@ final class BacklogFindings {
     /** A smaller backlog is on its way, and its changes mean nothing. */
     private static final long LEAST_BYTES = 1 << 20;
 
-    private static final String TOO_SLOW =
-            " cannot store the records as fast as producers write them. Check"
-                    + " replica.catchup.bytes.per.second, the disks and the network there, or lower the traffic";
+    private static final String TOO_SLOW = " cannot store the records as fast as producers write them. Check"
+            + " replica.catchup.bytes.per.second, the disks and the network there, or lower the traffic";
 
     private BacklogFindings() {}
 
