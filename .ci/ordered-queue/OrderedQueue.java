@@ -1,3 +1,4 @@
+import io.barnabas.cli.bench.compare.Hosts;
 import io.barnabas.cli.bench.compare.KafkaJars;
 import io.barnabas.cli.bench.compare.KafkaSystem;
 import io.barnabas.cli.bench.load.BenchNodes;
@@ -64,7 +65,7 @@ public final class OrderedQueue {
 
     private static List<Long> startKafka(int port, Path directory, Path cache, String version) {
         var layout = new KafkaSystem(version, KafkaJars.fetch(cache, version), List.of("-Xmx1g"), Map.of(), false)
-                .layOut(directory, List.of(port, port + 1, port + 2));
+                .layOut(directory, List.of(port, port + 1, port + 2), Hosts.LOOPBACK);
         return Stream.of(1, 2, 3).map(node -> layout.start(node).handle().pid()).toList();
     }
 

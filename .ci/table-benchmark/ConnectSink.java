@@ -1,4 +1,5 @@
 import com.fasterxml.jackson.databind.JsonNode;
+import io.barnabas.cli.bench.compare.Hosts;
 import io.barnabas.cli.bench.compare.KafkaJars;
 import io.barnabas.cli.bench.compare.KafkaSystem;
 import io.barnabas.cli.bench.load.BenchNodes;
@@ -64,7 +65,7 @@ final class ConnectSink {
                 "transaction.state.log.min.isr", "1",
                 "group.initial.rebalance.delay.ms", "0");
         new KafkaSystem(version, KafkaJars.fetch(Path.of(System.getProperty("cache")), version), List.of("-Xmx1g", "-XX:TieredStopAtLevel=1"), oneNode, false)
-                .layOut(HOME.resolveSibling("kafka"), List.of(PORT))
+                .layOut(HOME.resolveSibling("kafka"), List.of(PORT), Hosts.LOOPBACK)
                 .start(1);
     }
 
