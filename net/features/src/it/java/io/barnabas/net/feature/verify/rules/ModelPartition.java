@@ -47,6 +47,9 @@ final class ModelPartition implements AutoCloseable {
     final List<Replica> replicas = new ArrayList<>();
     boolean compacts = true;
 
+    /** Whether each compaction is later than the last one by more than {@code delete.retention.ms}. */
+    boolean timePasses = true;
+
     private final SplittableRandom random;
     private final List<ByteBuffer> history = new ArrayList<>();
     private long endOffset;
@@ -179,7 +182,7 @@ final class ModelPartition implements AutoCloseable {
 
         void clean() throws IOException {
             if (compacts) {
-                nowMs += 10;
+                nowMs += timePasses ? 10 : 0;
                 if (random.nextBoolean()) {
                     segments.roll();
                 }

@@ -119,6 +119,8 @@ class ReplicaComparisonTest {
                 steps(partition, 30, false);
                 partition.catchUp();
 
+                // Like any reader, a comparison can miss a tombstone if it takes longer than delete.retention.ms.
+                partition.timePasses = kind != 0;
                 Verification result = compareUnderLoad(partition, random, false);
 
                 assertThat(result.outcome()).isEqualTo(Outcome.DIFFERENT);

@@ -37,6 +37,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>These steps are repeated if the suspects do not fit into memory. Without suspects, each replica is read once. The steps do
  * not depend on {@code cleanup.policy}, which may have been different before.
+ *
+ * <p>A comparison that takes longer than {@code delete.retention.ms} may read a value on a replica, and then miss its tombstone. It
+ * does not report that replica as different because of this, but it may overlook a replica that never had the tombstone.
  */
 public final class ReplicaComparison {
     private static final int MAX_EXAMPLES = 10;
