@@ -145,7 +145,7 @@ public final class ChaosNode {
             line.addAll(List.of("node", "start", "--config", settings().toString()));
             InetSocketAddress address = new InetSocketAddress(network.host(id), network.port(id, 0));
             Process started = NodeProcess.launch(network.inside(id, line), Map.of(), log());
-            process = Optional.of(new NodeProcess(id, address, () -> usesTls, log(), started.toHandle()));
+            process = Optional.of(new NodeProcess(id, address, () -> usesTls, () -> false, log(), started.toHandle()));
         }
     }
 

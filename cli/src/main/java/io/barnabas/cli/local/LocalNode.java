@@ -198,7 +198,17 @@ public record LocalNode(int id, Path home, String host, int port) {
     }
 
     private NodeProcess running(ProcessHandle process) {
-        return new NodeProcess(id, new InetSocketAddress(host, port), this::usesTls, log(), process);
+        return new NodeProcess(
+                id, new InetSocketAddress(host, port), this::usesTls, this::awaitsUpgrade, log(), process);
+    }
+
+    /** A node records the level in its directory before it serves. */
+    private boolean awaitsUpgrade() {
+        try {
+            return DataDirectory.mayAwaitUpgrade(config().metadataDir());
+        } catch (DataDirectoryException e) {
+            throw new CommandFailedException(Failures.line(e), e);
+        }
     }
 
     private boolean usesTls() {

@@ -18,10 +18,17 @@ import java.util.function.BooleanSupplier;
  * @param id its {@code node.id}
  * @param address where it listens to clients
  * @param usesTls tells whether that address expects TLS
+ * @param awaitsUpgrade tells whether a node that answers there serves nothing until the feature level is raised
  * @param log its log file
  * @param handle the node itself, not a shell around it
  */
-public record NodeProcess(int id, InetSocketAddress address, BooleanSupplier usesTls, Path log, ProcessHandle handle) {
+public record NodeProcess(
+        int id,
+        InetSocketAddress address,
+        BooleanSupplier usesTls,
+        BooleanSupplier awaitsUpgrade,
+        Path log,
+        ProcessHandle handle) {
 
     private static final Duration DEATH = Duration.ofSeconds(10);
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(2);
@@ -30,7 +37,12 @@ public record NodeProcess(int id, InetSocketAddress address, BooleanSupplier use
     /** Starts a node without TLS, with a command that becomes the node itself. */
     public static NodeProcess start(int id, InetSocketAddress address, Path log, List<String> line) {
         return new NodeProcess(
-                id, address, () -> false, log, launch(line, Map.of(), log).toHandle());
+                id,
+                address,
+                () -> false,
+                () -> false,
+                log,
+                launch(line, Map.of(), log).toHandle());
     }
 
     /** Starts a process that reads nothing and prints to the end of a log file, with more environment variables. */
@@ -69,7 +81,7 @@ public record NodeProcess(int id, InetSocketAddress address, BooleanSupplier use
 
     /** Whether it answers clients, which a node does once it is registered, has its replicas and has finished any recovery. */
     public boolean serves() {
-        return ClientPortProbe.answers(address, usesTls, ANSWER_TIMEOUT);
+        return ClientPortProbe.answers(address, usesTls, ANSWER_TIMEOUT) && !awaitsUpgrade.getAsBoolean();
     }
 
     /** Kills it as {@code kill -9} does; it is gone on return. */

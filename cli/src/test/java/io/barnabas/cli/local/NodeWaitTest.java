@@ -68,6 +68,7 @@ class NodeWaitTest {
                         .onExit()
                         .join()
                         .toHandle();
-        return new NodeProcess(id, new InetSocketAddress(LocalCluster.HOST, 0), () -> false, file, process);
+        return new NodeProcess(
+                id, new InetSocketAddress(LocalCluster.HOST, 0), () -> false, () -> false, file, process);
     }
 }

@@ -75,8 +75,7 @@ public final class QuorumRecoveryRules {
         boolean hasSameSurvivors =
                 survivors.keySet().containsAll(earlier.survivors().keySet());
 
-        MetadataImage next = image.withFeatureLevel(
-                        Math.max(image.featureLevel(), FeatureLevels.Feature.HISTORIES.level()))
+        MetadataImage next = image.withFeatureLevel(Math.max(image.featureLevel(), FeatureLevels.PREVIOUS))
                 .withConfigs(
                         RecoveryState.RESOURCE,
                         RecoveryState.begun(

@@ -1,18 +1,29 @@
 package io.barnabas.cli.shared;
 
 import io.barnabas.cli.shared.PortProbe.Answer;
+import io.barnabas.net.admin.health.rules.UpgradeFindings;
+import io.barnabas.net.admin.report.NodeRelease;
+import io.barnabas.net.common.kafkaclient.KafkaConnection;
+import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.ClientDnsLookup;
 import org.apache.kafka.clients.ClientUtils;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.message.ApiVersionsResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
 /** Finds out which addresses of a cluster accept connections, and explains why it does not answer. */
 final class Reachability {
+
+    private static final Duration LEVEL_TIMEOUT = Duration.ofSeconds(1);
 
     private final ClusterClient cluster;
 
@@ -58,6 +69,13 @@ final class Reachability {
         if (other.isPresent()) {
             return new CommandFailedException(other.get(), cause);
         }
+        Optional<Integer> level = addresses().parallelStream()
+                .flatMap(address -> levelToRaise(address).stream())
+                .findFirst();
+        if (level.isPresent()) {
+            return new CommandFailedException(
+                    cluster.advise(UpgradeFindings.unfinished(level.get()).line()), cause);
+        }
         List<InetSocketAddress> refusing = addresses().stream()
                 .filter(address -> PortProbe.ask(address) == Answer.REFUSED)
                 .toList();
@@ -75,6 +93,24 @@ final class Reachability {
                                         + ": a majority of the nodes is down, or the cluster is busy")
                         + ". It may still be carried out",
                 cause);
+    }
+
+    /** Returns the cluster's feature level, if a node says that it serves nothing until that is raised. */
+    private Optional<Integer> levelToRaise(InetSocketAddress address) {
+        try (KafkaConnection connection =
+                cluster.connect(new Node(-1, address.getHostString(), address.getPort()), LEVEL_TIMEOUT)) {
+            ApiVersionsResponseData answer = connection.call(
+                    ApiKeys.API_VERSIONS,
+                    NodeRelease.API_VERSION,
+                    NodeRelease.question(),
+                    ApiVersionsResponseData.class);
+            return Optional.ofNullable(answer.finalizedFeatures().find(NodeRelease.LEVELS))
+                    .map(feature -> (int) feature.maxVersionLevel())
+                    .filter(level -> NodeRelease.awaitsUpgrade(
+                            level, NodeRelease.of(answer).newestLevel()));
+        } catch (IOException | KafkaException e) {
+            return Optional.empty();
+        }
     }
 
     private CommandFailedException refused(@Nullable Exception cause) {

@@ -10,9 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
+import org.apache.kafka.clients.admin.DescribeClusterResult;
+import org.apache.kafka.clients.admin.FeatureMetadata;
 import org.apache.kafka.clients.admin.FinalizedVersionRange;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
@@ -30,17 +33,41 @@ record ClusterReleases(int level, Map<Integer, Optional<NodeRelease>> nodes) {
 
     /** Asks each node for its release. */
     static ClusterReleases of(ClusterClient cluster, Admin admin) {
+        FeatureMetadata features = cluster.get(admin.describeFeatures().featureMetadata());
         FinalizedVersionRange level = Optional.ofNullable(
-                        cluster.get(admin.describeFeatures().featureMetadata())
-                                .finalizedFeatures()
-                                .get(NodeRelease.LEVELS))
+                        features.finalizedFeatures().get(NodeRelease.LEVELS))
                 .orElseThrow(() -> new CommandFailedException("the nodes at " + cluster.bootstrap()
                         + " are not Barnabas nodes: they do not have the feature " + NodeRelease.LEVELS));
         Map<Integer, Optional<NodeRelease>> nodes = new TreeMap<>();
-        cluster.get(admin.describeCluster(new DescribeClusterOptions().includeFencedBrokers(true))
-                        .nodes())
-                .forEach(node -> nodes.put(node.id(), node.isFenced() ? Optional.empty() : ask(cluster, node)));
+        DescribeClusterResult described =
+                admin.describeCluster(new DescribeClusterOptions().includeFencedBrokers(true));
+        int supported = Objects.requireNonNull(features.supportedFeatures().get(NodeRelease.LEVELS))
+                .maxVersion();
+        // Nodes that wait have not registered their addresses, and the one that answers has checked their release.
+        Optional<Node> waiting = Optional.ofNullable(cluster.get(described.controller()))
+                .filter(_ -> NodeRelease.awaitsUpgrade(level.maxVersionLevel(), supported));
+        cluster.get(described.nodes())
+                .forEach(node ->
+                        nodes.put(node.id(), node.isFenced() ? Optional.empty() : ask(cluster, waiting.orElse(node))));
         return new ClusterReleases(level.maxVersionLevel(), nodes);
+    }
+
+    /** Whether the nodes serve nothing until the level is raised. */
+    boolean awaitsUpgrade() {
+        return NodeRelease.awaitsUpgrade(level, newest());
+    }
+
+    /** Returns these releases without those of lost nodes. A lost node that answers counts like any other. */
+    ClusterReleases without(Set<Integer> lost) {
+        Map<Integer, Optional<NodeRelease>> rest = new TreeMap<>(nodes);
+        for (int node : lost) {
+            if (!nodes.containsKey(node)) {
+                throw new CommandFailedException(
+                        "--lost names node " + node + ", but the cluster has the nodes " + nodes.keySet());
+            }
+            rest.remove(node, Optional.empty());
+        }
+        return new ClusterReleases(level, rest);
     }
 
     private static Optional<NodeRelease> ask(ClusterClient cluster, Node node) {

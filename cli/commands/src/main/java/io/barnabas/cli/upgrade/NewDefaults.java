@@ -22,6 +22,11 @@ record NewDefaults(ClusterClient cluster, Admin admin) {
         if (releases.level() >= DefaultChanges.LEVEL || releases.newest() < DefaultChanges.LEVEL) {
             return List.of();
         }
+        if (releases.awaitsUpgrade()) {
+            return List.of(
+                    "The defaults for replicas change, and the safest retention applies where the nodes' settings differ; see"
+                            + " docs/operate/upgrade.md#new-defaults-at-level-11.");
+        }
         try {
             return DefaultChanges.of(
                     releases.nodes().keySet().stream().map(this::settingsOf).toList(), pairs());

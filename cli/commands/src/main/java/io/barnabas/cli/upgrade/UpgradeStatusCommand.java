@@ -53,6 +53,11 @@ final class UpgradeStatusCommand extends ClientCommand implements Runnable {
     }
 
     private static String state(ClusterReleases releases) {
+        return readiness(releases)
+                + (releases.awaitsUpgrade() ? ". The nodes serve no clients until the upgrade is finished" : "");
+    }
+
+    private static String readiness(ClusterReleases releases) {
         return releases.obstacle()
                 .map(obstacle -> (releases.behind().isEmpty() ? "not ready: " : "under way: ") + obstacle)
                 .orElse(

@@ -12,6 +12,12 @@ public final class FeatureLevels {
     public static final int OLDEST = 1;
     public static final int NEWEST = 11;
 
+    /**
+     * The level of the previous release, beside which this one runs. Data of a lower level opens, but is neither served nor changed
+     * until the level is raised. So only the replay of the metadata log, and the readers of stored data, know the lower levels.
+     */
+    public static final int PREVIOUS = 10;
+
     private FeatureLevels() {}
 
     /** A feature that a cluster has from a certain level on. */

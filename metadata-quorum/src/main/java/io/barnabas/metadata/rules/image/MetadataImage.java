@@ -174,6 +174,11 @@ public record MetadataImage(
         return featureLevel >= feature.level();
     }
 
+    /** Whether the cluster's level is below {@link FeatureLevels#PREVIOUS}. */
+    public boolean awaitsUpgrade() {
+        return !clusterId.isEmpty() && featureLevel < FeatureLevels.PREVIOUS;
+    }
+
     /** Whether a node is registered and not fenced. */
     public boolean isLive(int node) {
         return node(node).filter(known -> !known.fenced()).isPresent();

@@ -11,6 +11,7 @@ import io.barnabas.metadata.rules.image.ScheduleTopics;
 import io.barnabas.metadata.rules.transaction.TransactionSettings;
 import io.barnabas.net.ConnectionLimit;
 import io.barnabas.net.PeerRpc;
+import io.barnabas.net.Sockets;
 import io.barnabas.net.broker.TopicTraffic;
 import io.barnabas.net.broker.connection.ApiTable;
 import io.barnabas.net.broker.connection.KafkaEventLoops;
@@ -33,14 +34,19 @@ import io.barnabas.net.common.config.NodeKeys;
 import io.barnabas.net.feature.production.ProductionFeature;
 import io.barnabas.net.feature.table.TableFeature;
 import io.barnabas.net.node.data.FileNeeds;
+import io.barnabas.net.node.recovery.OldData;
 import io.barnabas.net.node.settings.GroupSettingsReader;
 import io.barnabas.net.node.settings.NodeConfig;
 import io.barnabas.net.node.settings.OpenListeners;
 import io.barnabas.net.node.settings.ProtectedListener;
 import io.barnabas.net.node.settings.SizedSettings;
+import io.barnabas.net.raft.ReleaseProbe;
 import io.barnabas.net.raft.ReplicaLinks;
 import io.barnabas.net.tls.Certificates;
 import io.barnabas.tasks.Task;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -51,6 +57,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.function.IntSupplier;
 
 /**
@@ -207,8 +214,7 @@ final class ClientParts {
             FileNeeds files,
             EncryptedListeners encrypted)
             throws IOException, NodeStartException {
-        ConnectionLimit limit = new ConnectionLimit(
-                "max.connections", () -> context.configAt(broker.image()).maxConnections(), files.forClients());
+        ConnectionLimit limit = connectionLimit(broker.quorum(), files);
         KafkaEventLoops loops = new KafkaEventLoops(links.eventLoops().stream()
                 .limit(SizedSettings.of(config).clientLanes())
                 .toList());
@@ -217,31 +223,81 @@ final class ClientParts {
         ClientQuotas quotas = services.options().quotas();
         ApiTable apis = services.apis(loops.logins());
         peers.complete(new PeerRequests.Answers(apis, loops, context.memory().clients(), access, quotas));
-        Mechanisms mechanisms = ClientSecurity.mechanisms(config, broker.quorum(), broker.clock()::loginMs);
+        Function<ProtectedListener, ListenerSecurity> security = security(broker.quorum(), encrypted, access, quotas);
         List<KafkaListener> listeners = new ArrayList<>();
         for (ProtectedListener listener : config.listeners()) {
-            ListenerSecurity security = new ListenerSecurity(
-                    encrypted.of(listener),
-                    listener.hasLogins() ? Optional.of(mechanisms) : Optional.empty(),
-                    access,
-                    quotas,
-                    broker.clock()::loginMs);
-            KafkaListener made = new KafkaListener(
-                    loops,
-                    context.memory().clients(),
-                    new KafkaListenerConfig(
-                            listener.name(),
-                            listener.address().host(),
-                            listener.address().port(),
-                            config.sockets().maxRequestBytes(),
-                            limit,
-                            config.sockets().idle(),
-                            security),
-                    apis);
+            KafkaListener made = listener(listener, loops, limit, security.apply(listener), apis);
             stopSteps.add("listener " + listener, made::close);
             connections.put(made.name(), made::connections);
             listeners.add(made);
         }
         return listeners;
+    }
+
+    /** Serves the {@link UpgradeApis} on the client ports. {@code closing} gets the steps that end that. */
+    void openForUpgrade(MetadataQuorum quorum, EncryptedListeners encrypted, SettingsWatch settings, StopSteps closing)
+            throws IOException, NodeStartException {
+        ReleaseProbe probe = OldData.probe(config, quorum.image().clusterId());
+        closing.add("the probe of releases", probe::close);
+        EventLoopGroup thread =
+                new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("kafka-upgrade", true), Sockets.handlers());
+        closing.add("the event loop", thread::shutdownGracefully);
+        KafkaEventLoops loops = new KafkaEventLoops(List.of(thread.next()));
+        closing.add("the event loops", loops::close);
+        ApiTable apis = new ApiTable(
+                new UpgradeApis(config, quorum, probe).all(context.clock(), loops.logins()),
+                new RequestLatencies(),
+                new EventLog(config.nodeId(), context.clock()::nowMs));
+        Function<ProtectedListener, ListenerSecurity> security = security(
+                quorum,
+                encrypted,
+                new AccessControl(
+                        config.clients().access(),
+                        () -> quorum.image().security().rules()),
+                ClientSecurity.quotas(config, quorum, settings));
+        ConnectionLimit limit = connectionLimit(quorum, FileNeeds.of(List.of()));
+        for (ProtectedListener listener : config.listeners()) {
+            KafkaListener made = listener(listener, loops, limit, security.apply(listener), apis);
+            closing.add("listener " + listener, made::close);
+            made.bind();
+            made.open();
+        }
+    }
+
+    private ConnectionLimit connectionLimit(MetadataQuorum quorum, FileNeeds files) {
+        return new ConnectionLimit(
+                "max.connections", () -> context.configAt(quorum.image()).maxConnections(), files.forClients());
+    }
+
+    private Function<ProtectedListener, ListenerSecurity> security(
+            MetadataQuorum quorum, EncryptedListeners encrypted, AccessControl access, ClientQuotas quotas)
+            throws IOException {
+        Mechanisms mechanisms = ClientSecurity.mechanisms(config, quorum, context.clock()::loginMs);
+        return listener -> new ListenerSecurity(
+                encrypted.of(listener),
+                listener.hasLogins() ? Optional.of(mechanisms) : Optional.empty(),
+                access,
+                quotas,
+                context.clock()::loginMs);
+    }
+
+    private KafkaListener listener(
+            ProtectedListener listener,
+            KafkaEventLoops loops,
+            ConnectionLimit limit,
+            ListenerSecurity security,
+            ApiTable apis) {
+        return new KafkaListener(
+                loops,
+                context.memory().clients(),
+                new KafkaListenerConfig(
+                        listener.name(),
+                        listener.address().host(),
+                        listener.address().port(),
+                        config.sockets().maxRequestBytes(),
+                        limit,
+                        config.sockets().idle(),
+                        security),
+                apis);
     }
 }

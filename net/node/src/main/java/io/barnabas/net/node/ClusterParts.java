@@ -49,6 +49,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import org.apache.ratis.conf.Parameters;
 import org.jspecify.annotations.Nullable;
 
@@ -77,7 +78,8 @@ final class ClusterParts {
         this.giveUp = giveUp;
     }
 
-    MetadataQuorum openQuorum(DataDirectory directory, NodeRecovery recovery) throws IOException, NodeStartException {
+    MetadataQuorum openQuorum(DataDirectory directory, NodeRecovery recovery, IntSupplier requiredLevel)
+            throws IOException, NodeStartException {
         TreeMap<Integer, String> voters = new TreeMap<>();
         config.raft()
                 .voters()
@@ -91,7 +93,8 @@ final class ClusterParts {
                                 directory.identity().clusterId(),
                                 context.memory().quorum()),
                         peers.directory())
-                .guardedBy(recovery);
+                .guardedBy(recovery)
+                .requiring(requiredLevel);
         metadataTransport.tlsContexts().forEach(context.certificates()::add);
         Parameters transport = metadataTransport.parameters();
         MetadataQuorum quorum = RatisMetadataQuorum.open(new MetadataQuorumConfig(
@@ -118,7 +121,8 @@ final class ClusterParts {
     }
 
     /** Creates the connections over which the partitions are replicated. */
-    ReplicaLinks links(DataDirectory directory, MetadataQuorum quorum, NodeRecovery recovery) throws IOException {
+    ReplicaLinks links(DataDirectory directory, MetadataQuorum quorum, NodeRecovery recovery, IntSupplier requiredLevel)
+            throws IOException {
         RaftTransport transport = new RaftTransport(
                         RaftSettings.partitionTransport(
                                 config,
@@ -128,7 +132,8 @@ final class ClusterParts {
                                 config.raft().partitionAddress().toString(),
                                 node -> quorum.image().node(node).map(NodeInfo::partitionAddress),
                                 () -> quorum.image().nodes().size()))
-                .guardedBy(recovery);
+                .guardedBy(recovery)
+                .requiring(requiredLevel);
         transport.tlsContexts().forEach(context.certificates()::add);
         monitor = new NetworkMonitor(
                 config.nodeId(),

@@ -70,7 +70,7 @@ public final class Node implements AutoCloseable {
             } catch (NodeStartException e) {
                 if (node.startup.isFlushOverruled()) {
                     flush = FlushMode.SYNC;
-                } else if (!node.isSuperseded && !node.startup.hasFoundOldDisk()) {
+                } else if (!node.isSuperseded && !node.startup.startsAgain()) {
                     throw e;
                 }
             }

@@ -7,6 +7,7 @@ import io.barnabas.metadata.StateBudget;
 import io.barnabas.metadata.group.GroupCoordinator;
 import io.barnabas.metadata.rules.identity.IdentityRule;
 import io.barnabas.metadata.rules.identity.NodeIdentity;
+import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.RecoveryState;
 import io.barnabas.net.broker.api.DefaultsReporter;
 import io.barnabas.net.broker.connection.KafkaListener;
@@ -20,6 +21,7 @@ import io.barnabas.net.broker.transaction.PeerRpcServer;
 import io.barnabas.net.common.config.NodeKeys;
 import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.node.data.DataDirectories;
+import io.barnabas.net.node.data.DataDirectory;
 import io.barnabas.net.node.data.DataDirectoryException;
 import io.barnabas.net.node.data.FileNeeds;
 import io.barnabas.net.node.data.FirstUsers;
@@ -39,12 +41,13 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The order in which a node's parts start: data directories, metadata server, partition server with every replica on disk, all that
+ * The order in which a node's parts start: data directories, metadata server, the {@link UpgradeWait}, partition server with every replica on disk, all that
  * serves clients, registration, open listeners, reconciler. Each part adds the step that closes it to the {@link StopSteps}. So
  * the order of a stop is: transfer leadership, fence the node in the metadata, close the listeners, and then the rest in reverse.
  */
@@ -62,7 +65,7 @@ final class NodeStartup {
     private final ClusterParts cluster;
     private final ClientParts clients;
     private volatile boolean isFlushOverruled;
-    private boolean hasFoundOldDisk;
+    private boolean startsAgain;
 
     /** Guarded by {@link #stopSteps}. */
     private boolean serving;
@@ -106,9 +109,10 @@ final class NodeStartup {
         LOG.info("{}", SizedSettings.of(config).describe());
         HiddenListener.validationError(config.raft()).ifPresent(LOG::warn);
 
+        UpgradeWait upgrade = new UpgradeWait(config, stopSteps);
         DataDirectories directories = DataDirectories.open(config);
         try {
-            startParts(directories, begun);
+            startParts(directories, upgrade, begun);
         } finally {
             // Added only now, because a stop must not unlock the directories while this thread still works in them.
             stopSteps.addLast("the data directories", directories::close);
@@ -119,7 +123,7 @@ final class NodeStartup {
         }
     }
 
-    private void startParts(DataDirectories directories, long begun)
+    private void startParts(DataDirectories directories, UpgradeWait upgrade, long begun)
             throws IOException, NodeStartException, InterruptedException {
         stopSteps.requireStarting();
         NodeRecovery recovery = NodeRecovery.open(directories, owner::giveWayToRecovery);
@@ -127,18 +131,30 @@ final class NodeStartup {
         clients.requireFreePorts();
         EncryptedListeners encrypted = new EncryptedListeners(config);
         stopSteps.add("the certificates", encrypted::close);
-        NodeSite site = NodeSite.bind(config.http(), encrypted.first(), this::describeObstacle, stopSteps);
+        NodeSite site = NodeSite.bind(config.http(), encrypted.first(), () -> describeObstacle(upgrade), stopSteps);
 
         obstacle = "the node is starting: reading its metadata";
-        MetadataQuorum quorum = cluster.openQuorum(directories.metadata(), recovery);
+        DataDirectory home = directories.metadata();
+        boolean mayAwaitUpgrade = home.featureLevel() < FeatureLevels.PREVIOUS
+                && !recovery.identity().isBlank();
+        IntSupplier requiredLevel = () -> upgrade.requiredLevel(home);
+        MetadataQuorum quorum = cluster.openQuorum(home, recovery, requiredLevel);
         clients.watchCertificates(encrypted);
 
         SettingsWatch settings = new SettingsWatch(quorum, config);
         stopSteps.add("the dynamic settings", settings::close);
         settings.add(encrypted::configure);
+
+        if (mayAwaitUpgrade) {
+            obstacle = "the node is starting: " + describeWait(recovery.identity());
+            upgrade.await(quorum, home, closing -> {
+                obstacle = "the node is starting: waiting for the upgrade";
+                clients.openForUpgrade(quorum, encrypted, settings, closing);
+            });
+        }
         obstacle = "the node is starting: reading its logs";
         FileNeeds files = countFiles(directories);
-        ReplicaLinks links = cluster.links(directories.metadata(), quorum, recovery);
+        ReplicaLinks links = cluster.links(home, quorum, recovery, requiredLevel);
         PartitionHost host = cluster.openPartitions(directories, quorum, links, flush);
 
         // Clients are sent here as soon as the node has registered, so everything that takes time comes before.
@@ -165,9 +181,13 @@ final class NodeStartup {
         obstacle = "the node is starting: " + moved.orElse(describeWait(recovery.identity()));
         DiskMarker marker = new DiskMarker(config.nodeId(), context.incarnation(), directories, quorum, host);
         stopSteps.add("the marks of the data directories", marker::close);
-        Membership member =
-                cluster.membership(directories.metadata(), marker.storage(), quorum, host, control, recovery);
+        Membership member = cluster.membership(home, marker.storage(), quorum, host, control, recovery);
         await(member.reach());
+        if (quorum.image().awaitsUpgrade()) {
+            // A node without data has only now learned the level.
+            startsAgain = true;
+            throw new NodeStartException("the cluster's feature level is too low");
+        }
         obstacle = "the node is starting: joining the cluster";
 
         nodes.answer(new PeerRpcServer(
@@ -178,9 +198,10 @@ final class NodeStartup {
             stopSteps.whileStarting(listener::bind);
         }
         await(member.join(config.heartbeatInterval()));
+        home.requireLevel(quorum.image());
         recovery.registered();
         if (marker.stopOldCopies()) {
-            hasFoundOldDisk = true;
+            startsAgain = true;
             throw new NodeStartException("a disk is an old copy");
         }
         context.start(marker.task(), control);
@@ -265,9 +286,9 @@ final class NodeStartup {
         return isFlushOverruled;
     }
 
-    /** Whether the start has failed because the node has to register again, with the new id of a disk that is an old copy. */
-    boolean hasFoundOldDisk() {
-        return hasFoundOldDisk;
+    /** Whether the start has failed because of something that the next start handles, such as a disk that is an old copy. */
+    boolean startsAgain() {
+        return startsAgain;
     }
 
     private static String describeWait(NodeIdentity identity) {
@@ -276,8 +297,9 @@ final class NodeStartup {
                 : "waiting for a majority of the metadata quorum";
     }
 
-    private String describeObstacle() {
+    private String describeObstacle(UpgradeWait upgrade) {
         return (cluster.isFetchingMetadata() ? "the node is starting: " + Readiness.FETCHING : obstacle)
+                + upgrade.obstacle().map(". "::concat).orElse("")
                 + cluster.outdatedVoters().stream()
                         .map(voter -> ". " + voter.line())
                         .collect(Collectors.joining());

@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.net.node.data.OfflineLogs;
 import io.barnabas.net.node.settings.NodeConfig;
 import io.barnabas.seeds.OwnPorts;
@@ -28,13 +29,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.FeatureUpdate;
 import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
+import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -43,6 +47,7 @@ import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.quota.ClientQuotaFilter;
 import org.apache.kafka.common.serialization.StringDeserializer;
@@ -92,8 +97,8 @@ class ReleaseDataTest {
                         Map.entry("log.cleaner.enable", "false"),
                         Map.entry("offsets.retention.minutes", Integer.toString(Integer.MAX_VALUE))));
         cluster = Map.of("bootstrap.servers", "127.0.0.1:" + ports.getFirst());
-        try (Node node = Node.start(config);
-                Admin admin = Admin.create(cluster)) {
+        try (Admin admin = Admin.create(cluster);
+                Node node = startAndRaiseLevel(config, admin)) {
             // First, because the sessions of the members expire.
             groupsAreThere(admin);
             recordsAreThere();
@@ -107,6 +112,55 @@ class ReleaseDataTest {
         assertThat(DatabaseFormats.in(directory.resolve("data")))
                 .hasSizeGreaterThan(100)
                 .isEqualTo(formats);
+    }
+
+    /** Also checks that the node changes no log before that, and that a client keeps trying meanwhile. */
+    private Node startAndRaiseLevel(NodeConfig config, Admin admin) throws Exception {
+        Map<Path, String> before = filesOfLogs();
+        FutureTask<Node> start = new FutureTask<>(() -> Node.start(config));
+        Thread.ofPlatform().start(start);
+        assertThat(admin.describeFeatures()
+                        .featureMetadata()
+                        .get()
+                        .finalizedFeatures()
+                        .get(FeatureLevels.NAME)
+                        .maxVersionLevel())
+                .isOne();
+        var early = new FutureTask<>(() -> read("gzip", Map.of("default.api.timeout.ms", 300_000)));
+        Thread.ofPlatform().start(early);
+        assertThatThrownBy(() -> admin.listTopics(new ListTopicsOptions().timeoutMs(2_000))
+                        .names()
+                        .get())
+                .hasCauseInstanceOf(TimeoutException.class);
+        assertThatThrownBy(() -> raise(admin, FeatureLevels.PREVIOUS)).hasMessageContaining("the only next level is");
+        assertThat(start).isNotDone();
+        assertThat(early).isNotDone();
+        assertThat(filesOfLogs()).hasSizeGreaterThan(20).isEqualTo(before);
+
+        raise(admin, FeatureLevels.NEWEST);
+
+        assertThat(early.get()).hasSize(RECORDS);
+        return start.get();
+    }
+
+    private static void raise(Admin admin, int level) throws InterruptedException, ExecutionException {
+        admin.updateFeatures(
+                        Map.of(FeatureLevels.NAME, new FeatureUpdate((short) level, FeatureUpdate.UpgradeType.UPGRADE)))
+                .all()
+                .get();
+    }
+
+    /** Returns the size and the time of each file outside the metadata. */
+    private Map<Path, String> filesOfLogs() throws IOException {
+        Map<Path, String> found = new HashMap<>();
+        for (String name : List.of("partitions", "replicas", "index")) {
+            try (Stream<Path> files = Files.walk(directory.resolve("data").resolve(name))) {
+                for (Path file : files.toList()) {
+                    found.put(file, Files.size(file) + " " + Files.getLastModifiedTime(file));
+                }
+            }
+        }
+        return found;
     }
 
     private void unpack(String release) throws IOException {

@@ -183,6 +183,12 @@ final class Acceptor {
                 refuse(ctx, hello, refusal.get());
                 return;
             }
+            Optional<String> tooOld = transport.releases().refusal(hello);
+            if (tooOld.isPresent()) {
+                // By this wording, its 'quorum recover' does not take this node for lost.
+                refuse(ctx, hello, UnansweredException.PREFIX + tooOld.get());
+                return;
+            }
             // A probe completes on the event loop that it is given.
             transport
                     .peers()
@@ -252,9 +258,7 @@ final class Acceptor {
             channel.pipeline().replace(this, "requests", requests);
             transport.watch(channel, hello.from());
             reader.resume();
-            channel.writeAndFlush(Frames.welcome(
-                            channel.alloc(),
-                            transport.recovery().withEpoch(transport.peers().welcome())))
+            channel.writeAndFlush(Frames.welcome(channel.alloc(), transport.welcome()))
                     .addListener(sent -> transport
                             .hook()
                             .connected(channel.pipeline(), transport.config().nodeId(), hello.from(), hello.kind()));

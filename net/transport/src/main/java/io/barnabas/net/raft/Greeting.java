@@ -18,12 +18,14 @@ final class Greeting extends ChannelInboundHandlerAdapter {
 
     private final Hello hello;
     private final RecoveryCheck recovery;
+    private final ReleaseCheck releases;
     private final Outcome outcome;
     private @Nullable ScheduledFuture<?> timer;
     private @Nullable IOException failure;
 
-    Greeting(Hello hello, RecoveryCheck recovery, Outcome outcome) {
-        this.recovery = recovery;
+    Greeting(Hello hello, RaftTransport transport, Outcome outcome) {
+        this.recovery = transport.recovery();
+        this.releases = transport.releases();
         this.hello = hello;
         this.outcome = outcome;
     }
@@ -78,6 +80,12 @@ final class Greeting extends ChannelInboundHandlerAdapter {
         Optional<String> otherEpoch = recovery.refusal(hello.to(), welcome);
         if (otherEpoch.isPresent()) {
             failure = new IOException(otherEpoch.get());
+            ctx.close();
+            return;
+        }
+        Optional<String> tooOld = releases.refusal(hello.to(), welcome.newestLevel());
+        if (tooOld.isPresent()) {
+            failure = UnansweredException.of(tooOld.get());
             ctx.close();
             return;
         }

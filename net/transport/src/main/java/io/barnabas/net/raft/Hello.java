@@ -48,7 +48,10 @@ record Hello(
     /** The tag that marks the connection of a {@link ProbeLink}; its text is empty. */
     static final byte PROBES = 5;
 
-    /** For a connection that belongs to no lane. Releases before feature level 6 have only such ones. */
+    /** The tag of the newest feature level that its release supports; see {@link ReleaseCheck}. */
+    static final byte LEVEL = 6;
+
+    /** For a connection that belongs to no lane. */
     static final int NO_LANE = -1;
 
     Hello(short version, String clusterId, String from, String to, ServerKind server, ChannelKind kind) {

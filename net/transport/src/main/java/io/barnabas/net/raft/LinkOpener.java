@@ -194,7 +194,7 @@ final class LinkOpener {
 
         @Override
         public ChannelHandler connecting() {
-            return new Greeting(hello, transport.recovery(), this);
+            return new Greeting(hello, transport, this);
         }
 
         @Override

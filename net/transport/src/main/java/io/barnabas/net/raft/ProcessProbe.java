@@ -14,32 +14,37 @@ import java.util.concurrent.CompletableFuture;
 final class ProcessProbe implements PeerDialer.Outcome, Greeting.Outcome {
 
     private final Hello hello;
-    private final RecoveryCheck recovery;
-    private final CompletableFuture<Optional<String>> process = new CompletableFuture<>();
+    private final RaftTransport transport;
+    private final CompletableFuture<Optional<Welcome>> answer = new CompletableFuture<>();
 
-    private ProcessProbe(Hello hello, RecoveryCheck recovery) {
-        this.recovery = recovery;
+    private ProcessProbe(Hello hello, RaftTransport transport) {
+        this.transport = transport;
         this.hello = hello;
     }
 
     /** Returns a probe that is to be called on the given event loop. */
     static PeerPolicy.Probe on(EventLoop loop, RaftTransport transport, EventLoops loops) {
-        return (node, address) -> {
-            ProcessProbe probe = new ProcessProbe(
-                    transport.hello(node, ChannelKind.CLIENT, Hello.NO_LANE, Map.of()), transport.recovery());
-            new PeerDialer(transport, loops, loop).dial(address, probe);
-            return probe.process;
-        };
+        return (node, address) ->
+                welcome(loop, transport, loops, node, address).thenApply(welcome -> welcome.map(Welcome::process));
+    }
+
+    /** Completes with the node's welcome; empty when it sends none. Call it on the given event loop. */
+    static CompletableFuture<Optional<Welcome>> welcome(
+            EventLoop loop, RaftTransport transport, EventLoops loops, String node, String address) {
+        ProcessProbe probe =
+                new ProcessProbe(transport.hello(node, ChannelKind.CLIENT, Hello.NO_LANE, Map.of()), transport);
+        new PeerDialer(transport, loops, loop).dial(address, probe);
+        return probe.answer;
     }
 
     @Override
     public ChannelHandler connecting() {
-        return new Greeting(hello, recovery, this);
+        return new Greeting(hello, transport, this);
     }
 
     @Override
     public void welcomed(ChannelHandlerContext greeting, Welcome welcome) {
-        process.complete(Optional.of(welcome.process()));
+        answer.complete(Optional.of(welcome));
         greeting.close();
     }
 
@@ -55,6 +60,6 @@ final class ProcessProbe implements PeerDialer.Outcome, Greeting.Outcome {
 
     @Override
     public void failed(Throwable cause) {
-        process.complete(Optional.empty());
+        answer.complete(Optional.empty());
     }
 }

@@ -1,5 +1,6 @@
 package io.barnabas.net.raft;
 
+import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.net.common.text.CatchUp;
 import io.barnabas.net.tls.RenewedContext;
 import io.netty.channel.Channel;
@@ -8,6 +9,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.apache.ratis.conf.Parameters;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +29,7 @@ public final class RaftTransport {
     private final ConnectionHook hook;
     private final PeerPolicy peers;
     private final RecoveryCheck recovery;
+    private final ReleaseCheck releases;
     private final @Nullable RenewedContext accepting;
     private final @Nullable RenewedContext connecting;
     private volatile Probes probes = Probes.NONE;
@@ -76,6 +79,7 @@ public final class RaftTransport {
         this.config = config;
         this.peers = peers;
         this.recovery = new RecoveryCheck(RecoveryGate.NONE);
+        this.releases = ReleaseCheck.NONE;
         this.hook = hook;
         if (config.tls().isPresent()) {
             try {
@@ -90,18 +94,24 @@ public final class RaftTransport {
         }
     }
 
-    private RaftTransport(RaftTransport unguarded, RecoveryGate gate) {
+    private RaftTransport(RaftTransport unguarded, RecoveryCheck recovery, ReleaseCheck releases) {
         this.config = unguarded.config;
         this.peers = unguarded.peers;
         this.hook = unguarded.hook;
         this.accepting = unguarded.accepting;
         this.connecting = unguarded.connecting;
-        this.recovery = new RecoveryCheck(gate);
+        this.recovery = recovery;
+        this.releases = releases;
     }
 
     /** Returns a transport like this one that connects only within the recovery epoch of a gate. */
     public RaftTransport guardedBy(RecoveryGate gate) {
-        return new RaftTransport(this, gate);
+        return new RaftTransport(this, new RecoveryCheck(gate), releases);
+    }
+
+    /** Returns a transport like this one that connects only with releases that support a feature level. */
+    public RaftTransport requiring(IntSupplier level) {
+        return new RaftTransport(this, recovery, new ReleaseCheck(level));
     }
 
     /** Returns the parameters for the builders of Ratis' servers and clients. */
@@ -174,7 +184,16 @@ public final class RaftTransport {
                 config.kind(),
                 kind,
                 lane,
-                recovery.withEpoch(fields));
+                ReleaseCheck.withLevel(recovery.withEpoch(fields)));
+    }
+
+    /** Returns this node's answer to a hello that it accepts. */
+    Welcome welcome() {
+        return recovery.withEpoch(peers.welcome()).withLevel(FeatureLevels.NEWEST);
+    }
+
+    ReleaseCheck releases() {
+        return releases;
     }
 
     RecoveryCheck recovery() {

@@ -28,7 +28,11 @@ record RecoveryCheck(RecoveryGate gate) {
     Welcome withEpoch(Welcome welcome) {
         RecoveryEpoch own = gate.own();
         return new Welcome(
-                welcome.address(), welcome.process(), welcome.members(), own.isRecovered() ? own.text() : "");
+                welcome.address(),
+                welcome.process(),
+                welcome.members(),
+                own.isRecovered() ? own.text() : "",
+                welcome.newestLevel());
     }
 
     /** Returns why a hello is refused; empty when its epoch is this node's. */

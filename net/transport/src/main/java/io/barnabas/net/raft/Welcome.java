@@ -6,19 +6,24 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The answer to a {@link Hello} that was accepted. Releases before feature level 7 send an empty one, and do not read it.
+ * The answer to a {@link Hello} that was accepted. Fields may be missing at the end, and unknown ones are skipped there.
  *
  * @param address where the node that answers is reached
  * @param process the id of its process
  * @param members the addresses of the other members that it is connected to, by node id
- * @param recovery its {@link RecoveryEpoch}; empty, and left out, in a cluster that was never recovered
+ * @param recovery its {@link RecoveryEpoch}; empty in a cluster that was never recovered
+ * @param newestLevel the newest feature level that its release supports; see {@link ReleaseCheck}
  */
-record Welcome(String address, String process, Map<String, String> members, String recovery) {
+record Welcome(String address, String process, Map<String, String> members, String recovery, int newestLevel) {
 
     static final Welcome EMPTY = new Welcome("", "", Map.of());
 
     Welcome(String address, String process, Map<String, String> members) {
-        this(address, process, members, "");
+        this(address, process, members, "", ReleaseCheck.UNANNOUNCED);
+    }
+
+    Welcome withLevel(int level) {
+        return new Welcome(address, process, members, recovery, level);
     }
 
     void writeTo(ByteBuf out) {
@@ -32,7 +37,10 @@ record Welcome(String address, String process, Map<String, String> members, Stri
             Frames.writePart(out, node);
             Frames.writePart(out, reached);
         });
-        if (!recovery.isEmpty()) {
+        if (newestLevel != ReleaseCheck.UNANNOUNCED) {
+            Frames.writePart(out, recovery);
+            out.writeInt(newestLevel);
+        } else if (!recovery.isEmpty()) {
             Frames.writePart(out, recovery);
         }
     }
@@ -47,6 +55,8 @@ record Welcome(String address, String process, Map<String, String> members, Stri
         for (int left = frame.number4(); left > 0; left--) {
             members.put(Frame.text(frame.part()), Frame.text(frame.part()));
         }
-        return new Welcome(address, process, members, frame.hasMore() ? Frame.text(frame.part()) : "");
+        String recovery = frame.hasMore() ? Frame.text(frame.part()) : "";
+        return new Welcome(
+                address, process, members, recovery, frame.hasMore() ? frame.number4() : ReleaseCheck.UNANNOUNCED);
     }
 }

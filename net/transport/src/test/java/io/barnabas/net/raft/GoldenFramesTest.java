@@ -136,6 +136,8 @@ class GoldenFramesTest {
                 List.of(FrameType.WELCOME, welcome, false),
                 Frames.welcome(HEAP, welcome),
                 Welcome::read);
+        Welcome ofLevel = Welcome.EMPTY.withLevel(11);
+        add("Welcome.level", List.of(FrameType.WELCOME, ofLevel, false), Frames.welcome(HEAP, ofLevel), Welcome::read);
         add("Refused", whole(FrameType.REFUSED, "why"), Frames.refused(HEAP, "why"), frame -> List.of(text(frame)));
         add(
                 "Append",

@@ -2,6 +2,7 @@ package io.barnabas.net.broker.api;
 
 import io.barnabas.metadata.rules.image.Endpoint;
 import io.barnabas.metadata.rules.image.NodeInfo;
+import java.util.List;
 
 /** Finds the endpoint of a node for a client that has connected to a certain listener. */
 public final class NodeEndpoints {
@@ -10,9 +11,13 @@ public final class NodeEndpoints {
 
     /** Returns the node's endpoint for that listener, or its first endpoint when it has no listener of that name. */
     public static Endpoint of(NodeInfo node, String listener) {
-        return node.listeners().stream()
+        return of(node.listeners(), listener);
+    }
+
+    public static Endpoint of(List<Endpoint> ofNode, String listener) {
+        return ofNode.stream()
                 .filter(endpoint -> endpoint.listener().equals(listener))
                 .findFirst()
-                .orElseGet(() -> node.listeners().getFirst());
+                .orElseGet(ofNode::getFirst);
     }
 }

@@ -288,12 +288,18 @@ public final class KafkaApis {
                 api(ApiKeys.UPDATE_FEATURES, 0, 2, Gate.cluster(Operation.ALTER), new UpdateFeaturesHandler(broker))));
         served.addAll(ofSecurity(broker));
         served.addAll(features.apis());
-        served.add(api(ApiKeys.SASL_HANDSHAKE, 0, 1, Gate.open(), new SaslHandshakeHandler()));
-        served.add(api(ApiKeys.SASL_AUTHENTICATE, 0, 2, Gate.open(), new SaslAuthenticateHandler(logins)));
+        served.addAll(ofLogin(logins));
         served.add(api(ApiKeys.API_VERSIONS, 0, 5, Gate.open(), new ApiVersionsHandler(broker, served)));
         return served.stream()
                 .<Api<?, ?>>map(api -> features.admin().addTo(api))
                 .toList();
+    }
+
+    /** The APIs with which a client logs in. */
+    public static List<Api<?, ?>> ofLogin(Executor logins) {
+        return List.of(
+                api(ApiKeys.SASL_HANDSHAKE, 0, 1, Gate.open(), new SaslHandshakeHandler()),
+                api(ApiKeys.SASL_AUTHENTICATE, 0, 2, Gate.open(), new SaslAuthenticateHandler(logins)));
     }
 
     /** The APIs of access rules, users, delegation tokens and quotas. */

@@ -58,12 +58,14 @@ public final class DataDirectory implements AutoCloseable {
     private final Identity identity;
     private final String id;
     private final FileChannel lock;
+    private final int levelAtOpening;
     private volatile int featureLevel;
 
     /** The cluster and node that a directory belongs to. */
     public record Identity(String clusterId, int nodeId) {}
 
     private DataDirectory(Path path, Identity identity, int featureLevel, String id, FileChannel lock) {
+        this.levelAtOpening = featureLevel;
         this.featureLevel = featureLevel;
         this.path = path;
         this.identity = identity;
@@ -198,6 +200,18 @@ public final class DataDirectory implements AutoCloseable {
                 + " follow docs/operate/recover/disks.md; for a new cluster, run `barnabas quorum format --config FILE`";
     }
 
+    /** Whether a directory is formatted, and records no level that this release serves. A new directory records none either. */
+    public static boolean mayAwaitUpgrade(Path path) throws DataDirectoryException {
+        return metaOf(path)
+                .filter(meta -> meta.featureLevel() < FeatureLevels.PREVIOUS)
+                .isPresent();
+    }
+
+    /** Returns the Raft storage of the metadata quorum in a directory. */
+    public static Path metadataIn(Path path) {
+        return path.resolve(METADATA);
+    }
+
     /** Whether a node has a directory open. */
     public static boolean isInUse(Path path) throws DataDirectoryException {
         if (!Files.exists(path.resolve(LOCK))) {
@@ -266,7 +280,7 @@ public final class DataDirectory implements AutoCloseable {
     /** The formats that replicas may use. They follow the level that this directory records, not the cluster's. */
     public LogFeatures logFeatures() {
         return new LogFeatures(
-                has(Feature.RECOVERY_POINTS),
+                levelAtOpening >= Feature.RECOVERY_POINTS.level(),
                 () -> has(Feature.JOURNAL),
                 () -> has(Feature.ROUND_FRAMES),
                 () -> has(Feature.FILES_ON_FIRST_WRITE),
@@ -282,9 +296,17 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /** Records the feature level of the cluster, so that releases that cannot run at it do not open the directory. */
-    public void follow(MetadataImage image) {
+    public synchronized void follow(MetadataImage image) {
         if (image.featureLevel() > featureLevel) {
             raiseFeatureLevel(image.featureLevel());
+        }
+    }
+
+    /** Records the level before the node writes records, in formats that an older release would take for damage. */
+    public void requireLevel(MetadataImage image) throws IOException {
+        follow(image);
+        if (featureLevel < Math.min(image.featureLevel(), FeatureLevels.PREVIOUS)) {
+            throw new IOException("cannot record the feature level in " + path.resolve(META) + "; see the node's log");
         }
     }
 
@@ -316,7 +338,7 @@ public final class DataDirectory implements AutoCloseable {
 
     /** The Raft storage of the metadata quorum. */
     public Path metadata() {
-        return path.resolve(METADATA);
+        return metadataIn(path);
     }
 
     /** The file that records which replica lives in which directory. */

@@ -183,7 +183,7 @@ public final class NodeRecovery implements RecoveryGate {
                 isRival ? RecoveryState.ofRival(node, nowMs) : RecoveryState.ofReturn(node, nowMs),
                 List.of());
         Callbacks.watch(quorum.thenAccept(opened -> {
-            if (own.isRecovered() || opened.image().has(FeatureLevels.Feature.QUORUM_RECOVERY)) {
+            if (own.isRecovered() || opened.image().featureLevel() >= FeatureLevels.PREVIOUS) {
                 // If this fails, a later refusal tries again.
                 opened.propose(note);
             }

@@ -46,7 +46,7 @@ import java.util.stream.Stream;
 public final class QuorumRecovery implements AutoCloseable {
 
     /** The feature level that a recovered cluster has at least. */
-    public static final int FEATURE_LEVEL = FeatureLevels.Feature.HISTORIES.level();
+    public static final int FEATURE_LEVEL = FeatureLevels.PREVIOUS;
 
     private final NodeConfig config;
     private final DataDirectories directories;
@@ -95,6 +95,7 @@ public final class QuorumRecovery implements AutoCloseable {
         if (DataDirectory.isInUse(config.metadataDir())) {
             throw new IOException(refusalOfRunningNode(config));
         }
+        OldData.find(config).requireNoOlderNode();
         DataDirectories directories = DataDirectories.open(config);
         try {
             return new QuorumRecovery(config, directories, declaredLost, isCopy);
@@ -108,7 +109,7 @@ public final class QuorumRecovery implements AutoCloseable {
     private static String refusalOfRunningNode(NodeConfig config)
             throws IOException, DataDirectoryException, InterruptedException {
         String clusterId = DataDirectories.identityOf(config).orElseThrow().clusterId();
-        RecoveryEpoch epoch = new RecoveryFiles(config.metadataDir().resolve("metadata"), List.of()).epoch();
+        RecoveryEpoch epoch = new RecoveryFiles(DataDirectory.metadataIn(config.metadataDir()), List.of()).epoch();
         Map<Integer, String> self =
                 Map.of(config.nodeId(), config.raft().metadataAddress().toString());
         return QuorumSurvey.leaderObjection(new SurvivorSearch(config, clusterId, epoch)

@@ -79,7 +79,7 @@ final class SurvivorSearch {
         return new RaftTransport(settings(config, clusterId)).guardedBy(gate).parameters();
     }
 
-    private static RaftTransportConfig settings(NodeConfig config, String clusterId) {
+    static RaftTransportConfig settings(NodeConfig config, String clusterId) {
         long heap = Runtime.getRuntime().maxMemory();
         return RaftSettings.metadataTransport(
                 config, clusterId, NodeMemory.of(heap, heap, config).quorum());

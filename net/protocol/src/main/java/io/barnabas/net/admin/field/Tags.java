@@ -13,6 +13,7 @@ import org.apache.kafka.common.message.ElectLeadersRequestData;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.ReadShareGroupStateResponseData;
 import org.apache.kafka.common.message.ReadShareGroupStateResponseData.StateBatch;
+import org.apache.kafka.common.message.UpdateFeaturesRequestData;
 import org.apache.kafka.common.message.WriteShareGroupStateRequestData;
 import org.apache.kafka.common.protocol.ApiMessage;
 
@@ -195,6 +196,9 @@ public final class Tags {
 
     /** The stored key and then the server key, with which a restore sets a password that it does not know. */
     public static final Tag<ScramCredentialUpsertion> SCRAM_KEYS = new Tag<>(10_000);
+
+    /** Numbers: the nodes that need not answer for the feature level to be raised. */
+    public static final Tag<UpdateFeaturesRequestData> LOST_NODES = new Tag<>(10_000);
 
     /** The node whose replica an unclean election chooses (4 bytes). */
     public static final Tag<ElectLeadersRequestData> CHOSEN_NODE = new Tag<>(10_000);

@@ -40,6 +40,11 @@ public record NodeRelease(Optional<String> version, int newestLevel) {
                 .toList();
     }
 
+    /** Whether a node that supports levels up to {@code newestLevel} serves nothing until its cluster's level is raised. */
+    public static boolean awaitsUpgrade(int level, int newestLevel) {
+        return level < FeatureLevels.PREVIOUS && newestLevel > FeatureLevels.PREVIOUS;
+    }
+
     /** Returns the release of this program. */
     public static String own() {
         String version = NodeRelease.class.getPackage().getImplementationVersion();

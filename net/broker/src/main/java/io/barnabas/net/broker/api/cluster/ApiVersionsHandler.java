@@ -5,6 +5,7 @@ import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.net.admin.report.NodeContact;
 import io.barnabas.net.admin.report.NodeRelease;
 import io.barnabas.net.broker.BrokerView;
+import io.barnabas.net.broker.clock.ClusterClock;
 import io.barnabas.net.broker.connection.Api;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.PeerRequests;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.ApiVersionsResponseData.ApiVersion;
@@ -36,12 +38,21 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequestDa
     /** The node id in a request that names no node. */
     private static final int NO_NODE = -1;
 
-    private final BrokerView broker;
+    private final int nodeId;
+    private final Supplier<MetadataImage> metadata;
+    private final ClusterClock clock;
     private final List<Api<?, ?>> served;
 
     /** @param served the APIs to advertise; the list may still grow while the API table is made */
     public ApiVersionsHandler(BrokerView broker, List<Api<?, ?>> served) {
-        this.broker = broker;
+        this(broker.nodeId(), broker::image, broker.clock(), served);
+    }
+
+    public ApiVersionsHandler(
+            int nodeId, Supplier<MetadataImage> metadata, ClusterClock clock, List<Api<?, ?>> served) {
+        this.nodeId = nodeId;
+        this.metadata = metadata;
+        this.clock = clock;
         this.served = served;
     }
 
@@ -71,15 +82,15 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequestDa
             addContact(context, response);
         }
         if (PeerRequests.isFromPeer(context) && context.apiVersion() >= FIRST_VERSION_WITH_TAGS) {
-            broker.clock().addTo(response);
+            clock.addTo(response);
         }
         return CompletableFuture.completedFuture(response.setApiKeys(all));
     }
 
     private void addContact(RequestContext context, ApiVersionsResponseData response) {
-        MetadataImage image = broker.image();
+        MetadataImage image = metadata.get();
         Optional<String> clusterId = context.login().isKnown() ? Optional.of(image.clusterId()) : Optional.empty();
-        image.node(broker.nodeId())
+        image.node(nodeId)
                 .ifPresent(self -> new NodeContact(self.id(), self.partitionAddress(), clusterId).addTo(response));
     }
 
@@ -102,14 +113,14 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequestDa
             return Errors.INVALID_REQUEST;
         }
         boolean isMeant = !saysCluster
-                || request.nodeId() == broker.nodeId()
-                        && request.clusterId().equals(broker.image().clusterId());
+                || request.nodeId() == nodeId
+                        && request.clusterId().equals(metadata.get().clusterId());
         return isMeant ? Errors.NONE : Errors.REBOOTSTRAP_REQUIRED;
     }
 
     /** Sets the features that all nodes of the cluster support (KIP-584). */
     private void setFeatures(ApiVersionsResponseData response, short apiVersion) {
-        MetadataImage image = broker.image();
+        MetadataImage image = metadata.get();
         setFeature(response, FeatureLevels.NAME, FeatureLevels.OLDEST, FeatureLevels.NEWEST, image.featureLevel());
         for (KafkaFeature feature : KafkaFeature.values()) {
             setFeature(response, feature.kafkaName(), feature.min(), feature.max(), feature.level(image));

@@ -1,22 +1,21 @@
 package io.barnabas.net.broker.api.cluster;
 
-import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.image.FeatureLevels;
+import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
-import io.barnabas.net.admin.report.NodeRelease;
+import io.barnabas.net.admin.field.Tags;
 import io.barnabas.net.broker.Broker;
-import io.barnabas.net.broker.api.DefaultsReporter;
 import io.barnabas.net.broker.api.HashFloodSafe;
 import io.barnabas.net.broker.api.Proposals;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
-import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
-import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.UpdateFeaturesRequestData;
 import org.apache.kafka.common.message.UpdateFeaturesRequestData.FeatureUpdateKey;
 import org.apache.kafka.common.message.UpdateFeaturesResponseData;
@@ -25,7 +24,7 @@ import org.apache.kafka.common.protocol.Errors;
 
 /**
  * UpdateFeatures (KIP-584): raises the cluster's feature level, which finishes an upgrade. Every registered node has to
- * answer, and to run a release that supports the level. An update of a {@link KafkaFeature} to the level in force succeeds
+ * answer unless it is {@linkplain Tags#LOST_NODES lost}, and to run a release that supports the level. An update of a {@link KafkaFeature} to the level in force succeeds
  * and changes nothing.
  */
 public final class UpdateFeaturesHandler implements ApiHandler<UpdateFeaturesRequestData, UpdateFeaturesResponseData> {
@@ -33,14 +32,27 @@ public final class UpdateFeaturesHandler implements ApiHandler<UpdateFeaturesReq
     /** The first version whose response has one result for all features. */
     private static final int FIRST_VERSION_WITHOUT_RESULTS = 2;
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private final Cluster cluster;
 
-    private final Broker broker;
-    private final Proposals proposals;
+    /** The access to the cluster, of a node that serves or that waits for the upgrade. */
+    public interface Cluster {
+
+        int nodeId();
+
+        MetadataImage image();
+
+        /** Completes with the newest level that another node supports; empty when it does not answer. */
+        CompletableFuture<Optional<Integer>> newestLevel(NodeInfo node);
+
+        CompletableFuture<Proposals.Answer> raise(int level);
+    }
+
+    public UpdateFeaturesHandler(Cluster cluster) {
+        this.cluster = cluster;
+    }
 
     public UpdateFeaturesHandler(Broker broker) {
-        this.broker = broker;
-        this.proposals = new Proposals(broker);
+        this(new ServingCluster(broker));
     }
 
     @Override
@@ -52,17 +64,28 @@ public final class UpdateFeaturesHandler implements ApiHandler<UpdateFeaturesReq
                 && request.featureUpdates().stream()
                         .anyMatch(update -> !update.feature().equals(FeatureLevels.NAME)
                                 && kafkaFeatureError(update).isPresent());
+        Set<Long> lost = lostNodes(request);
         List<CompletableFuture<Void>> updates = request.featureUpdates().stream()
                 .map(update -> {
                     UpdatableFeatureResult result = new HashFloodSafe.UpdatedFeature().setFeature(update.feature());
                     response.results().add(result);
-                    return raise(update, request.validateOnly() || failsWhole)
+                    return raise(update, lost, request.validateOnly() || failsWhole)
                             .thenAccept(validationError ->
                                     validationError.ifPresent(why -> refuse(context, response, result, why)));
                 })
                 .toList();
         return CompletableFuture.allOf(updates.toArray(CompletableFuture[]::new))
                 .thenApply(done -> response);
+    }
+
+    private static Set<Long> lostNodes(UpdateFeaturesRequestData request) {
+        Set<Long> lost = new HashSet<>();
+        Tags.LOST_NODES.numbers(request, 0).ifPresent(ids -> {
+            while (ids.hasRemaining()) {
+                lost.add(ids.get());
+            }
+        });
+        return lost;
     }
 
     private static void refuse(
@@ -77,15 +100,15 @@ public final class UpdateFeaturesHandler implements ApiHandler<UpdateFeaturesReq
     }
 
     /** Raises the feature level. Completes with the reason why that is impossible; empty when it is done. */
-    private CompletableFuture<Optional<String>> raise(FeatureUpdateKey update, boolean validateOnly) {
+    private CompletableFuture<Optional<String>> raise(FeatureUpdateKey update, Set<Long> lost, boolean validateOnly) {
         if (!update.feature().equals(FeatureLevels.NAME)) {
             return CompletableFuture.completedFuture(kafkaFeatureError(update));
         }
         int asked = update.maxVersionLevel();
-        int present = broker.image().featureLevel();
+        int present = cluster.image().featureLevel();
         if (asked < FeatureLevels.OLDEST || asked > FeatureLevels.NEWEST) {
-            return validationError(FeatureLevels.NAME + " level " + asked + " is not supported: node " + broker.nodeId()
-                    + " supports levels " + FeatureLevels.OLDEST + " to " + FeatureLevels.NEWEST);
+            return validationError(FeatureLevels.NAME + " level " + asked + " is not supported: node "
+                    + cluster.nodeId() + " supports levels " + FeatureLevels.OLDEST + " to " + FeatureLevels.NEWEST);
         }
         if (asked < present) {
             return validationError(
@@ -94,23 +117,17 @@ public final class UpdateFeaturesHandler implements ApiHandler<UpdateFeaturesReq
         if (asked == present) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
-        return obstacles(asked)
+        return obstacles(asked, lost)
                 .thenCompose(obstacles -> obstacles.isPresent() || validateOnly
                         ? CompletableFuture.completedFuture(obstacles)
-                        : proposals
-                                .propose(new MetadataCommand.RaiseFeatureLevel(asked))
-                                .thenCompose(this::afterRaise));
-    }
-
-    /** The first report of a node's defaults begins those of the new level, which should hold once the request is answered. */
-    private CompletableFuture<Optional<String>> afterRaise(Proposals.Answer answer) {
-        return answer instanceof Proposals.Answer.Failed failed
-                ? validationError(failed.message())
-                : new DefaultsReporter(broker).report().thenApply(_ -> Optional.empty());
+                        : cluster.raise(asked)
+                                .thenApply(answer -> answer instanceof Proposals.Answer.Failed failed
+                                        ? Optional.of(failed.message())
+                                        : Optional.empty()));
     }
 
     private Optional<String> kafkaFeatureError(FeatureUpdateKey update) {
-        return KafkaFeature.validationError(update.feature(), update.maxVersionLevel(), broker.image());
+        return KafkaFeature.validationError(update.feature(), update.maxVersionLevel(), cluster.image());
     }
 
     private static CompletableFuture<Optional<String>> validationError(String words) {
@@ -118,10 +135,10 @@ public final class UpdateFeaturesHandler implements ApiHandler<UpdateFeaturesReq
     }
 
     /** Returns the nodes that do not support the level, with the reasons; empty when all do. */
-    private CompletableFuture<Optional<String>> obstacles(int level) {
-        List<CompletableFuture<Optional<String>>> asked = broker.image().nodes().values().stream()
-                .filter(node -> node.id() != broker.nodeId())
-                .map(node -> obstacle(node, level))
+    private CompletableFuture<Optional<String>> obstacles(int level, Set<Long> lost) {
+        List<CompletableFuture<Optional<String>>> asked = cluster.image().nodes().values().stream()
+                .filter(node -> node.id() != cluster.nodeId())
+                .map(node -> cluster.newestLevel(node).thenApply(newest -> obstacle(node.id(), newest, level, lost)))
                 .toList();
         return CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new))
                 .thenApply(done -> Optional.of(asked.stream()
@@ -130,16 +147,15 @@ public final class UpdateFeaturesHandler implements ApiHandler<UpdateFeaturesReq
                         .filter(words -> !words.isEmpty()));
     }
 
-    private CompletableFuture<Optional<String>> obstacle(NodeInfo node, int level) {
-        return broker.peers()
-                .ask(node, NodeRelease.API_VERSION, NodeRelease.question(), TIMEOUT)
-                .thenApply(answer -> NodeRelease.of((ApiVersionsResponseData) answer))
-                .thenApply(release -> release.newestLevel() < level
-                        ? Optional.of("node " + node.id() + " runs a release that supports levels up to "
-                                + release.newestLevel())
-                        : Optional.<String>empty())
-                .exceptionally(error -> Optional.of("node " + node.id()
-                        + " does not respond; start it, or remove it with 'barnabas node decommission " + node.id()
-                        + "'"));
+    private static Optional<String> obstacle(int node, Optional<Integer> newestLevel, int level, Set<Long> lost) {
+        if (newestLevel.isPresent()) {
+            return newestLevel
+                    .filter(newest -> newest < level)
+                    .map(newest -> "node " + node + " runs a release that supports levels up to " + newest);
+        }
+        return lost.contains((long) node)
+                ? Optional.empty()
+                : Optional.of("node " + node + " does not respond; start it, or run 'barnabas upgrade finish --lost "
+                        + node + "'");
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.barnabas.log.PartitionReplica.Acks;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.image.FeatureLevels;
+import io.barnabas.net.admin.field.Tags;
 import io.barnabas.net.broker.api.Caller;
 import io.barnabas.net.broker.api.transaction.DescribeProducersHandler;
 import io.barnabas.net.broker.connection.testing.FakeBroker;
@@ -135,7 +136,13 @@ class FeaturesAndProducersTest {
         int level = FeatureLevels.NEWEST;
         UpdateFeaturesResponseData refused = caller.call(handler, 2, Requests.upgrade(FeatureLevels.NAME, level));
         assertThat(refused.errorCode()).isEqualTo(Errors.INVALID_UPDATE_VERSION.code());
-        assertThat(refused.errorMessage()).contains("node 2 does not respond", "decommission 3");
+        assertThat(refused.errorMessage()).contains("node 2 does not respond", "--lost 3");
+        UpdateFeaturesRequestData withoutLost =
+                Requests.upgrade(FeatureLevels.NAME, level).setValidateOnly(true);
+        Tags.LOST_NODES.put(withoutLost, 2L);
+        assertThat(caller.call(handler, 2, withoutLost).errorMessage()).startsWith("node 3 does not respond");
+        Tags.LOST_NODES.put(withoutLost, 2L, 3L);
+        assertThat(caller.call(handler, 2, withoutLost).errorCode()).isEqualTo(Errors.NONE.code());
         assertThat(broker.quorum().image().featureLevel()).isEqualTo(1);
 
         broker.quorum().apply(new MetadataCommand.UnregisterNode(2));
