@@ -115,13 +115,13 @@ class KeyFiltersTest {
 
     @Test
     void aSearchDownloadsOnlyWhatMayMatchOrHasNoFilter() throws IOException {
-        try (TieredPartition partition = new TieredPartition(temp, 1, TIERED)) {
-            partition.hosts.keyFilters(false);
+        try (TieredPartition partition =
+                new TieredPartition(temp, 1, TIERED.with(new LogConfig.Segments(2_000, Long.MAX_VALUE, 500)))) {
             write(partition, 11);
             partition.awaitTiered();
             assertThat(partition.manifest().live()).allMatch(segment -> segment.filterBytes() == 0);
             assertThat(filterFileBytes(partition.hosts.directory(1))).isZero();
-            partition.hosts.keyFilters(true);
+            partition.hosts.configure(partition.id, TIERED);
             write(partition, 54);
             partition.awaitTiered();
             RemoteSegment damaged = partition.manifest().segmentAt(45).orElseThrow();

@@ -158,7 +158,7 @@ class LostFilesTest {
     @Test
     void dataOfAnOlderVersionOpensWholeAndIsGuardedFromThenOn() throws Exception {
         try (LocalHosts hosts = new LocalHosts(directory, 1, FlushMode.SYNC)) {
-            hosts.filesOnFirstWrite(false);
+
             UUID whole = hosts.create("whole", SMALL);
             UUID empty = hosts.create("empty", SMALL);
             UUID lost = hosts.create("lost", SMALL);
@@ -167,6 +167,8 @@ class LostFilesTest {
             hosts.leader(empty);
             hosts.stop(VICTIM);
             forgetRecoveryPoints(hosts.directory(VICTIM).resolve("replicas"));
+            // They also made a replica's directories before its first write.
+            Files.createDirectories(replicaOf(hosts, empty).resolve("log"));
             TestFolders.delete(replicaOf(hosts, lost).resolve("log"));
             hosts.start(VICTIM);
             assertThat(failure(hosts, lost).orElseThrow()).contains("log no longer exists");

@@ -169,9 +169,12 @@ class ManyProducersTest {
     }
 
     @Test
-    void belowLevelNineTheSnapshotHasAllProducersAndOpensWithASmallHeap() throws Exception {
+    void aSnapshotWithAllProducersOpensWithASmallHeap() throws Exception {
         try (LocalHosts hosts = start(1)) {
-            hosts.evictedProducers(false);
+            // Releases before 0.3.0 always wrote such snapshots.
+            hosts.stop(1);
+            hosts.producerLimit(Integer.MAX_VALUE);
+            hosts.start(1);
             UUID partition = hosts.create("t", LogConfig.DEFAULT);
             write(hosts.leader(partition), 0);
             write(hosts.leader(partition), 1);
@@ -184,12 +187,13 @@ class ManyProducersTest {
                     .hasSize(PRODUCERS)
                     .allMatch(entry -> entry.batches().size() == 2);
 
+            hosts.producerLimit(LIMIT);
+
             hosts.start(1);
             PartitionReplica leader = hosts.leader(partition);
             assertThat(hosts.producersInHeap(1)).isLessThanOrEqualTo(LIMIT);
             assertDuplicates(leader, 2);
 
-            hosts.evictedProducers(true);
             write(leader, 2);
             hosts.stop(1);
             hosts.start(1);

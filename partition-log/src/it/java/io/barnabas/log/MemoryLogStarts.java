@@ -8,17 +8,8 @@ final class MemoryLogStarts implements TieredLogStarts {
     private volatile OptionalLong start = OptionalLong.empty();
     private volatile boolean isAway;
     private volatile boolean isRepaired;
-    private volatile boolean allowsPages = true;
+
     private volatile long rivalGivenUpMs;
-
-    void allowPages(boolean allowsPages) {
-        this.allowsPages = allowsPages;
-    }
-
-    @Override
-    public boolean allowsManifestPages() {
-        return allowsPages;
-    }
 
     @Override
     public boolean allowsWithheldTrims() {
@@ -40,11 +31,6 @@ final class MemoryLogStarts implements TieredLogStarts {
 
     boolean isRepaired() {
         return isRepaired;
-    }
-
-    @Override
-    public boolean isAvailable() {
-        return true;
     }
 
     @Override

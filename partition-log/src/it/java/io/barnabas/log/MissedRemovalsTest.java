@@ -46,9 +46,9 @@ class MissedRemovalsTest {
     private LocalHosts hosts;
     private UUID partition;
 
-    private void deleteWhileAway(boolean hasRemovedOffsets) throws Exception {
+    private void deleteWhileAway() throws Exception {
         hosts = new LocalHosts(directory, 3, FlushMode.SYNC);
-        hosts.removedOffsets(hasRemovedOffsets);
+
         partition = hosts.create("t", COMPACTED);
         put("key", "value");
         await().atMost(TIMEOUT).until(() -> valuesOn(3).equals(List.of("value")));
@@ -64,7 +64,7 @@ class MissedRemovalsTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aLearnerThatMissedTheRemovalGetsNoRecordsUntilItBeginsAnew(boolean keepsTheFile) throws Exception {
-        deleteWhileAway(true);
+        deleteWhileAway();
         hosts.members(partition, Set.of(ONE, TWO), Set.of(THREE));
         writeUntil(() -> valuesOn(1).isEmpty() && valuesOn(2).isEmpty());
         for (int node = 1; node <= 2; node++) {
@@ -85,13 +85,12 @@ class MissedRemovalsTest {
         assertThat(hosts.host(3).setAside().list()).hasSize(1);
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void aLeaderThatWasCopiedAfterTheRemovalKnowsOfItWhateverThePolicyIsNow(boolean isTold) throws Exception {
-        deleteWhileAway(true);
+    @Test
+    void aLeaderThatWasCopiedAfterTheRemovalKnowsOfItWhateverThePolicyIsNow() throws Exception {
+        deleteWhileAway();
         hosts.members(partition, Set.of(ONE), Set.of(THREE));
         writeUntil(() -> valuesOn(1).isEmpty());
-        hosts.removedOffsets(isTold);
+
         hosts.configure(partition, COMPACTED.with(LogConfig.Compaction.DEFAULT));
         ReplicaId copy = new ReplicaId(2, 2);
         hosts.members(partition, Set.of(ONE), Set.of(copy, THREE));
@@ -101,13 +100,9 @@ class MissedRemovalsTest {
         startOutdated();
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void removalsWaitForAVoterAndBelowTheFeatureLevelForALearner(boolean isVoter) throws Exception {
-        deleteWhileAway(isVoter);
-        if (!isVoter) {
-            hosts.members(partition, Set.of(ONE, TWO), Set.of(THREE));
-        }
+    @Test
+    void removalsWaitForAVoter() throws Exception {
+        deleteWhileAway();
         writeUntil(() -> delayRemovals().contains(3) && !valuesOn(2).contains("value"));
         assertThat(List.of(valuesOn(1), valuesOn(2))).containsOnly(List.of("tombstone"));
 
@@ -117,12 +112,12 @@ class MissedRemovalsTest {
         assertThat(delayRemovals()).isEmpty();
         writeUntil(() ->
                 valuesOn(1).isEmpty() && valuesOn(2).isEmpty() && valuesOn(3).isEmpty());
-        assertThat(Files.exists(removedOffsetOn(1))).isEqualTo(isVoter);
+        assertThat(removedOffsetOn(1)).exists();
     }
 
     @Test
     void aLearnerThatMissedOnlySupersededRecordsContinues() throws Exception {
-        deleteWhileAway(true);
+        deleteWhileAway();
         put("key", "newer");
         hosts.members(partition, Set.of(ONE, TWO), Set.of(THREE));
         writeUntil(() -> valuesOn(1).equals(List.of("newer")));
@@ -135,11 +130,12 @@ class MissedRemovalsTest {
 
     @Test
     void anAssumedRemovalDoesNotCostThePartitionItsMajority() throws Exception {
-        deleteWhileAway(false);
+        deleteWhileAway();
         writeUntil(() -> delayRemovals().contains(3) && !valuesOn(1).contains("value"));
         hosts.stop(2);
         hosts.stop(1);
-
+        // As in the data of a release before 0.4.0.
+        Files.deleteIfExists(removedOffsetOn(1));
         hosts.start(1);
         hosts.start(3);
         put("other", "committed by nodes 1 and 3");

@@ -303,7 +303,7 @@ class TieredFaultsTest {
             partition.hosts.configure(partition.id, compacted.with(new LogConfig.Tiering(DIRECTORY, false, -1, -1)));
             // The local log alone loses its beginning, within the gap after the first record.
             byte[] manifest = partition.store.objects().get(MANIFEST);
-            // Below feature level 5 the trim is forgotten with the manifest.
+            // The trim is forgotten with the manifest, as in a bucket of an early release.
             partition.hosts.remote(node -> new RemoteStorageConfig(
                     partition.store,
                     200,

@@ -5,6 +5,7 @@ import static io.barnabas.log.TieredPartition.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.log.rules.LogConfig;
+import io.barnabas.log.tier.OldManifests;
 import io.barnabas.log.tier.rules.PageName;
 import io.barnabas.log.tier.rules.PagedSegments;
 import java.io.IOException;
@@ -20,17 +21,18 @@ class TieredPagesTest {
     private static final int RECORDS = PagedSegments.PAGE_SIZE + 100;
 
     @Test
-    void pagesAreWrittenAfterTheUpgradeRepairedAndRemoved(@TempDir Path directory) throws IOException {
+    void pagesAreWrittenForAnOldManifestRepairedAndRemoved(@TempDir Path directory) throws IOException {
         LogConfig oneRecordEach = CONFIG.with(new LogConfig.Segments(250, Long.MAX_VALUE, 500));
         try (TieredPartition partition = new TieredPartition(directory, 1, oneRecordEach)) {
             MemoryStore store = partition.store;
-            partition.starts.allowPages(false);
+
             partition.write(RECORDS);
             partition.awaitTiered();
-            assertThat(store.pages()).isEmpty();
-
-            partition.starts.allowPages(true);
-            partition.changeLeader();
+            // Releases before 0.4.0 listed all segments in the manifest itself.
+            partition.hosts.stop(1);
+            store.objects().put(TieredPartition.MANIFEST, OldManifests.withoutPages(partition.manifest()));
+            store.delete(store.pages());
+            partition.hosts.start(1);
             until(() -> assertThat(store.pages()).hasSize(2));
             partition.awaitIntactBucket();
 

@@ -61,8 +61,7 @@ class UnwrittenReplicaTest {
             List<UUID> unwritten = List.of(create(hosts), create(hosts), create(hosts));
             UUID written = create(hosts);
             append(hosts, written, "a");
-            hosts.filesOnFirstWrite(false);
-            UUID older = create(hosts);
+
             hosts.stop(1);
             Files.createDirectory(replicaOf(hosts, unwritten.get(0)));
             Files.createDirectories(replicaOf(hosts, unwritten.get(1)).resolve("log"));
@@ -76,7 +75,6 @@ class UnwrittenReplicaTest {
             }
             assertThat(dumped).containsExactly("partition");
             TestFolders.delete(replicaOf(hosts, written));
-            TestFolders.delete(replicaOf(hosts, older));
 
             hosts.start(1);
             for (UUID partition : unwritten) {
@@ -86,7 +84,6 @@ class UnwrittenReplicaTest {
                         .hasContent("topic=t\npartition=0\n");
             }
             assertThat(failure(hosts, written).orElseThrow()).contains("its files are missing");
-            assertThat(failure(hosts, older).orElseThrow()).contains("its files are missing");
         }
     }
 

@@ -8,12 +8,8 @@ import java.util.OptionalLong;
  * have, also when it has lost the manifest. A partition is named by its topic's directory and its number.
  */
 public interface TieredLogStarts {
-    /** For a cluster below feature level 5, which keeps no such offsets. */
+    /** For a node without a remote storage. */
     TieredLogStarts NONE = new TieredLogStarts() {
-        @Override
-        public boolean isAvailable() {
-            return false;
-        }
 
         @Override
         public OptionalLong known(String directory, int partition) {
@@ -26,14 +22,6 @@ public interface TieredLogStarts {
         @Override
         public void report(String directory, int partition, Report report) {}
     };
-
-    /** Whether the cluster keeps the offsets. If not, reports are dropped. */
-    boolean isAvailable();
-
-    /** Whether the cluster's feature level lets a manifest keep its older segments in pages. */
-    default boolean allowsManifestPages() {
-        return false;
-    }
 
     /** Whether the cluster's feature level lets a replica keep the records that its node has not seen in the store. */
     default boolean allowsWithheldTrims() {

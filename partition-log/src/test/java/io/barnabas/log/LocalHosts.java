@@ -62,10 +62,7 @@ final class LocalHosts implements AutoCloseable {
     private volatile long peerTimeoutMs = 3_000;
 
     private volatile boolean haveRecoveryPoints = true;
-    private volatile boolean filesOnFirstWrite = true;
-    private volatile boolean keyFilters = true;
-    private volatile boolean evictedProducers = true;
-    private volatile boolean removedOffsets = true;
+
     /** Small, so that all tests with several producers have evictions. */
     private volatile long producerLimit = 2;
 
@@ -119,16 +116,6 @@ final class LocalHosts implements AutoCloseable {
         haveRecoveryPoints = have;
     }
 
-    /** Whether replicas that are created from now on have no files until they are written. */
-    void filesOnFirstWrite(boolean deferred) {
-        filesOnFirstWrite = deferred;
-    }
-
-    /** Whether the feature level has key filters. */
-    void keyFilters(boolean allowed) {
-        keyFilters = allowed;
-    }
-
     /** Sets the number of producers in the heap of the hosts that start from now on. */
     void producerLimit(long entries) {
         producerLimit = entries;
@@ -136,16 +123,6 @@ final class LocalHosts implements AutoCloseable {
 
     long producersInHeap(int id) {
         return producers.get(id).entries();
-    }
-
-    /** Whether the feature level has durable files of evicted producers. */
-    void evictedProducers(boolean allowed) {
-        evictedProducers = allowed;
-    }
-
-    /** Whether the feature level has removed offsets. */
-    void removedOffsets(boolean allowed) {
-        removedOffsets = allowed;
     }
 
     Path directory(int id) {
@@ -195,16 +172,7 @@ final class LocalHosts implements AutoCloseable {
                 (failed, reason, remaining) -> failures.add(failed.getFileName() + ", left " + remaining),
                 new MemoryShare("unpacking records", 64 << 20),
                 producers.compute(id, (node, before) -> new ProducerMemory(producerLimit)),
-                new LogFeatures(
-                        haveRecoveryPoints,
-                        () -> haveRecoveryPoints,
-                        () -> haveRecoveryPoints,
-                        () -> haveRecoveryPoints && filesOnFirstWrite,
-                        () -> keyFilters,
-                        () -> true,
-                        () -> haveRecoveryPoints,
-                        () -> evictedProducers,
-                        () -> removedOffsets),
+                haveRecoveryPoints,
                 time,
                 new TaskRunner()));
         running.put(id, host);

@@ -158,7 +158,7 @@ class RedriveTest {
                         .containsValue(1L);
             }
 
-            assertThat(coordinator.send(batch)).contains(new RedriveBatch.Outcome(false, "", 1, ""));
+            assertThat(coordinator.send(batch)).isEqualTo(new RedriveBatch.Outcome(false, "", 1, ""));
         }
     }
 
@@ -173,7 +173,7 @@ class RedriveTest {
             ByteBuffer damaged = ByteBuffer.wrap(Utils.toArray(batch.records())).putInt(Long.BYTES, 1);
             failsOnce(cluster, new RedriveBatch(batch.letters(), damaged), "bytes");
 
-            assertThat(coordinator.send(batch)).contains(new RedriveBatch.Outcome(true, "", 1, ""));
+            assertThat(coordinator.send(batch)).isEqualTo(new RedriveBatch.Outcome(true, "", 1, ""));
             assertThat(cluster.get(admin.describeProducers(List.of(destination)).partitionResult(destination))
                             .activeProducers())
                     .extracting(producer -> producer.producerEpoch())

@@ -29,7 +29,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.AlterClientQuotasOptions;
-import org.apache.kafka.clients.admin.FinalizedVersionRange;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.common.acl.AccessControlEntry;
@@ -74,18 +73,20 @@ final class RestoredSettings {
 
     /** Keeps the target from giving out ids that the old cluster has used. */
     void beginHistory() {
-        FinalizedVersionRange levels = target.ask(
-                        admin -> admin.describeFeatures().featureMetadata())
+        boolean isBarnabas = target.ask(admin -> admin.describeFeatures().featureMetadata())
                 .finalizedFeatures()
-                .get(NodeRelease.LEVELS);
-        int level = levels == null ? 0 : levels.maxVersionLevel();
-        if (level >= HistoryNotes.LEVEL && !validateOnly) {
+                .containsKey(NodeRelease.LEVELS);
+        if (isBarnabas && !validateOnly) {
             AdminApiClient client = new AdminApiClient(target.cluster(), target.admin());
 
             target.retries()
                     .call(() -> client.ask(AdminApis.LINK_BEGIN_RESTORE, LinkRequest.of(""), ProgressWait.USUAL));
         }
-        HistoryNotes.at(level).forEach(notes::add);
+        notes.add(HistoryNotes.ACCESS);
+        if (!isBarnabas) {
+            notes.add(
+                    "Apache Kafka may use the old cluster's producer ids again. Restart every producer: one that keeps running can cause the loss of another's records.");
+        }
     }
 
     /** Gives a cluster without a store the one of the backup, where it takes a directory of its own. */

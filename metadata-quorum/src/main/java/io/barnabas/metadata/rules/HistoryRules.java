@@ -28,10 +28,7 @@ public final class HistoryRules {
     private HistoryRules() {}
 
     /** Returns the command that begins a history together with a link's command; any other command is unchanged. */
-    public static MetadataCommand complete(MetadataImage image, MetadataCommand command, long seed) {
-        if (!image.has(FeatureLevels.Feature.HISTORIES)) {
-            return command;
-        }
+    public static MetadataCommand complete(MetadataCommand command, long seed) {
         return switch (command) {
             case LinkCommand.FailOverLink failOver -> new BeginHistory(seed, new HistoryCause.Failover(failOver));
             case LinkCommand.CreateReversingLink reverse -> new BeginHistory(seed, new HistoryCause.Reverse(reverse));

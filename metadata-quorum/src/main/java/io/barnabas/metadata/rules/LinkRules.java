@@ -71,7 +71,7 @@ public final class LinkRules {
     }
 
     /** Returns the reason why the cluster cannot have links yet. */
-    public static Optional<String> levelError(MetadataImage image) {
+    private static Optional<String> levelError(MetadataImage image) {
         return image.has(FeatureLevels.Feature.LINKS)
                 ? Optional.empty()
                 : Optional.of("the cluster is at feature level " + image.featureLevel() + ", and links need level "
@@ -89,7 +89,7 @@ public final class LinkRules {
         Optional<Link> present = image.links().named(name);
         if (present.isEmpty()) {
             return image.links().all().size() < MOST_LINKS
-                    ? levelError(image)
+                    ? Optional.empty()
                     : Optional.of("a cluster can have at most " + MOST_LINKS + " links");
         }
         return state == Link.State.REVERSING && !present.get().ownsTopics()

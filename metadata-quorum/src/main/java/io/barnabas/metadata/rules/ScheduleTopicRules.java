@@ -3,7 +3,6 @@ package io.barnabas.metadata.rules;
 import static io.barnabas.metadata.rules.OwnTopicRules.isCopy;
 import static io.barnabas.metadata.rules.image.ScheduleTopics.ENABLE;
 import static io.barnabas.metadata.rules.image.ScheduleTopics.MARK;
-import static io.barnabas.metadata.rules.image.ScheduleTopics.MAX_DELAY;
 
 import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.GivenUpOffsets;
@@ -52,14 +51,6 @@ public final class ScheduleTopicRules {
             Map.of("segment.bytes", Integer.toString(64 << 20), "segment.ms", "86400000");
 
     private ScheduleTopicRules() {}
-
-    /** Returns why these settings may not be proposed yet: an earlier release would apply the command differently. */
-    public static Optional<String> levelError(MetadataImage image, Map<String, String> settings) {
-        return Stream.of(ENABLE, MAX_DELAY, MARK)
-                .filter(key -> settings.containsKey(key) && !image.has(FeatureLevels.Feature.DELAYED_DELIVERY))
-                .findFirst()
-                .map(key -> key + " can be set once all nodes run this release: run 'barnabas upgrade finish'");
-    }
 
     /** Completes or refuses the outcome of a command that has created or changed a topic. */
     static Outcome afterChange(MetadataImage image, String name, Outcome outcome, long index) {

@@ -53,8 +53,7 @@ class LinkRulesTest {
     @Test
     void aFailoverAndItsHistoryTakeEffectTogetherAndOutlastTheLink() {
         accept(new MetadataCommand.AllocateProducerIds(1, 10));
-        MetadataCommand failOver =
-                HistoryRules.complete(image, new LinkCommand.FailOverLink(ref("paris"), Map.of(), 5), 1);
+        MetadataCommand failOver = HistoryRules.complete(new LinkCommand.FailOverLink(ref("paris"), Map.of(), 5), 1);
         List<?> partitions = orders().partitions();
 
         accept(failOver);
@@ -66,7 +65,7 @@ class LinkRulesTest {
         assertThat(refusal(failOver)).contains("concurrently");
         long registry = image.history().registryId();
         accept(new LinkCommand.DeleteLink(ref("paris")));
-        accept(HistoryRules.complete(image, reversing("back"), 2));
+        accept(HistoryRules.complete(reversing("back"), 2));
         assertThat(image.history().registryId()).isNotZero().isNotEqualTo(registry);
     }
 
@@ -76,9 +75,8 @@ class LinkRulesTest {
         assertThat(refusal(new MetadataCommand.BeginHistory(1, new HistoryCause.Restore())))
                 .contains("feature level");
 
-        accept(HistoryRules.complete(image, new LinkCommand.FailOverLink(ref("paris"), Map.of(), 5), 1));
+        accept(new LinkCommand.FailOverLink(ref("paris"), Map.of(), 5));
         accept(new LinkCommand.ForgetForkOffsets(ref("paris")));
-
         assertThat(image.history()).isEqualTo(HistoryIds.FIRST);
     }
 
@@ -94,7 +92,7 @@ class LinkRulesTest {
                 MetadataCommand begin = switch (random.nextInt(3)) {
                     case 0 -> new MetadataCommand.BeginHistory(random.nextLong(), new HistoryCause.Restore());
                     case 1 -> new MetadataCommand.BeginHistory(random.nextLong(), new HistoryCause.QuorumRecovery(1));
-                    default -> HistoryRules.complete(image, create("link" + tree.size(), "there"), random.nextLong());
+                    default -> HistoryRules.complete(create("link" + tree.size(), "there"), random.nextLong());
                 };
                 // A proposer repeats a command whose answer was lost.
                 for (int attempt = 0; attempt < 2; attempt++) {

@@ -178,15 +178,6 @@ class ScheduleTopicRulesTest {
     }
 
     @Test
-    void itsSettingsNeedTheFeatureLevel() {
-        MetadataImage earlier = image.withFeatureLevel(FeatureLevels.Feature.DELAYED_DELIVERY.level() - 1);
-
-        assertThat(ScheduleTopicRules.levelError(earlier, ON)).get().asString().contains("upgrade finish");
-        assertThat(ScheduleTopicRules.levelError(earlier, Map.of(MIN_ISR, "2"))).isEmpty();
-        assertThat(ScheduleTopicRules.levelError(image, ON)).isEmpty();
-    }
-
-    @Test
     void itsNameIsReservedOnlyFromTheFeatureLevelOn() {
         apply(create("orders", 1, Map.of()));
         MetadataImage earlier = image.withFeatureLevel(FeatureLevels.Feature.DELAYED_DELIVERY.level() - 1);

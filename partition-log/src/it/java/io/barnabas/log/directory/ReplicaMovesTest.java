@@ -59,7 +59,7 @@ class ReplicaMovesTest implements ReplicaMoves.Replicas {
                 IndexConfig.DEFAULT,
                 SegmentFiles.direct(),
                 (_, _, _) -> {});
-        directories.creation().prepare(id, LogDirectoriesTest.NAME, 1, LogDirectoriesTest.FIRST);
+        LogDirectoriesTest.create(directories, id);
         source = directories.of(id).orElseThrow();
         moves = new ReplicaMoves(
                 directories,

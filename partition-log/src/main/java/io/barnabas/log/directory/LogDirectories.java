@@ -139,7 +139,7 @@ public final class LogDirectories implements Closeable {
     }
 
     public ReplicaCreation creation() {
-        return new ReplicaCreation(this, places, chooser, files);
+        return new ReplicaCreation(this, places, chooser);
     }
 
     public ReplicaDisposal disposal() {

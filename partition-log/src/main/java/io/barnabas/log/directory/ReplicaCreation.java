@@ -3,9 +3,7 @@ package io.barnabas.log.directory;
 import io.barnabas.log.directory.LogDirectories.FirstState;
 import io.barnabas.log.directory.ReplicaPlaces.Place;
 import io.barnabas.log.directory.ReplicaStates.Item;
-import io.barnabas.log.segment.SegmentFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -17,37 +15,11 @@ public final class ReplicaCreation {
     private final LogDirectories directories;
     private final ReplicaPlaces places;
     private final DirectoryChooser chooser;
-    private final SegmentFiles files;
 
-    ReplicaCreation(LogDirectories directories, ReplicaPlaces places, DirectoryChooser chooser, SegmentFiles files) {
+    ReplicaCreation(LogDirectories directories, ReplicaPlaces places, DirectoryChooser chooser) {
         this.directories = directories;
         this.places = places;
         this.chooser = chooser;
-        this.files = files;
-    }
-
-    /**
-     * Creates a replica's directory in a log directory that is chosen here. A replica that has one keeps it.
-     *
-     * @param first the state that the replica stores beside its log at first
-     * @throws IOException when the replica's log directory is offline, or no log directory can take it
-     */
-    public void prepare(UUID partitionId, PartitionProperties name, long incarnation, FirstState first)
-            throws IOException {
-        if (places.get(partitionId).isPresent()) {
-            directories.home(partitionId);
-            first.storeIn(directories.statesOf(partitionId), partitionId);
-            return;
-        }
-        LogDirectory chosen = chooser.reserve(partitionId, directories.online());
-        try {
-            make(partitionId, name, incarnation, first, chosen);
-        } catch (IOException e) {
-            directories.check(chosen);
-            throw e;
-        } finally {
-            chooser.release(partitionId, chosen);
-        }
     }
 
     /**
@@ -78,20 +50,5 @@ public final class ReplicaCreation {
                         .exceptionallyComposeAsync(
                                 failure -> CompletableFuture.failedFuture(directories.cannotRecord(failure)), blocking))
                 .whenComplete((done, failure) -> chooser.release(partitionId, chosen));
-    }
-
-    private void make(
-            UUID partitionId, PartitionProperties name, long incarnation, FirstState first, LogDirectory chosen)
-            throws IOException {
-        Files.createDirectories(chosen.replica(partitionId));
-        name.write(chosen.replica(partitionId));
-        chosen.syncReplicas(chosen.replicaCreated(), files);
-        // Stored before the place is recorded: a replica with a place and no stored state counts as one that has lost
-        // its state.
-        first.storeIn(
-                chosen.states().orElseThrow(() -> new IOException("log directory " + chosen + " is offline")),
-                partitionId);
-        directories.record(
-                places.put(partitionId, new Place(chosen.id(), name.topic(), name.partition(), incarnation)));
     }
 }

@@ -94,7 +94,7 @@ public final class DiskWriter {
     /**
      * The settings of a writer.
      *
-     * @param mayJournal whether a journal may be begun: the feature level has it, and no earlier journal is still needed
+     * @param mayJournal whether a journal may be begun, because no earlier one is still needed
      * @param buffers the memory in which batches that the journal has may wait for their write to a segment
      */
     public record Settings(

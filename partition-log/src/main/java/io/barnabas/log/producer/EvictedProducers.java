@@ -17,7 +17,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -58,14 +57,9 @@ public final class EvictedProducers implements AutoCloseable {
      * The log that the entries belong to.
      *
      * @param expiredBeforeMs returns the time before which an idle producer is forgotten
-     * @param mayKeepFiles whether the feature level allows files that outlive the process
      * @param failed is told of a failure in the background
      */
-    public record Log(
-            LongSupplier highWatermark,
-            LongSupplier expiredBeforeMs,
-            BooleanSupplier mayKeepFiles,
-            Consumer<IOException> failed) {}
+    public record Log(LongSupplier highWatermark, LongSupplier expiredBeforeMs, Consumer<IOException> failed) {}
 
     /** Receives entries. */
     public interface Sink {
@@ -207,7 +201,7 @@ public final class EvictedProducers implements AutoCloseable {
     /** Writes empty files in place of the deleted ones, once their entries have been restored from the log. */
     public void closeGaps() throws IOException {
         locked(() -> {
-            if (files.hasGaps() && log.mayKeepFiles().getAsBoolean()) {
+            if (files.hasGaps()) {
                 sync();
             }
             files.closeGaps();
@@ -246,8 +240,7 @@ public final class EvictedProducers implements AutoCloseable {
                 if (inputs.isEmpty()) {
                     return false;
                 }
-                Stored merged = files.writeDraft(
-                        inputs, log.mayKeepFiles().getAsBoolean(), () -> closed ? null : entries.next());
+                Stored merged = files.writeDraft(inputs, () -> closed ? null : entries.next());
                 return locked(() -> files.replace(inputs, merged));
             }
         }

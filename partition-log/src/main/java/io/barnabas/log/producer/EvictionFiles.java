@@ -191,13 +191,11 @@ final class EvictionFiles {
     }
 
     /** Writes the merged entries of some files for {@link #replace}. May run beside the other methods. */
-    Stored writeDraft(List<Stored> inputs, boolean isDurable, ProducerFile.Source entries) throws IOException {
+    Stored writeDraft(List<Stored> inputs, ProducerFile.Source entries) throws IOException {
         try (FileChannel channel = files.open(draft())) {
             ProducerFile summary = ProducerFile.write(channel, entries);
-            if (isDurable) {
-                channel.force(true);
-            }
-            return new Stored(inputs.getFirst().first(), inputs.getLast().last(), isDurable, summary);
+            channel.force(true);
+            return new Stored(inputs.getFirst().first(), inputs.getLast().last(), true, summary);
         } catch (IOException e) {
             files.delete(draft());
             throw e;

@@ -239,10 +239,7 @@ final class DiskWriters implements AutoCloseable {
                         () -> directory.space().roomBytes(),
                         () -> directory.space().roomForReplicas()),
                 new DiskWriter.Settings(
-                        config.flushMode(),
-                        config.journal(),
-                        () -> config.features().journal().getAsBoolean() && !left.containsKey(directory),
-                        buffers),
+                        config.flushMode(), config.journal(), () -> !left.containsKey(directory), buffers),
                 DiskThreads.named(String.valueOf(directories.online().indexOf(directory))),
                 metrics,
                 afterRound);

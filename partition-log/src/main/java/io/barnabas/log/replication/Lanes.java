@@ -16,7 +16,7 @@ final class Lanes {
 
     Lanes(PartitionHostConfig config, LogMetrics metrics) {
         this.lanes = config.network().loops().stream()
-                .map(loop -> new Lane(loop, new Outbox(loop, config.features().roundFrames(), metrics)))
+                .map(loop -> new Lane(loop, new Outbox(loop, metrics)))
                 .toList();
         long electionTimeoutNs = TimeUnit.MILLISECONDS.toNanos(config.peerTimeoutMs());
         this.tickers =

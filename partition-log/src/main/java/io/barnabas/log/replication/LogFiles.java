@@ -284,7 +284,7 @@ final class LogFiles {
             startOffset.moveTo(offset);
         }
         aborted.truncateTo(0);
-        beginning.write(setting.files(), setting.directory(), evicted, setting.features());
+        beginning.write(setting.files(), setting.directory(), evicted);
         recoveryPoint.resetTo(offset);
         progress.reset(offset, beginning.producers().copy());
         truncations++;
@@ -334,7 +334,7 @@ final class LogFiles {
     private void writeSnapshot(ProducerSnapshot snapshot) throws IOException {
         aborted.force();
         recoveryPoint.hasAborted(aborted.exists());
-        snapshot.write(setting.files(), setting.directory(), evicted, setting.features());
+        snapshot.write(setting.files(), setting.directory(), evicted);
     }
 
     /**

@@ -333,9 +333,7 @@ final class LogWriter implements DiskLog {
     }
 
     private void noteHighWatermark() {
-        if (setting.features().highWatermarks().getAsBoolean()) {
-            setting.recoveryPoint().committed(owner.highWatermark());
-        }
+        setting.recoveryPoint().committed(owner.highWatermark());
     }
 
     /**

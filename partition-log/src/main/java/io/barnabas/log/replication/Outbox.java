@@ -8,7 +8,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 
 /**
  * Gathers what the replicas of a {@link Lane} send during a round. Each node gets one frame with the records and high
@@ -20,17 +19,16 @@ final class Outbox {
     static final int FRAME_BYTES = 256 << 10;
 
     private final ReplicaNetwork.Loop loop;
-    private final BooleanSupplier mayShareFrames;
+
     private final LogMetrics metrics;
     private final Map<Integer, Peer> peers = new HashMap<>();
     private final List<Frame> begun = new ArrayList<>();
 
     private record Peer(Frame messages, Frame records, Set<Runnable> blocked) {}
 
-    /** @param mayShareFrames whether all nodes understand a frame with several messages */
-    Outbox(ReplicaNetwork.Loop loop, BooleanSupplier mayShareFrames, LogMetrics metrics) {
+    Outbox(ReplicaNetwork.Loop loop, LogMetrics metrics) {
         this.loop = loop;
-        this.mayShareFrames = mayShareFrames;
+
         this.metrics = metrics;
     }
 
@@ -122,10 +120,7 @@ final class Outbox {
             if (bytes + size > FRAME_BYTES) {
                 send();
             }
-            boolean isShared = mayShareFrames.getAsBoolean();
-            if (isShared) {
-                pieces.add(MessageCodec.roundPrefix(messages == 0, size));
-            }
+            pieces.add(MessageCodec.roundPrefix(messages == 0, size));
             pieces.add(message);
             pieces.addAll(rest);
             messages++;
@@ -134,7 +129,7 @@ final class Outbox {
                 isBegun = true;
                 begun.add(this);
             }
-            if (!isShared || bytes >= FRAME_BYTES) {
+            if (bytes >= FRAME_BYTES) {
                 send();
             }
         }

@@ -2,7 +2,6 @@ package io.barnabas.log.replication;
 
 import io.barnabas.log.DynamicHostConfig;
 import io.barnabas.log.FlushMode;
-import io.barnabas.log.LogFeatures;
 import io.barnabas.log.MemoryShare;
 import io.barnabas.log.ScrubConfig;
 import io.barnabas.log.TimeOfDay;
@@ -41,7 +40,7 @@ import java.util.function.Function;
  * @param listener is told of log directories that fail
  * @param decompression memory for decompressing records, for all purposes
  * @param producers the limit of producer state in the heap
- * @param features the formats that the cluster's feature level permits
+ * @param hasCurrentRecoveryPoints false if release 0.1.0 may have truncated the logs since their recovery points were written
  * @param time the cluster's time
  */
 public record PartitionHostConfig(
@@ -62,6 +61,6 @@ public record PartitionHostConfig(
         LogDirectories.Listener listener,
         MemoryShare decompression,
         ProducerMemory producers,
-        LogFeatures features,
+        boolean hasCurrentRecoveryPoints,
         TimeOfDay time,
         TaskRunner tasks) {}

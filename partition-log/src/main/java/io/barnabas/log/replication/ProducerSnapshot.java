@@ -6,7 +6,6 @@ import com.google.protobuf.ExtensionRegistryLite;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnsafeByteOperations;
 import com.google.protobuf.WireFormat;
-import io.barnabas.log.LogFeatures;
 import io.barnabas.log.producer.EvictedProducers;
 import io.barnabas.log.producer.ProducerCodec;
 import io.barnabas.log.proto.KnownProducer;
@@ -22,10 +21,8 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
@@ -161,29 +158,11 @@ public record ProducerSnapshot(long offset, long highWatermark, ProducerLedger p
                 .setEvictions(evictions);
     }
 
-    /** Below feature level 9, the files of evicted producers are temporary, so the snapshot has all producers itself. */
-    private void writeContent(OutputStream bytes, EvictedProducers evicted, LogFeatures features) throws IOException {
+    private void writeContent(OutputStream bytes, EvictedProducers evicted) throws IOException {
         CodedOutputStream out = CodedOutputStream.newInstance(bytes, BUFFER_BYTES);
-        EvictedProducers.Sink sink = entry -> out.writeMessage(
-                KnownProducers.PRODUCERS_FIELD_NUMBER,
-                ProducerCodec.encode(features.formerBatches().getAsBoolean() ? entry : entry.withoutFormer()));
-        Map<Long, ProducerEntry> joined = new HashMap<>();
-        if (features.evictedProducers().getAsBoolean()) {
-            header(evicted.sync()).build().writeTo(out);
-        } else {
-            header(0).build().writeTo(out);
-            evicted.forEach(found -> {
-                Optional<ProducerEntry> earlier = found.before(offset);
-                Optional<ProducerEntry> known = producers.entry(found.producerId());
-                if (earlier.isPresent() && known.isPresent()) {
-                    joined.put(found.producerId(), known.get().join(earlier.get()));
-                } else if (earlier.isPresent()) {
-                    sink.accept(earlier.get());
-                }
-            });
-        }
+        header(evicted.sync()).build().writeTo(out);
         for (ProducerEntry entry : producers.entries()) {
-            sink.accept(joined.getOrDefault(entry.producerId(), entry));
+            out.writeMessage(KnownProducers.PRODUCERS_FIELD_NUMBER, ProducerCodec.encode(entry));
         }
         out.flush();
     }
@@ -192,13 +171,13 @@ public record ProducerSnapshot(long offset, long highWatermark, ProducerLedger p
      * Writes the snapshot beside a log's segments, durable on return. Two of the older ones that no truncation can reach are
      * kept: the log may have been trimmed since, and lack the batches that they tell of.
      */
-    void write(SegmentFiles files, Path directory, EvictedProducers evicted, LogFeatures features) throws IOException {
+    void write(SegmentFiles files, Path directory, EvictedProducers evicted) throws IOException {
         Path file = directory.resolve(String.format(Locale.ROOT, "%020d%s", offset, ENDING));
         Path draft = directory.resolve("producers.tmp");
         try (FileChannel channel = files.open(draft)) {
             channel.truncate(0).position(Integer.BYTES);
             CheckedOutputStream content = new CheckedOutputStream(Channels.newOutputStream(channel), new CRC32C());
-            writeContent(content, evicted, features);
+            writeContent(content, evicted);
             ByteBuffer crc = ByteBuffer.allocate(Integer.BYTES)
                     .putInt(0, (int) content.getChecksum().getValue());
             while (crc.hasRemaining()) {

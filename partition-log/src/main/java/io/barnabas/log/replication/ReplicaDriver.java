@@ -150,7 +150,7 @@ final class ReplicaDriver {
                 for (LogBatch batch : payload.records()) {
                     // The first batch of a log may begin before the log does.
                     if (batch.header().nextOffset() > from && batch.header().baseOffset() < to) {
-                        log.removed().received(batch.header(), log.endOffset());
+
                         write(batch);
                     }
                 }

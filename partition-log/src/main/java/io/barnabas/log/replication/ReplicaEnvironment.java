@@ -42,7 +42,6 @@ import java.util.function.Supplier;
  * @param failovers is told of each replica that replaces a lost leader
  * @param changed collects the replicas that the node has to check
  * @param tier the threads and caches of tiered partitions
- * @param keyFilters whether the feature level allows key filters
  * @param metrics the latencies and counters of the node
  */
 record ReplicaEnvironment(
@@ -71,5 +70,5 @@ record ReplicaEnvironment(
         FailoverLog failovers,
         ChangedReplicas changed,
         TieredStorage tier,
-        BooleanSupplier keyFilters,
+
         LogMetrics metrics) {}

@@ -13,10 +13,9 @@ import java.util.Optional;
 /** The key filters of a replica: whether it has any, their upkeep, and the search in both parts of a tiered log. */
 record ReplicaFilters(LocalReplica replica, ReplicaEnvironment environment) {
 
-    /** Whether the topic asks for filters, and the feature level allows them. */
+    /** Whether the topic asks for filters. */
     boolean isEnabled() {
-        return replica.config().segments().keyFilters()
-                && environment.keyFilters().getAsBoolean();
+        return replica.config().segments().keyFilters();
     }
 
     /** See {@link PartitionReplica#lastCandidates}. */

@@ -37,7 +37,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -67,8 +66,6 @@ public final class ReplicaHost implements PartitionHost {
     private final LogDirectories directories;
     private final ReplicaEnvironment environment;
     private final DiskWriters disks;
-    /** Creates replicas that have files: hundreds that are made at the same time share a few syncs. */
-    private final ExecutorService making = Executors.newVirtualThreadPerTaskExecutor();
 
     private final DiskPools blocking;
     private final DiskPools copier;
@@ -144,7 +141,6 @@ public final class ReplicaHost implements PartitionHost {
                         decompression,
                         config.retentionCheckMs(),
                         config.time()),
-                config.features().keyFilters(),
                 metrics);
         this.opener = new ReplicaOpener(config, () -> dynamic, environment, replicas, specs, forUpkeep);
         this.survey = new ReplicaSurvey(environment);
@@ -153,7 +149,7 @@ public final class ReplicaHost implements PartitionHost {
                 config.files(),
                 () -> dynamic.moveBytesPerSecond(),
                 new MoveSteps(environment, opener, replicas, specs));
-        this.lifecycle = new ReplicaLifecycle(environment, opener, moves, replicas, specs, forUpkeep, making);
+        this.lifecycle = new ReplicaLifecycle(environment, opener, moves, replicas, specs, forUpkeep);
         this.chores = new ReplicaChores(
                 worklists,
                 new ReplicaChores.Pace(
@@ -521,9 +517,9 @@ public final class ReplicaHost implements PartitionHost {
         neighbours.close();
         ReplicaShutdown.run(replicas.values());
         disks.close();
-        making.shutdown();
+
         Stream.of(copier, flusher, blocking).forEach(pools -> pools.all().forEach(ExecutorService::shutdown));
-        awaitEnd(making);
+
         blocking.all().forEach(ReplicaHost::awaitEnd);
         try {
             config.network().close();

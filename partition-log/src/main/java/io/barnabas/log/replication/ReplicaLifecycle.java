@@ -29,7 +29,6 @@ final class ReplicaLifecycle {
     private final Map<UUID, LocalReplica> replicas;
     private final Map<UUID, PartitionSpec> specs;
     private final ChangedReplicas forUpkeep;
-    private final Executor making;
 
     ReplicaLifecycle(
             ReplicaEnvironment environment,
@@ -37,15 +36,13 @@ final class ReplicaLifecycle {
             ReplicaMoves moves,
             Map<UUID, LocalReplica> replicas,
             Map<UUID, PartitionSpec> specs,
-            ChangedReplicas forUpkeep,
-            Executor making) {
+            ChangedReplicas forUpkeep) {
         this.environment = environment;
         this.opener = opener;
         this.moves = moves;
         this.replicas = replicas;
         this.specs = specs;
         this.forUpkeep = forUpkeep;
-        this.making = making;
     }
 
     /** Creates a replica, or gives it a new specification. */
@@ -102,8 +99,7 @@ final class ReplicaLifecycle {
                         .thenApplyAsync(
                                 stopped -> opener.salvage(spec, self),
                                 environment.blocking().of(id))
-                : settled.thenCompose(done -> discard(id, false))
-                        .thenCompose(gone -> opener.create(spec, self, making));
+                : settled.thenCompose(done -> discard(id, false)).thenCompose(gone -> opener.create(spec, self));
     }
 
     /** Stops a replica and opens it again, which carries out the truncation. */

@@ -1,7 +1,6 @@
 package io.barnabas.log.replication;
 
 import io.barnabas.log.FlushMode;
-import io.barnabas.log.LogFeatures;
 import io.barnabas.log.LostDataException;
 import io.barnabas.log.compact.CleanableLog;
 import io.barnabas.log.index.IndexSink;
@@ -69,7 +68,6 @@ final class ReplicaLog implements Closeable {
      * @param directory the directory of the segments
      * @param incarnation the incarnation of the replica
      * @param recoveryPoint what is known of the log outside of its directory
-     * @param features the formats that the log may write
      * @param disk runs writes and syncs
      */
     record Setting(
@@ -81,7 +79,7 @@ final class ReplicaLog implements Closeable {
             IndexSink index,
             FlushMode flushMode,
             Producers producers,
-            LogFeatures features,
+
             DiskWriter disk,
             LongSupplier clockMs,
             LogMetrics metrics) {
@@ -144,11 +142,7 @@ final class ReplicaLog implements Closeable {
             throws IOException {
         this.setting = setting;
         this.segments = segments;
-        this.removed = RemovedOffset.open(
-                setting.files(),
-                setting.directory(),
-                segments.logEndOffset(),
-                setting.features().removedOffsets());
+        this.removed = RemovedOffset.open(setting.files(), setting.directory(), segments.logEndOffset());
         this.files = new LogFiles(setting, segments, startOffset, aborted, evicted, new InMemory());
         this.writer = new LogWriter(setting, files, queue, owner);
         this.producers = producers;
@@ -189,7 +183,6 @@ final class ReplicaLog implements Closeable {
                         owner::highWatermark,
                         () -> setting.clockMs().getAsLong()
                                 - setting.producers().idleMs().getAsLong(),
-                        setting.features().evictedProducers(),
                         cause -> Callbacks.watch(writer.thenAccept(opened -> opened.failUnlessClosed(cause)))));
         try {
             Opened opened = open(setting, config, replay, evicted, owner);

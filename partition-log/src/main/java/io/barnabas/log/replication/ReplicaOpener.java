@@ -27,7 +27,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -218,7 +217,6 @@ final class ReplicaOpener {
                                 producerThreads.computeIfAbsent(
                                         environment.disks().of(id), _ -> ProducerThreads.onDemand()),
                                 () -> config.time().isKnown() ? dynamic.get().producerIdleMs() : Long.MAX_VALUE),
-                        config.features(),
                         environment.disks().of(id),
                         environment.clockMs(),
                         environment.metrics()),
@@ -233,7 +231,7 @@ final class ReplicaOpener {
      */
     private Optional<byte[]> recoveryPoint(UUID id, Path log) throws IOException {
         Optional<byte[]> stored = directories.recoveryPoint(id);
-        if (config.features().recoveryPoints() || stored.isEmpty() || !Files.isDirectory(log)) {
+        if (config.hasCurrentRecoveryPoints() || stored.isEmpty() || !Files.isDirectory(log)) {
             return stored;
         }
         byte[] rest = RecoveryPoint.withoutFiles(stored.get());
@@ -248,12 +246,8 @@ final class ReplicaOpener {
         replica.onLane(ReplicaDriver::start);
     }
 
-    /**
-     * Creates an empty replica and runs it.
-     *
-     * @param making runs the creation of a replica with files, which waits for several syncs
-     */
-    CompletableFuture<PartitionReplica> create(PartitionSpec spec, ReplicaId self, Executor making) {
+    /** Creates an empty replica and runs it. */
+    CompletableFuture<PartitionReplica> create(PartitionSpec spec, ReplicaId self) {
         UUID id = spec.partitionId();
         Optional<ReplicaId> firstLeader = spec.firstLeader().isPresent()
                 ? spec.replicaOn(spec.firstLeader().getAsInt())
@@ -263,18 +257,7 @@ final class ReplicaOpener {
         PartitionProperties name = new PartitionProperties(spec.topic(), spec.partition());
         LogDirectories.FirstState first = new LogDirectories.FirstState(
                 StoredReplicaCodec.encode(self.incarnation(), created.state().stored()), RecoveryPoint.NOTHING);
-        if (!config.features().filesOnFirstWrite().getAsBoolean()) {
-            return CompletableFuture.supplyAsync(
-                    () -> {
-                        try {
-                            directories.creation().prepare(id, name, self.incarnation(), first);
-                        } catch (IOException e) {
-                            throw new CompletionException(e);
-                        }
-                        return runNew(spec, created);
-                    },
-                    making);
-        }
+
         try {
             return directories
                     .creation()

@@ -76,7 +76,7 @@ final class ReplicaRemovals {
     }
 
     private Map<ReplicaId, Long> awaited() {
-        return copies().awaited(driver.state(), removed().offset(), !removed().isSupported(), System.nanoTime());
+        return copies().awaited(driver.state(), removed().offset(), System.nanoTime());
     }
 
     /** As {@link io.barnabas.log.compact.CleanableLog#replace}. */
@@ -170,7 +170,7 @@ final class ReplicaRemovals {
     /** Returns the message that has to precede batches which lack the record at an offset, if there is one. */
     Optional<Message> noticeBefore(long missingOffset, int epoch) {
         long removedTo = removed().offset();
-        return missingOffset < removedTo && isCompacted() && removed().isSupported()
+        return missingOffset < removedTo && isCompacted()
                 ? Optional.of(new Message.Removed(epoch, driver.members().generation(), removedTo))
                 : Optional.empty();
     }

@@ -164,12 +164,6 @@ public record ProducerEntry(
         return Math.max(lastOffset(), markerOffset);
     }
 
-    /** Returns the entry for a snapshot that may not have {@link FormerBatches} yet. */
-    public ProducerEntry withoutFormer() {
-        return new ProducerEntry(
-                producerId, epoch, batches, transactionStart, markerOffset, endNumber, seenMs, FormerBatches.NONE);
-    }
-
     /** Whether the producer has an open transaction on this partition. */
     public boolean isInTransaction() {
         return transactionStart != NONE;

@@ -171,9 +171,9 @@ final class ManifestWriter {
                 }
                 Manifest after =
                         change.apply(before).stamped(epoch, clockMs.getAsLong(), local.maxCommittedOffset(), isFinal);
-                after = replicated.isAvailable() ? after : after.withoutEarlierStarts();
+
                 version = Optional.empty();
-                Head head = replicated.allowsPages() ? pages.store(after) : new Head(after, Optional.empty());
+                Head head = pages.store(after);
                 Optional<String> replaced = stored.replace(expected, head);
                 if (replaced.isPresent()) {
                     if (expected.isEmpty()) {
@@ -258,8 +258,7 @@ final class ManifestWriter {
 
     /** A cluster reports each deletion to its metadata first. A later start in the manifest is that of a copy of the cluster. */
     private Manifest withOwnStart(Manifest manifest, long localStart) throws IOException {
-        return replicated.isAvailable()
-                        && manifest.startOffset() > replicated.known().orElse(localStart)
+        return manifest.startOffset() > replicated.known().orElse(localStart)
                 ? manifest.startingNoLaterThan(replicated.latest().orElse(localStart))
                 : manifest;
     }

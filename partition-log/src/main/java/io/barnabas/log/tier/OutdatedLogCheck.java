@@ -33,9 +33,7 @@ public record OutdatedLogCheck(LocalLog local, TieredStorage node, int knownEpoc
     /** Stops the replica if its log is outdated. Completes normally in any case, and has no effect after that. */
     public CompletableFuture<Void> run() {
         LogConfig.Tiering tiering = local.config().tiering();
-        // Below feature level 5, a recovery does not take records from the store, so the replica would stop again.
-        Optional<RemoteStorageConfig> config =
-                node.config().filter(present -> present.starts().isAvailable());
+        Optional<RemoteStorageConfig> config = node.config();
         if (!tiering.isEnabled() || tiering.needsRepair() || config.isEmpty()) {
             return CompletableFuture.completedFuture(null);
         }

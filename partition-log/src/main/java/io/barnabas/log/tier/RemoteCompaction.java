@@ -198,10 +198,10 @@ final class RemoteCompaction implements CleanableLog, Compactable {
         return fits ? Optional.of(new Replacing(old, node.scratch(local))) : Optional.empty();
     }
 
-    /** The old segments stay listed for a restore, if the manifest may have the format of feature level 10. */
+    /** The old segments stay listed for a restore. */
     private Manifest replacing(Manifest manifest, RemoteSegment compacted) {
         return node.config()
-                .filter(config -> config.starts().allowsManifestPages() && config.keepExpiredMs() > 0)
+                .filter(config -> config.keepExpiredMs() > 0)
                 .map(config -> manifest.withCompacted(compacted, node.nowMs(), config.keepExpiredMs()))
                 .orElseGet(() -> manifest.with(compacted, List.of()));
     }

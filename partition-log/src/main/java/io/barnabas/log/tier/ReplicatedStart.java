@@ -11,14 +11,6 @@ record ReplicatedStart(TieredStorage node, String directory, int partition, int 
         return node.config().map(RemoteStorageConfig::starts).orElse(TieredLogStarts.NONE);
     }
 
-    boolean isAvailable() {
-        return starts().isAvailable();
-    }
-
-    boolean allowsPages() {
-        return starts().allowsManifestPages();
-    }
-
     /** The offset as this node knows it, which may be an older one. */
     OptionalLong known() {
         return starts().known(directory, partition);
@@ -40,7 +32,7 @@ record ReplicatedStart(TieredStorage node, String directory, int partition, int 
 
     /** Whether an offset has yet to be reported. */
     boolean isBelow(long startOffset) {
-        return isAvailable() && known().orElse(-1) < startOffset;
+        return node.config().isPresent() && known().orElse(-1) < startOffset;
     }
 
     void raiseTo(long startOffset) throws IOException {

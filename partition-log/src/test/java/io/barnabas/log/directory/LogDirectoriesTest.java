@@ -63,9 +63,16 @@ class LogDirectoriesTest {
         return directories.of(group).orElseThrow().id();
     }
 
+    /** Creates a replica, and its directory as a first write does. */
+    static void create(LogDirectories directories, UUID id) throws IOException {
+        directories.creation().register(id, NAME, 1, FIRST, Runnable::run).join();
+        Path files = Files.createDirectories(directories.of(id).orElseThrow().replica(id));
+        NAME.write(files);
+    }
+
     /** As a replica that ran leaves them. */
     private Path run(LogDirectories directories) throws IOException {
-        directories.creation().prepare(group, NAME, 1, FIRST);
+        create(directories, group);
         Path files = directories.of(group).orElseThrow().replica(group);
         Files.createDirectories(files.resolve("log"));
         Files.writeString(files.resolve("log").resolve("00000000000000000000.log"), "first");
@@ -84,7 +91,7 @@ class LogDirectoriesTest {
         List<String> homes = new ArrayList<>();
         try (LogDirectories directories = open()) {
             for (UUID each : groups) {
-                directories.creation().prepare(each, NAME, 1, FIRST);
+                create(directories, each);
                 Files.createDirectory(
                         directories.of(each).orElseThrow().replica(each).resolve("log"));
                 homes.add(homeOf(directories, each));
@@ -147,8 +154,7 @@ class LogDirectoriesTest {
             assertThat(directories.status())
                     .filteredOn(status -> status.offline().isEmpty())
                     .hasSize(2);
-            assertThatThrownBy(() -> directories.creation().prepare(group, NAME, 1, FIRST))
-                    .hasMessageContaining("offline");
+            assertThatThrownBy(() -> directories.home(group)).hasMessageContaining("offline");
         }
         try (LogDirectories directories = open()) {
             assertThat(directories.lost()).isEmpty();
@@ -248,7 +254,7 @@ class LogDirectoriesTest {
             LogDirectory wanted = directories.at(home.resolve("c")).orElseThrow();
             directories.prefer(group, wanted);
             directories.disposal().forget(group);
-            directories.creation().prepare(group, NAME, 1, FIRST);
+            create(directories, group);
             fresh = homeOf(directories, group);
             assertThat(fresh).isEqualTo("c").isNotEqualTo(old);
             assertThat(directories.lost()).isEmpty();
@@ -298,7 +304,7 @@ class LogDirectoriesTest {
                     .filteredOn(status -> status.offline().isEmpty())
                     .hasSize(2);
             UUID next = UUID.randomUUID();
-            directories.creation().prepare(next, NAME, 1, FIRST);
+            create(directories, next);
             assertThat(homeOf(directories, next)).isNotEqualTo(id);
         }
     }

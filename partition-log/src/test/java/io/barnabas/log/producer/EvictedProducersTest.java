@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.log.rules.FormerBatches;
 import io.barnabas.log.rules.ProducerEntry;
+import io.barnabas.log.segment.ForwardingFiles;
 import io.barnabas.log.segment.PowerLossFiles;
+import io.barnabas.log.segment.SegmentFiles;
 import io.barnabas.seeds.Seeds;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -104,16 +106,21 @@ class EvictedProducersTest {
     @Test
     void aMergeThatATruncationHasOvertakenIsDropped() throws Exception {
         List<EvictedProducers> truncated = new ArrayList<>();
+        SegmentFiles overtaking = new ForwardingFiles(files) {
+            @Override
+            public FileChannel open(Path file) throws IOException {
+                // The draft, whose numbers are 0, is opened after the merge's inputs.
+                if (file.getFileName().toString().matches("[0\\D]+")) {
+                    assertThat(truncated.removeFirst().keepBelow(4, 0)).isTrue();
+                }
+                return super.open(file);
+            }
+        };
         EvictedProducers evicted = EvictedProducers.open(
-                files,
+                overtaking,
                 DIRECTORY,
                 new ProducerThreads(Runnable::run, merges::add),
-                new EvictedProducers.Log(
-                        () -> highWatermark,
-                        () -> 0,
-                        // Asked once the merge has opened its inputs.
-                        () -> truncated.stream().allMatch(EvictedProducersTest::truncateToFour),
-                        failures::add));
+                new EvictedProducers.Log(() -> highWatermark, () -> 0, failures::add));
         for (long id = 0; id < 8; id++) {
             evicted.add(entries(LongStream.of(id)));
         }
@@ -122,14 +129,6 @@ class EvictedProducersTest {
         assertThat(evicted.find(3).join()).isPresent();
         assertThat(evicted.find(4).join()).isEmpty();
         assertThat(failures).isEmpty();
-    }
-
-    private static boolean truncateToFour(EvictedProducers evicted) {
-        try {
-            return evicted.keepBelow(4, 0);
-        } catch (IOException e) {
-            throw new AssertionError(e);
-        }
     }
 
     @Test
@@ -190,7 +189,7 @@ class EvictedProducersTest {
                 files,
                 DIRECTORY,
                 new ProducerThreads(Runnable::run, merges::add),
-                new EvictedProducers.Log(() -> highWatermark, () -> expiredBeforeMs, () -> true, failures::add));
+                new EvictedProducers.Log(() -> highWatermark, () -> expiredBeforeMs, failures::add));
     }
 
     private void merge() {

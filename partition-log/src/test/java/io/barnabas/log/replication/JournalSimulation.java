@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.log.DecompressionBudget;
 import io.barnabas.log.FlushMode;
-import io.barnabas.log.LogFeatures;
 import io.barnabas.log.MemoryShare;
 import io.barnabas.log.index.IndexSink;
 import io.barnabas.log.journal.DiskThreads;
@@ -419,7 +418,6 @@ final class JournalSimulation {
                             new ProducerMemory(1_000),
                             new ProducerThreads(Runnable::run, Runnable::run),
                             () -> Long.MAX_VALUE),
-                    LogFeatures.ALL,
                     writer,
                     () -> 0,
                     metrics);

@@ -28,7 +28,7 @@ class LaneTest {
     private boolean isOnLoop;
     private boolean isReady = true;
     private boolean isEnded;
-    private boolean mayShareFrames = true;
+
     private boolean hasMemory = true;
     private int flushes;
 
@@ -80,7 +80,7 @@ class LaneTest {
         }
     };
 
-    private final Outbox outbox = new Outbox(loop, () -> mayShareFrames, new LogMetrics());
+    private final Outbox outbox = new Outbox(loop, new LogMetrics());
     private final Lane lane = new Lane(loop, outbox);
 
     @Test
@@ -102,16 +102,6 @@ class LaneTest {
         List<ByteBuffer> records = MessageCodec.messagesOf(sent.getFirst().frame());
         assertThat(records).hasSize(100);
         assertThat(records.get(42)).isEqualTo(joined(List.of(number(42), number(7))));
-    }
-
-    @Test
-    void belowTheFeatureLevelEachMessageIsAFrame() {
-        mayShareFrames = false;
-        lane.execute(() -> List.of(1, 2).forEach(each -> outbox.send(2, number(each))));
-        runLoop();
-
-        assertThat(sent).extracting(Sent::frame).containsExactly(number(1), number(2));
-        assertThat(flushes).isEqualTo(1);
     }
 
     @Test

@@ -68,8 +68,8 @@ class ProducerEvictionTest {
     }
 
     private static void compare(long id, ProducerLedger whole, ProducerLedger evicting, List<BatchHeader> log) {
-        assertThat(evicting.entry(id).map(ProducerEntry::withoutFormer))
-                .isEqualTo(whole.entry(id).map(ProducerEntry::withoutFormer));
+        assertThat(evicting.entry(id).map(ProducerEvictionTest::withoutFormer))
+                .isEqualTo(whole.entry(id).map(ProducerEvictionTest::withoutFormer));
         List<BatchHeader> retries = log.stream()
                 .filter(batch -> batch.producerId() == id && !batch.isTransactional())
                 .toList();
@@ -143,5 +143,17 @@ class ProducerEvictionTest {
 
     private static BatchHeader header(long producerId, int epoch, int sequence, short attributes) {
         return new BatchHeader(0, 100, 0, (byte) 2, 0, attributes, 0, 0, 0, producerId, (short) epoch, sequence, 1);
+    }
+
+    private static ProducerEntry withoutFormer(ProducerEntry entry) {
+        return new ProducerEntry(
+                entry.producerId(),
+                entry.epoch(),
+                entry.batches(),
+                entry.transactionStart(),
+                entry.markerOffset(),
+                entry.endNumber(),
+                entry.seenMs(),
+                FormerBatches.NONE);
     }
 }

@@ -1,5 +1,6 @@
 package io.barnabas.cli.aside;
 
+import io.barnabas.cli.partition.Availability;
 import io.barnabas.cli.partition.MoveProgress;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
@@ -9,6 +10,9 @@ import io.barnabas.net.admin.message.SetAsideMessages.Listing;
 import io.barnabas.net.admin.message.SetAsideMessages.Log;
 import java.io.PrintWriter;
 import java.util.List;
+import java.util.function.Predicate;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.TopicPartition;
 
 /** Checks nodes that leave the cluster for set-aside logs, which no command shows once they have left. */
 public final class LeavingNodes {
@@ -36,7 +40,7 @@ public final class LeavingNodes {
             try {
                 listing = client.list(node);
             } catch (CommandFailedException e) {
-                // The node may run an earlier release, or have just been lost.
+                // The node may have just been lost.
                 out.println("warning: cannot check for set-aside logs on " + Failures.line(e));
                 return List.of();
             }
@@ -45,5 +49,22 @@ public final class LeavingNodes {
             }
             MoveProgress.pause();
         }
+    }
+
+    /**
+     * Fails for a partition that lacks a majority without the nodes that leave, since its move would wait for ever. One that
+     * waits for another node goes on when that is started.
+     */
+    public static void requireLeaders(
+            ClusterClient cluster, Admin admin, List<Integer> leaving, Predicate<TopicPartition> moves) {
+        new Availability(cluster, admin)
+                .offline(moves).stream()
+                        .filter(partition ->
+                                partition.cause().lacksMajority() && leaving.containsAll(Availability.down(partition)))
+                        .findFirst()
+                        .ifPresent(partition -> {
+                            throw new CommandFailedException(
+                                    "a partition cannot move without a leader. " + Availability.explain(partition));
+                        });
     }
 }

@@ -6,37 +6,28 @@ import io.barnabas.net.admin.message.share.Redrive;
 import io.barnabas.net.admin.message.share.Redrive.Letter;
 import io.barnabas.net.admin.message.share.RedriveBatch;
 import io.barnabas.net.admin.message.share.RedriveProgress;
-import io.barnabas.net.common.text.Causes;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
-import org.apache.kafka.clients.producer.Producer;
-import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.compress.Compression;
-import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
-import org.apache.kafka.common.utils.Utils;
 
 /** Reads and writes for a redrive, with Kafka's clients. */
 record ClientRedrive(
         ClusterClient cluster,
         Admin admin,
         RedriveConnection coordinator,
-        Producer<byte[], byte[]> producer,
+
         Consumer<byte[], byte[]> sources,
         String group,
         DeadLetters queue)
@@ -88,7 +79,7 @@ record ClientRedrive(
     }
 
     @Override
-    public Optional<RedriveBatch.Outcome> writeOnce(List<Letter> letters) {
+    public RedriveBatch.Outcome writeOnce(List<Letter> letters) {
         long nowMs = System.currentTimeMillis();
         SimpleRecord[] records = letters.stream()
                 .map(Letter::record)
@@ -100,50 +91,7 @@ record ClientRedrive(
     }
 
     @Override
-    public Map<Letter, String> write(List<Letter> letters) {
-        List<Future<RecordMetadata>> answers = letters.stream()
-                .map(letter -> producer.send(new ProducerRecord<>(
-                        letter.destination().topic(),
-                        letter.destination().partition(),
-                        Utils.toNullableArray(letter.record().key()),
-                        Utils.toNullableArray(letter.record().value()),
-                        List.of(letter.record().headers()))))
-                .toList();
-        Map<Letter, ExecutionException> failures = new HashMap<>();
-        for (int i = 0; i < letters.size(); i++) {
-            try {
-                answers.get(i).get();
-            } catch (ExecutionException e) {
-                failures.put(letters.get(i), e);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new CommandFailedException("interrupted", e);
-            }
-        }
-        boolean hasRejection = failures.values().stream().anyMatch(e -> Redrive.isRejection(e.getCause()));
-        Map<Letter, String> rejections = new HashMap<>();
-        failures.forEach((letter, e) -> {
-            // The valid records of a rejected batch fail without an error code.
-            if (!(e.getCause() instanceof ApiException ? Redrive.isRejection(e.getCause()) : hasRejection)) {
-                throw new CommandFailedException(
-                        "a dead letter could not be written to topic "
-                                + letter.destination().topic() + ": "
-                                + Causes.message(e) + ". Run the same command to redrive the rest; those of the"
-                                + " last batch that were already written will be written twice",
-                        e);
-            }
-            rejections.put(letter, Causes.message(e));
-        });
-        return rejections;
-    }
-
-    @Override
     public RedriveProgress progress(int partition) {
         return queue.progress(partition);
-    }
-
-    @Override
-    public void commit() {
-        queue.commit();
     }
 }

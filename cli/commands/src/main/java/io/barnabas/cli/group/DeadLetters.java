@@ -13,7 +13,6 @@ import io.barnabas.net.admin.message.share.RedriveProgress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -131,13 +130,5 @@ final class DeadLetters {
 
     RedriveProgress progress(int partition) {
         return requireNonNull(sent.get(new TopicPartition(topic, partition)));
-    }
-
-    /** Commits which letters were sent back, so that they are not sent again. */
-    void commit() {
-        Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
-        sent.forEach((partition, home) -> offsets.put(
-                partition, new OffsetAndMetadata(home.position(), home.text().orElseThrow())));
-        cluster.get(admin.alterConsumerGroupOffsets(memory(), offsets).all());
     }
 }

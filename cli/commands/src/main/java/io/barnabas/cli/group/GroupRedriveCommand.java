@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.Consumer;
-import org.apache.kafka.clients.producer.Producer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -33,10 +32,6 @@ import picocli.CommandLine.Parameters;
             "  barnabas group redrive billing --filter customer-17"
         })
 final class GroupRedriveCommand extends ClientCommand implements Runnable {
-
-    /** A record may have fit into its topic only because it was compressed. The client limits its size before that. */
-    private static final Map<String, Object> PRODUCER =
-            Map.of("acks", "all", "compression.type", "gzip", "max.request.size", 32 << 20);
 
     @Mixin
     private Decoding decoding;
@@ -82,11 +77,10 @@ final class GroupRedriveCommand extends ClientCommand implements Runnable {
         try (Decoder decoder = decoding.open(cluster, spec.commandLine());
                 Admin admin = cluster.admin();
                 RedriveConnection coordinator = new RedriveConnection(cluster, admin);
-                Producer<byte[], byte[]> producer = cluster.producer(PRODUCER);
                 Consumer<byte[], byte[]> sources = cluster.consumer()) {
             DeadLetters letters = new DeadLetters(cluster, admin, group);
-            Redrive<CommandFailedException> redrive = new Redrive<>(
-                    new ClientRedrive(cluster, admin, coordinator, producer, sources, group, letters), dryRun);
+            Redrive<CommandFailedException> redrive =
+                    new Redrive<>(new ClientRedrive(cluster, admin, coordinator, sources, group, letters), dryRun);
             letters.read(letter -> {
                 if (filter.map(text -> letter.contains(text, decoder)).orElse(true)) {
                     redrive.add(

@@ -12,7 +12,6 @@ import io.barnabas.net.common.kafkaclient.KafkaConnection;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
@@ -37,19 +36,16 @@ final class RedriveConnection implements AutoCloseable {
         this.admin = admin;
     }
 
-    /** Returns the outcome; empty if the coordinator runs an earlier release. */
-    Optional<RedriveBatch.Outcome> send(RedriveBatch batch) {
+    RedriveBatch.Outcome send(RedriveBatch batch) {
         long deadline = System.nanoTime() + RETRY_FOR.toNanos();
         for (int attempt = 0; ; attempt++) {
             try {
                 if (connection == null) {
                     connection = cluster.connect(coordinator(batch.letters().group(), attempt), TIMEOUT);
                 }
-                return Optional.of(AdminApis.REDRIVE.call(connection, batch));
+                return AdminApis.REDRIVE.call(connection, batch);
             } catch (AdminException | IOException e) {
-                if (e instanceof AdminException refusal && refusal.isUnsupported()) {
-                    return Optional.empty();
-                }
+
                 if ((e instanceof AdminException refusal && !refusal.isRetriable())
                         || System.nanoTime() - deadline >= 0) {
                     throw new CommandFailedException(

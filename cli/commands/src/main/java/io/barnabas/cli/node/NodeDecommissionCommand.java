@@ -8,7 +8,6 @@ import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Confirmation;
 import io.barnabas.cli.shared.Counts;
 import io.barnabas.cli.shared.Output;
-import io.barnabas.cli.shared.PartitionRef;
 import io.barnabas.cli.shared.Permissions;
 import io.barnabas.cli.shared.Progress;
 import io.barnabas.net.admin.message.balance.BalanceReport;
@@ -16,7 +15,6 @@ import io.barnabas.net.admin.message.balance.BalanceReport.Goal;
 import io.barnabas.net.admin.message.balance.BalanceReport.NodeState;
 import io.barnabas.net.admin.message.balance.BalanceRequest;
 import io.barnabas.net.admin.message.balance.BalanceRequest.Action;
-import io.barnabas.net.admin.report.NodeRelease;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,11 +22,9 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.FinalizedVersionRange;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -79,15 +75,10 @@ public final class NodeDecommissionCommand extends ClientCommand implements Runn
      *
      * @param outcome planned, emptied, removed or kept
      * @param moveCount the number of moves that were planned
-     * @param bytes the bytes that they copy; null when the cluster has no balancer to tell
+     * @param bytes the bytes that they copy
      * @param moves the first of them
      */
-    record Result(
-            List<Integer> nodes,
-            String outcome,
-            int moveCount,
-            @Nullable Long bytes,
-            List<Move> moves) {}
+    record Result(List<Integer> nodes, String outcome, int moveCount, long bytes, List<Move> moves) {}
 
     record Move(String partition, List<Integer> target) {}
 
@@ -101,15 +92,12 @@ public final class NodeDecommissionCommand extends ClientCommand implements Runn
             if (undo) {
                 undo(admin, balancer, out);
                 result = new Result(nodes, outcome(), 0, 0L, List.of());
-            } else if (hasBalancer(admin)) {
+            } else {
                 BalanceReport.Moves planned = decommission(admin, balancer, out).planned();
                 List<Move> moves = planned.first().stream()
                         .map(move -> new Move(move.partition(), move.to()))
                         .toList();
                 result = new Result(nodes, outcome(), planned.count(), planned.bytes(), moves);
-            } else {
-                List<Move> moves = decommissionByMoves(admin, out);
-                result = new Result(nodes, outcome(), moves.size(), null, moves);
             }
             if (output.isJson()) {
                 Output.json(spec.commandLine().getOut(), result);
@@ -124,30 +112,9 @@ public final class NodeDecommissionCommand extends ClientCommand implements Runn
         return undo ? "kept" : keepsRunning ? "emptied" : "removed";
     }
 
-    private List<Move> decommissionByMoves(Admin admin, PrintWriter out) {
-        DecommissionByMoves decommission =
-                new DecommissionByMoves(cluster, nodes, keepsRunning, new Progress(spec.commandLine()));
-        confirmation.ask(() ->
-                List.of("This moves " + Counts.of(decommission.check(admin).size(), "partition")
-                        + " to other nodes, deletes their replicas on " + Counts.thing(nodes.size(), "node") + " "
-                        + nodes + ", and unregisters each node when it is stopped."));
-        return decommission.run(admin, out, confirmation.isDryRun()).entrySet().stream()
-                .map(move -> new Move(PartitionRef.name(move.getKey()), move.getValue()))
-                .toList();
-    }
-
-    private boolean hasBalancer(Admin admin) {
-        FinalizedVersionRange level = cluster.get(admin.describeFeatures().featureMetadata())
-                .finalizedFeatures()
-                .get(NodeRelease.LEVELS);
-        return level != null && level.maxVersionLevel() >= NodeRelease.BALANCING_LEVEL;
-    }
-
     private void undo(Admin admin, BalancerClient balancer, PrintWriter out) {
         boolean dryRun = confirmation.isDryRun();
-        if (hasBalancer(admin)) {
-            balancer.ask(BalanceRequest.forNodes(Action.UNDO_DECOMMISSION, nodes, dryRun));
-        }
+        balancer.ask(BalanceRequest.forNodes(Action.UNDO_DECOMMISSION, nodes, dryRun));
         List<Integer> registered = new ClusterReplicas(cluster, admin)
                 .nodes().stream().map(Node::id).toList();
         for (int node : nodes) {
@@ -166,7 +133,7 @@ public final class NodeDecommissionCommand extends ClientCommand implements Runn
         nodes.forEach(replicas::node);
         new Permissions(cluster, admin).requireAlterCluster();
         Map<TopicPartition, TopicPartitionInfo> partitions = replicas.partitions();
-        DecommissionByMoves.requireLeaders(
+        LeavingNodes.requireLeaders(
                 cluster,
                 admin,
                 nodes,

@@ -9,7 +9,6 @@ import io.barnabas.cli.shared.PartitionRef;
 import io.barnabas.cli.shared.Permissions;
 import io.barnabas.net.admin.health.rules.Cause;
 import io.barnabas.net.admin.health.rules.PartitionHealth;
-import io.barnabas.net.admin.report.NodeRelease;
 import io.barnabas.net.common.config.DynamicKeys;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -26,7 +25,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConfigEntry;
-import org.apache.kafka.clients.admin.FinalizedVersionRange;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.TopicConfig;
@@ -201,16 +199,10 @@ final class PartitionRecoverCommand extends ClientCommand implements Runnable {
                 .distinct()
                 .filter(topic -> isTiered(admin, topic))
                 .collect(Collectors.toSet());
-        boolean repairs = !tiered.isEmpty() && featureLevel(admin) >= NodeRelease.REPAIR_LEVEL;
+
         plan.forEach(partition -> partition.warn(
-                out,
-                survivor(partition),
-                repairs && tiered.contains(partition.id().topic())));
-        if (!tiered.isEmpty() && !repairs) {
-            out.println("Below feature level " + NodeRelease.REPAIR_LEVEL
-                    + ", a tiered partition does not restore its records from the remote storage. If all"
-                    + " nodes run this release, run 'barnabas upgrade finish' first.");
-        }
+                out, survivor(partition), tiered.contains(partition.id().topic())));
+
         if (plan.stream().anyMatch(OfflinePartition::hasFailures)) {
             out.println("If a replica failed for a reason that you can fix, such as an unmounted disk, fix it"
                     + " and restart the node instead. That loses no records.");
@@ -226,13 +218,6 @@ final class PartitionRecoverCommand extends ClientCommand implements Runnable {
         }
         confirmation.requireWord(selection.named == null ? "all" : selection.named.toString());
         return true;
-    }
-
-    private int featureLevel(Admin admin) {
-        FinalizedVersionRange level = cluster.get(admin.describeFeatures().featureMetadata())
-                .finalizedFeatures()
-                .get(NodeRelease.LEVELS);
-        return level == null ? 0 : level.maxVersionLevel();
     }
 
     private boolean isTiered(Admin admin, String topic) {
@@ -254,10 +239,9 @@ final class PartitionRecoverCommand extends ClientCommand implements Runnable {
     private ReplicationAdvice advice(Admin admin, Recovery recovery, List<OfflinePartition> plan) {
         Set<String> topics =
                 plan.stream().map(partition -> partition.id().topic()).collect(Collectors.toSet());
-        boolean hasBalancer = featureLevel(admin) >= NodeRelease.BALANCING_LEVEL;
+
         try {
-            return new ReplicationAdvice(
-                    hasBalancer ? recovery.replicationFactors(topics) : Map.of(), recovery.liveNodes());
+            return new ReplicationAdvice(recovery.replicationFactors(topics), recovery.liveNodes());
         } catch (CommandFailedException e) {
             // A user who may not describe the topics may still recover.
             return new ReplicationAdvice(Map.of(), recovery.liveNodes());

@@ -7,7 +7,7 @@ import java.util.Set;
 /**
  * Chooses the commands that give recovered partitions their replicas back.
  *
- * @param factors the replication factors of the topics before the recovery; empty when the cluster has no balancer
+ * @param factors the replication factors of the topics before the recovery; empty when the user may not see them
  * @param live the nodes that are not fenced
  */
 record ReplicationAdvice(Map<String, Integer> factors, Set<Integer> live) {

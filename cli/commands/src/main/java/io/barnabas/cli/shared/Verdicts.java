@@ -20,25 +20,23 @@ public final class Verdicts {
     /** A node waits a few seconds for elections and silent nodes, and may have to finish an earlier check first. */
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
+    private static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(5);
+
     private Verdicts() {}
 
-    /**
-     * Returns the verdict of the first node that has one and knows the leader of the metadata quorum. Nodes of an earlier
-     * release have none; if only those answer, the same rules are applied here.
-     */
+    /** Returns the verdict of the first node that knows the leader of the metadata quorum, or else of any node. */
     public static Verdict ask(ClusterClient cluster, Admin admin) {
         Collection<Node> nodes = nodes(cluster, admin);
         Optional<Verdict> withoutQuorum = Optional.empty();
-        boolean hasEarlierRelease = false;
+
         String failure = "no node is live";
         for (Node node : nodes.stream().filter(node -> !node.isFenced()).toList()) {
             try {
-                Optional<Verdict> verdict = ask(cluster, node);
-                if (verdict.filter(Verdict::hasQuorum).isPresent()) {
-                    return verdict.get();
+                Verdict verdict = ask(cluster, node);
+                if (verdict.hasQuorum()) {
+                    return verdict;
                 }
-                hasEarlierRelease |= verdict.isEmpty();
-                withoutQuorum = withoutQuorum.or(() -> verdict);
+                withoutQuorum = withoutQuorum.or(() -> Optional.of(verdict));
             } catch (IOException e) {
                 failure = "node " + node.id() + ": " + Failures.line(e);
             }
@@ -46,9 +44,7 @@ public final class Verdicts {
         if (withoutQuorum.isPresent()) {
             return withoutQuorum.get();
         }
-        if (hasEarlierRelease) {
-            return new EarlierRelease(cluster, admin, nodes).verdict();
-        }
+
         throw new CommandFailedException("no node reports the health of the cluster; " + failure);
     }
 
@@ -63,7 +59,7 @@ public final class Verdicts {
 
     private static List<Finding> findings(ClusterClient cluster, Node node) {
         try {
-            return ask(cluster, node).map(Verdict::findings).orElse(List.of());
+            return ask(cluster, node).findings();
         } catch (IOException e) {
             return List.of();
         }
@@ -75,15 +71,13 @@ public final class Verdicts {
                 .nodes());
     }
 
-    private static Optional<Verdict> ask(ClusterClient cluster, Node node) throws IOException {
+    private static Verdict ask(ClusterClient cluster, Node node) throws IOException {
         // A node that is frozen fails this short handshake, and is not waited for any longer.
-        cluster.connect(node, EarlierRelease.TIMEOUT).close();
+        cluster.connect(node, HANDSHAKE_TIMEOUT).close();
         try {
-            return Optional.of(AdminApiClient.send(cluster, node, AdminApis.HEALTH, Nothing.INSTANCE, TIMEOUT));
+            return AdminApiClient.send(cluster, node, AdminApis.HEALTH, Nothing.INSTANCE, TIMEOUT);
         } catch (AdminException e) {
-            if (e.isUnsupported()) {
-                return Optional.empty();
-            }
+
             throw new IOException(e.reason(), e);
         }
     }

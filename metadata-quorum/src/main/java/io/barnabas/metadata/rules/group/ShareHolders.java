@@ -3,7 +3,6 @@ package io.barnabas.metadata.rules.group;
 import io.barnabas.metadata.rules.group.GroupRecord.ShareHolder;
 import io.barnabas.metadata.rules.group.GroupRecord.ShareProgress;
 import io.barnabas.metadata.rules.group.GroupResponse.TopicPartition;
-import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import java.util.List;
@@ -67,13 +66,13 @@ final class ShareHolders {
             group.write(new GroupRecord.ShareHolderRemoved(group.id(), place.topic(), place.partition()), turn);
         }
         // A new state epoch refuses the writes that this same leader has given up, and that may still arrive.
-        int step = turn.image().has(FeatureLevels.Feature.ORDERED_QUEUES) ? 1 : 0;
+
         ShareHolder after = new ShareHolder(
                 group.id(),
                 request.topicId(),
                 request.topic(),
                 request.partition(),
-                before.map(holder -> holder.stateEpoch() + step).orElse(0),
+                before.map(holder -> holder.stateEpoch() + 1).orElse(0),
                 request.leaderEpoch());
         if (before.isEmpty() || !before.get().equals(after)) {
             group.write(after, turn);

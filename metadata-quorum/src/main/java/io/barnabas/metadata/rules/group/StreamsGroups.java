@@ -5,7 +5,6 @@ import io.barnabas.metadata.rules.group.GroupRequest.StreamsHeartbeat;
 import io.barnabas.metadata.rules.group.streams.StreamsClient;
 import io.barnabas.metadata.rules.group.streams.TaskRole;
 import io.barnabas.metadata.rules.group.streams.Topology;
-import io.barnabas.metadata.rules.image.FeatureLevels;
 import java.util.Map;
 import java.util.Optional;
 
@@ -49,7 +48,7 @@ final class StreamsGroups {
     void heartbeat(StreamsHeartbeat request, long ticket, Turn turn) {
         Optional<StreamsGroup> found = find(request.group());
         Optional<Refused> refusal = validationError(request)
-                .or(() -> found.isPresent() ? refusal(found.get(), request, turn) : creationRefusal(request, turn));
+                .or(() -> found.isPresent() ? refusal(found.get(), request, turn) : creationRefusal(request));
         if (refusal.isPresent()) {
             turn.fail(ticket, refusal.get().error(), refusal.get().message());
             return;
@@ -90,15 +89,9 @@ final class StreamsGroups {
                 .flatMap(why -> refused(GroupError.STREAMS_INVALID_TOPOLOGY, "Invalid topology: " + why + "."));
     }
 
-    private Optional<Refused> creationRefusal(StreamsHeartbeat request, Turn turn) {
+    private Optional<Refused> creationRefusal(StreamsHeartbeat request) {
         Optional<Group> other = groups.find(request.group());
-        if (!turn.image().has(FeatureLevels.Feature.STREAMS_GROUPS)) {
-            // Clients replace the message of UNSUPPORTED_VERSION by one of their own.
-            return refused(
-                    GroupError.INVALID_REQUEST,
-                    "Streams groups are not available until the cluster's upgrade is finished; run"
-                            + " 'barnabas upgrade finish'.");
-        } else if (other.isPresent() && other.get() instanceof ShareGroup) {
+        if (other.isPresent() && other.get() instanceof ShareGroup) {
             return refused(GroupError.GROUP_ID_NOT_FOUND, "Group " + request.group() + " is a share group.");
         } else if (other.isPresent() && !other.get().isEmpty()) {
             return refused(

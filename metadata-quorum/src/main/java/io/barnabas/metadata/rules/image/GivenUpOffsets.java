@@ -27,11 +27,10 @@ public final class GivenUpOffsets {
                         entry -> Long.valueOf(entry.getValue())));
     }
 
-    /** Returns the settings that raise a partition's offset; none if it is that high, or cannot be stored at this level. */
-    public static Map<String, String> raising(MetadataImage image, TopicInfo topic, int partition, long offset) {
+    /** Returns the settings that raise a partition's offset; none if it is that high. */
+    public static Map<String, String> raising(TopicInfo topic, int partition, long offset) {
         String key = PREFIX + partition;
-        return image.has(FeatureLevels.Feature.SOURCE_LOSSES)
-                        && offset > Long.parseLong(topic.configs().getOrDefault(key, "0"))
+        return offset > Long.parseLong(topic.configs().getOrDefault(key, "0"))
                 ? Map.of(key, Long.toString(offset))
                 : Map.of();
     }

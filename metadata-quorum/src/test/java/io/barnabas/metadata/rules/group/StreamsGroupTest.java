@@ -345,11 +345,4 @@ class StreamsGroupTest {
         assertThat(shard.store().offsets("g")).hasSize(1);
         assertThat(shard.store().memberships()).noneMatch(GroupRecord.OfStreamsGroup.class::isInstance);
     }
-
-    @Test
-    void nothingIsWrittenBeforeTheUpgradeIsFinished() {
-        shard.image(shard.image().withFeatureLevel(2));
-        assertThat(((GroupResponse.Failed) a.send(0)).message()).contains("barnabas upgrade finish");
-        assertThat(shard.records()).isEmpty();
-    }
 }

@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /**
  * Explains the wait of a voter that starts with another Raft address than the metadata quorum has for it. The other nodes
- * learn the address when this one connects, unless they run a release before feature level 7.
+ * learn the address when this one connects.
  */
 final class ChangedRaftAddress {
 
@@ -30,12 +30,10 @@ final class ChangedRaftAddress {
                 .toList();
         return quorum.recordedAddress()
                 .filter(recorded -> !recorded.equals(configured) && voters.contains(node) && voters.size() > 1)
-                .map(recorded ->
-                        "the Raft address of node " + node + " has changed from " + recorded + " to " + configured
+                .map(
+                        recorded -> "the Raft address of node " + node + " has changed from " + recorded + " to "
+                                + configured
                                 + ", and the node is waiting for a majority of the voters. If the voters have moved too,"
-                                + " put their new addresses into quorum.voters. If they run an earlier release, leave this"
-                                + " node running, run 'barnabas quorum remove-voter " + node
-                                + "', and when the node is serving, run 'barnabas quorum add-voter " + node
-                                + "'; see docs/operate/nodes.md#change-the-address-of-a-node");
+                                + " put their new addresses into quorum.voters; see docs/operate/nodes.md#change-the-address-of-a-node");
     }
 }

@@ -166,7 +166,11 @@ final class ClusterParts {
     }
 
     PartitionHost openPartitions(
-            DataDirectories directories, MetadataQuorum quorum, ReplicaLinks links, FlushMode flush)
+            DataDirectories directories,
+            MetadataQuorum quorum,
+            ReplicaLinks links,
+            FlushMode flush,
+            boolean hasCurrentRecoveryPoints)
             throws IOException, NodeStartException {
         ClusterStorage.Member member =
                 new ClusterStorage.Member(quorum, config.nodeId(), context.incarnation(), context.clock()::nowMs);
@@ -194,7 +198,7 @@ final class ClusterParts {
                 this::directoryFailed,
                 context.memory().decompression(),
                 context.memory().producers(),
-                directories.metadata().logFeatures(),
+                hasCurrentRecoveryPoints,
                 context.clock(),
                 context.tasks()));
         host.startProbes();

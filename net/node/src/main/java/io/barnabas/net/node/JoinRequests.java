@@ -5,7 +5,6 @@ import io.barnabas.metadata.QuorumStatus;
 import io.barnabas.metadata.rules.CommandReply;
 import io.barnabas.metadata.rules.CommandResult;
 import io.barnabas.metadata.rules.MetadataCommand;
-import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.net.common.config.HostPort;
 import io.barnabas.net.common.config.Voter;
@@ -24,10 +23,7 @@ import java.util.stream.Collectors;
 record JoinRequests(NodeConfig config, MetadataQuorum quorum) {
 
     CompletableFuture<JoinAnswer> answer() {
-        if (!quorum.image().has(FeatureLevels.Feature.NODE_IDS)) {
-            return CompletableFuture.completedFuture(
-                    refusal("it is at the feature level of an earlier release; run 'barnabas upgrade finish' first"));
-        }
+
         // A voter in the settings may not have registered yet.
         int highestVoter =
                 config.raft().voters().stream().mapToInt(Voter::nodeId).max().orElse(0);

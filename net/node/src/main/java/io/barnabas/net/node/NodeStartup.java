@@ -155,7 +155,8 @@ final class NodeStartup {
         obstacle = "the node is starting: reading its logs";
         FileNeeds files = countFiles(directories);
         ReplicaLinks links = cluster.links(home, quorum, recovery, requiredLevel);
-        PartitionHost host = cluster.openPartitions(directories, quorum, links, flush);
+        PartitionHost host =
+                cluster.openPartitions(directories, quorum, links, flush, upgrade.hasCurrentRecoveryPoints());
 
         // Clients are sent here as soon as the node has registered, so everything that takes time comes before.
         RelayedRpc nodes = new RelayedRpc(links, quorum::image, cluster::network);

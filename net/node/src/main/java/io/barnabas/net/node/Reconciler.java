@@ -5,7 +5,6 @@ import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.PartitionSpec;
 import io.barnabas.log.replication.PartitionHost;
 import io.barnabas.metadata.MetadataQuorum;
-import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.ImageDiff;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.PartitionInfo;
@@ -22,7 +21,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.UUID;
@@ -48,9 +46,6 @@ final class Reconciler implements AutoCloseable {
 
     /** New replicas that are created at the same time share their syncs. */
     private static final int STEPS_AT_ONCE = 5_000;
-
-    /** The limit at feature levels at which each creation takes a thread, and makes files. */
-    private static final int STEPS_WITH_FILES_AT_ONCE = 1_000;
 
     private static final Duration STEP_TIMEOUT = Duration.ofSeconds(60);
     private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
@@ -173,8 +168,7 @@ final class Reconciler implements AutoCloseable {
     }
 
     private void advance() {
-        int limit = image.has(FeatureLevels.Feature.FILES_ON_FIRST_WRITE) ? STEPS_AT_ONCE : STEPS_WITH_FILES_AT_ONCE;
-        while (busy.size() < limit && !steps.isEmpty()) {
+        while (busy.size() < STEPS_AT_ONCE && !steps.isEmpty()) {
             Action action = steps.pollFirstEntry().getValue();
             busy.add(action.partitionId());
             Callbacks.whenComplete(
@@ -195,10 +189,10 @@ final class Reconciler implements AutoCloseable {
     }
 
     private CompletableFuture<Void> remove(UUID id) {
-        Optional<String> seenAs = Optional.ofNullable(told.get(id)).map(PartitionSpec::topic);
+
         return image.topicOf(id).isPresent()
                 ? host.remove(id)
-                : host.removeWithTopic(id, ErasureRule.isDeleted(image, id, seenAs));
+                : host.removeWithTopic(id, ErasureRule.isDeleted(image, id));
     }
 
     private void taken(Action action, Throwable error) {

@@ -33,6 +33,7 @@ final class UpgradeWait {
 
     private final NodeConfig config;
     private final StopSteps stopSteps;
+    private final MetadataImage stored;
     private volatile OldData data;
     private long checkedNs = System.nanoTime();
     private int checks;
@@ -47,12 +48,18 @@ final class UpgradeWait {
         this.config = config;
         this.stopSteps = stopSteps;
         this.data = OldData.find(config);
+        this.stored = data.image();
         data.requireNoOlderNode();
     }
 
     /** Returns the feature level that other nodes must support. */
     int requiredLevel(DataDirectory directory) {
         return data.image().awaitsUpgrade() ? FeatureLevels.NEWEST : directory.featureLevel();
+    }
+
+    /** Whether every release that may have run on this node's logs has kept their recovery points up to date. */
+    boolean hasCurrentRecoveryPoints() {
+        return !stored.awaitsUpgrade() || stored.has(FeatureLevels.Feature.RECOVERY_POINTS);
     }
 
     /** Returns what the node waits for, if it knows that the level is too low. */

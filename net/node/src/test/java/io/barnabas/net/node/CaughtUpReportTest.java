@@ -9,6 +9,7 @@ import io.barnabas.log.replication.rules.ReplicaId;
 import io.barnabas.log.rules.LogConfig;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.image.Endpoint;
+import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.PartitionIds;
 import io.barnabas.metadata.rules.image.TopicInfo;
@@ -47,7 +48,7 @@ class CaughtUpReportTest {
     @BeforeEach
     void start() {
         host = new FakeHost(1, directory);
-        quorum.apply(new MetadataCommand.InitCluster("cluster"));
+        quorum.apply(new MetadataCommand.InitClusterAtLevel("cluster", FeatureLevels.PREVIOUS));
         quorum.apply(new MetadataCommand.RegisterNode(
                 "cluster",
                 1,

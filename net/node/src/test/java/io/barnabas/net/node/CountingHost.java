@@ -5,6 +5,7 @@ import io.barnabas.log.PartitionSpec;
 import io.barnabas.log.replication.rules.LedPartition;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.image.Endpoint;
+import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.PartitionMembers;
 import io.barnabas.metadata.rules.image.ReplicaName;
 import io.barnabas.net.broker.connection.testing.FakeHost;
@@ -64,7 +65,7 @@ final class CountingHost extends FakeHost {
     CountingHost(FakeQuorum quorum) {
         super(1, Path.of("unused"));
         this.quorum = quorum;
-        quorum.apply(new MetadataCommand.InitCluster("cluster"));
+        quorum.apply(new MetadataCommand.InitClusterAtLevel("cluster", FeatureLevels.PREVIOUS));
         for (int id = 1; id <= 3; id++) {
             quorum.apply(new MetadataCommand.RegisterNode(
                     "cluster",

@@ -7,7 +7,7 @@ import java.util.concurrent.CompletionException;
 
 /**
  * A connection to one port of another node that carries only probes. Both ends serve it on their control thread, so its delays
- * are those of the network. An earlier release accepts the connection, and skips the probes.
+ * are those of the network.
  */
 public final class ProbeLink implements AutoCloseable {
 

@@ -119,9 +119,8 @@ public final class FollowerCopies {
      * learners that make progress. A new copy is also waited for while its node restarts, because any removal could outdate it.
      *
      * @param state that of the leader
-     * @param waitsForAll whether removals wait for every learner, however long it is away
      */
-    public Map<ReplicaId, Long> awaited(ReplicaState state, long removedTo, boolean waitsForAll, long nowNs) {
+    public Map<ReplicaId, Long> awaited(ReplicaState state, long removedTo, long nowNs) {
         Members members = state.stored().members();
         Set<ReplicaId> followers = members.all();
         followers.remove(state.self());
@@ -138,7 +137,7 @@ public final class FollowerCopies {
             boolean isNewCopy = copy.removedSince <= offset && offset < removedTo;
             boolean progresses =
                     nowNs - copy.progressNs < PROGRESS_TIMEOUT_NS && (isNewCopy || isAlive.test(follower.node()));
-            if (waitsForAll || members.isVoter(follower) || progresses) {
+            if (members.isVoter(follower) || progresses) {
                 awaited.put(follower, offset);
             }
         }

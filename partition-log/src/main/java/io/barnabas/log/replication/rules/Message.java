@@ -49,7 +49,6 @@ public sealed interface Message {
     /**
      * A follower reports that its copy of the log is durable from {@code startOffset} up to {@code syncedOffset}. The leader of a
      * compacted partition passes on the lowest of the {@linkplain FollowerCopies#awaited reports that removals wait for}.
-     * Followers of earlier releases ignore that.
      */
     record Synced(int epoch, long generation, long startOffset, long syncedOffset) implements Message {}
 

@@ -299,19 +299,6 @@ public record Manifest(
                 stamp, new Start(offset, movedMs, earlier), endOffset, cleanedTo, all, abandoned, compactions, epochs);
     }
 
-    /** Returns this manifest as it is written below feature level 5, which knows only the last move of the start. */
-    public Manifest withoutEarlierStarts() {
-        return new Manifest(
-                stamp,
-                new Start(startOffset(), start.movedMs()),
-                endOffset,
-                cleanedTo,
-                segments,
-                abandoned,
-                compactions,
-                epochs);
-    }
-
     /** Whether {@link #forgetting} a time would remove anything. */
     public boolean hasExpired(long timeMs) {
         return !start.earlier().isEmpty() && start.replacedMs(0) <= timeMs

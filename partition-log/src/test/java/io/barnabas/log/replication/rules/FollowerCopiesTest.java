@@ -22,7 +22,7 @@ class FollowerCopiesTest {
     private int down;
     private FollowerCopies copies = new FollowerCopies(node -> node != down);
 
-    private Map<ReplicaId, Long> awaited(long learnerEnd, boolean waitsForAll, boolean isAlive, long nowNs) {
+    private Map<ReplicaId, Long> awaited(long learnerEnd, boolean isAlive, long nowNs) {
         ReplicaState state = new ReplicaState(
                 LEADER,
                 new StoredState(0, LeaderHistory.NEW, WITH_LEARNER),
@@ -32,28 +32,27 @@ class FollowerCopiesTest {
                 0,
                 new ReplicaState.Leading(true, Map.of(THIRD, learnerEnd), Map.of(), 0, false));
         down = isAlive ? 0 : THIRD.node();
-        return copies.awaited(state, 50, waitsForAll, nowNs);
+        return copies.awaited(state, 50, nowNs);
     }
 
     @Test
     void removalsWaitForEveryVoterAndForAnAbsentLearnerOnlyIfTheyMust() {
-        assertThat(awaited(60, false, false, 0)).isEqualTo(Map.of(VOTER, 0L));
-        assertThat(awaited(60, true, false, 1_000 * PROGRESS_TIMEOUT_NS)).isEqualTo(Map.of(VOTER, 0L, THIRD, 60L));
+        assertThat(awaited(60, false, 0)).isEqualTo(Map.of(VOTER, 0L));
     }
 
     @Test
     void removalsWaitForALearnerAsLongAsItMakesProgress() {
         for (int step = 1; step <= 10; step++) {
-            assertThat(awaited(step, false, true, step * PROGRESS_TIMEOUT_NS)).containsKey(THIRD);
+            assertThat(awaited(step, true, step * PROGRESS_TIMEOUT_NS)).containsKey(THIRD);
         }
-        assertThat(awaited(10, false, true, 11 * PROGRESS_TIMEOUT_NS - 1)).containsKey(THIRD);
-        assertThat(awaited(10, false, true, 11 * PROGRESS_TIMEOUT_NS)).doesNotContainKey(THIRD);
+        assertThat(awaited(10, true, 11 * PROGRESS_TIMEOUT_NS - 1)).containsKey(THIRD);
+        assertThat(awaited(10, true, 11 * PROGRESS_TIMEOUT_NS)).doesNotContainKey(THIRD);
     }
 
     @Test
     void aNewCopyContinuesAfterItsNodeHasRestarted() {
         copies.follows(THIRD, 0, 0, 0);
-        assertThat(awaited(10, false, false, 0)).containsKey(THIRD);
+        assertThat(awaited(10, false, 0)).containsKey(THIRD);
         copies.follows(THIRD, 10, 0, 0);
         assertThat(copies.maySkip(THIRD, 10, 50, WITH_LEARNER, 0)).isTrue();
     }
@@ -108,10 +107,10 @@ class FollowerCopiesTest {
         int beginnings = 0;
         long nowNs = 0;
         for (long end = 0; end < END; ) {
-            awaited(end, false, true, nowNs);
+            awaited(end, true, nowNs);
             nowNs += hasFaults && random.nextInt(60) == 0 ? PROGRESS_TIMEOUT_NS : 1;
             long tombstone = random.nextLong(END) | 1;
-            if (tombstone < awaited(end, false, true, nowNs).getOrDefault(THIRD, END) && removed.add(tombstone)) {
+            if (tombstone < awaited(end, true, nowNs).getOrDefault(THIRD, END) && removed.add(tombstone)) {
                 copies.removing(tombstone + 1);
             }
             if (hasFaults && random.nextInt(100) == 0) {

@@ -243,8 +243,6 @@ class ManifestTest {
                 assertThat(manifest.asOf(time).holes())
                         .as("seed %d at %d", seed, time)
                         .isEmpty();
-                assertThat(manifest.withoutEarlierStarts().asOf(time).startOffset())
-                        .isLessThanOrEqualTo(starts[time]);
             }
             assertThat(manifest.forgetting(99).start().earlier()).isEmpty();
         }

@@ -2,8 +2,6 @@ package io.barnabas.net.broker.connection;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.barnabas.metadata.rules.access.PossibleGroups;
-import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.net.PeerRpc;
@@ -25,13 +23,10 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.network.ClientInformation;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -93,15 +88,7 @@ public final class PeerRequests implements Peers {
     }
 
     private CompletableFuture<ByteBuffer> ask(NodeInfo node, PeerQuery.Builder question, Duration timeout) {
-        if (node.id() != nodeId
-                && couldEscapeDeny(
-                        question.hasPage()
-                                ? question.getPage().getGroupsList()
-                                : question.getClient().getGroupsList())) {
-            return CompletableFuture.failedFuture(
-                    new UnsupportedVersionException("the user's groups are not known for certain, and node " + node.id()
-                            + " may not apply the ACLs that deny them; run 'barnabas upgrade finish'"));
-        }
+
         return nodes.ask(
                 node.id(),
                 node.partitionAddress(),
@@ -124,14 +111,6 @@ public final class PeerRequests implements Peers {
             response.read(new ByteBufferAccessor(answer), version);
             return response;
         });
-    }
-
-    /** Whether a node of an earlier release, which ignores {@link PossibleGroups}, could allow what this one denies. */
-    private boolean couldEscapeDeny(List<String> groups) {
-        Set<String> possible = groups.stream().filter(PossibleGroups::isEntry).collect(Collectors.toSet());
-        return !possible.isEmpty()
-                && !metadata.get().has(FeatureLevels.Feature.POSSIBLE_GROUPS)
-                && metadata.get().security().rules().all().anyMatch(rule -> PossibleGroups.denies(rule, possible));
     }
 
     /** Answers the requests of other nodes with this node's handlers. */

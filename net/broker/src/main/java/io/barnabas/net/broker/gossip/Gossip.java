@@ -1,7 +1,6 @@
 package io.barnabas.net.broker.gossip;
 
 import io.barnabas.metadata.rules.image.NodeInfo;
-import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.admin.message.Shared;
 import io.barnabas.net.broker.gossip.rules.SharedEntries;
 import io.barnabas.net.broker.gossip.rules.SharedEntries.Changes;
@@ -31,9 +30,6 @@ public final class Gossip<T extends Shared> {
     private static final int MOST_AT_ONCE = 200;
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final Duration RETRY = Duration.ofSeconds(2);
-
-    /** An earlier release must restart before it can take entries, which ends this pause. */
-    private static final Duration RETRY_UNSUPPORTED = Duration.ofMinutes(1);
 
     private final SharedEntries<T> entries;
     private final Supplier<Collection<NodeInfo>> others;
@@ -115,8 +111,7 @@ public final class Gossip<T extends Shared> {
                 receiver.position = next.position();
             }
         } catch (ExecutionException | TimeoutException | RuntimeException e) {
-            boolean isUnsupported = e.getCause() instanceof AdminException refusal && refusal.isUnsupported();
-            receiver.retryNs = System.nanoTime() + (isUnsupported ? RETRY_UNSUPPORTED : RETRY).toNanos();
+            receiver.retryNs = System.nanoTime() + RETRY.toNanos();
             LOG.debug("node {} has not taken shared entries; retrying", node.id(), e);
         }
     }

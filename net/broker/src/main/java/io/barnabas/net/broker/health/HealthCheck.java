@@ -3,7 +3,6 @@ package io.barnabas.net.broker.health;
 import io.barnabas.metadata.QuorumStatus;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.image.DeletionHold;
-import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.NodeOverrides;
@@ -169,7 +168,7 @@ public final class HealthCheck {
                         .map(QuorumStatus.Member::nodeId)
                         .collect(Collectors.toSet()),
                 hasQuorum(),
-                balancing(image, defaults),
+                balancing(defaults),
                 image.topics().values().stream()
                         .map(topic -> ClusterLayout.Topic.of(
                                         topic.name(),
@@ -188,10 +187,7 @@ public final class HealthCheck {
                 && !broker.quorum().isLeaderSilent();
     }
 
-    private static ClusterLayout.Balancing balancing(MetadataImage image, Map<String, String> settings) {
-        if (!image.has(FeatureLevels.Feature.BALANCING)) {
-            return ClusterLayout.Balancing.UNAVAILABLE;
-        }
+    private static ClusterLayout.Balancing balancing(Map<String, String> settings) {
         return BalanceKeys.heals(settings) ? ClusterLayout.Balancing.HEALING : ClusterLayout.Balancing.ON_REQUEST;
     }
 

@@ -32,7 +32,7 @@ public record TaskSurvey(PeerAccess broker) implements FindingSource {
                         asked.stream().flatMap(found -> found.join().stream()).toList());
     }
 
-    /** A silent node has a finding of its own, and an earlier release does not watch its tasks. */
+    /** A silent node has a finding of its own. */
     private CompletableFuture<List<Finding>> ask(NodeInfo node) {
         return broker.peers()
                 .ask(node, AdminApis.TASK_PROBLEMS, Nothing.INSTANCE, TIMEOUT)

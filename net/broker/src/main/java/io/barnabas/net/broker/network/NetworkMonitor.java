@@ -1,6 +1,5 @@
 package io.barnabas.net.broker.network;
 
-import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.net.broker.network.rules.NetworkState;
@@ -89,7 +88,7 @@ public final class NetworkMonitor implements Probes, AutoCloseable {
     /** Updates the state, and sends the probes that are due. The node answers probes from the first tick on. */
     public synchronized void tick() {
         MetadataImage now = image.get();
-        if (isClosed || !now.has(FeatureLevels.Feature.NETWORK_PROBES)) {
+        if (isClosed) {
             return;
         }
         long nowNs = System.nanoTime();
@@ -172,7 +171,7 @@ public final class NetworkMonitor implements Probes, AutoCloseable {
     private Probe probeFor(int node) {
         MetadataImage now = image.get();
         Probe.Builder probe = common.toBuilder().setClockMs(systemMs());
-        probe.setIsStalled(now.has(FeatureLevels.Feature.STALL_REPORTS) && isStalled.getAsBoolean());
+        probe.setIsStalled(isStalled.getAsBoolean());
         if (now.isLive(nodeId) && isHeard.getAsBoolean()) {
             now.node(node).filter(NodeInfo::fenced).ifPresent(fenced -> probe.setFencedEpoch(fenced.epoch()));
         }

@@ -73,7 +73,7 @@ public final class ClaimTasks {
         }
 
         private void run() throws IOException {
-            Optional<Ownership> now = storage.ownership().filter(Ownership::isEnabled);
+            Optional<Ownership> now = storage.ownership();
             if (!now.equals(ownership)) {
                 ownership = now;
                 step = now.map(steps).orElse(() -> {});

@@ -58,15 +58,14 @@ final class OwnedStore implements ObjectStore {
 
     @Override
     public boolean allowsDeletion() throws IOException {
-        return !ownership.isEnabled()
-                || (ownership.isConfirmed() && ownership.claim().allowsDeletion());
+        return ownership.isConfirmed() && ownership.claim().allowsDeletion();
     }
 
     /** A running cluster never gets the manifest of one that has overtaken it. */
     @Override
     public Optional<Versioned> get(String key) throws IOException {
         Optional<Versioned> found = objects.get(key);
-        if (!UndoRecords.isReplaceable(key) || !ownership.isEnabled()) {
+        if (!UndoRecords.isReplaceable(key)) {
             return found;
         }
         StorageClaim claim = ownership.claim();

@@ -2,7 +2,6 @@ package io.barnabas.net.broker.objectstore;
 
 import io.barnabas.log.store.ObjectStore;
 import io.barnabas.metadata.rules.QuorumRecoveryRules;
-import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.StoredClaim;
 import io.barnabas.net.broker.objectstore.rules.OwnerRecord;
@@ -59,10 +58,8 @@ public record OwnerWatch(OwnerRecord owner, boolean isRunning) {
         // Another recovery, such as a rehearsal, has skipped indexes.
         boolean isOwnHistory = owner.index() - survivingIndex < QuorumRecoveryRules.SKIPPED_INDEXES / 2;
         StorageClaim claim = StorageLayout.claim(recovered);
-        boolean succeeds = !isRunning
-                && isOwnHistory
-                && recovered.has(FeatureLevels.Feature.STORAGE_OWNERSHIP)
-                && claim.maySucceed(owner);
+        boolean succeeds = !isRunning && isOwnHistory && claim.maySucceed(owner);
+
         return succeeds ? StoredClaim.with(recovered, OwnershipJson.text(claim.succeeding(owner))) : recovered;
     }
 }

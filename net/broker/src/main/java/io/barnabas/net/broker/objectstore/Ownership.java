@@ -4,7 +4,6 @@ import io.barnabas.log.store.ObjectStore;
 import io.barnabas.metadata.rules.CommandResult;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.Refusal;
-import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.StoredClaim;
@@ -84,10 +83,6 @@ final class Ownership {
         return member.quorum().status().leader() == member.nodeId();
     }
 
-    boolean isEnabled() {
-        return image().has(FeatureLevels.Feature.STORAGE_OWNERSHIP);
-    }
-
     /** @throws IOException when the cluster has moved to another directory */
     StorageClaim claim() throws IOException {
         StorageClaim claim = StorageLayout.claim(image());
@@ -117,9 +112,7 @@ final class Ownership {
      * @param asksStore whether to ask the store even during the lease
      */
     StorageClaim require(boolean asksStore) throws IOException {
-        if (!isEnabled() && hasNoOwner(asksStore)) {
-            return claim();
-        }
+
         firstWriteNs.compareAndSet(null, System.nanoTime());
         while (claim().state() == State.OWNER && !isConfirmed()) {
             if (System.nanoTime() - Objects.requireNonNull(firstWriteNs.get()) > FIRST_RENEWAL.toNanos()) {
@@ -130,23 +123,6 @@ final class Ownership {
             pause(POLL_MS);
         }
         return require(State.OWNER, asksStore);
-    }
-
-    /** Below feature level 10, fails if an upgraded copy owns the directory. Returns false if this cluster has just upgraded. */
-    private boolean hasNoOwner(boolean asksStore) throws IOException {
-        long beginNs = System.nanoTime();
-        if (!asksStore && beginNs - leaseEndNs < 0) {
-            return true;
-        } else if (objects.get(OwnerRecord.KEY).isEmpty()) {
-            leaseEndNs = beginNs + LEASE.toNanos();
-            return true;
-        }
-        propose(MetadataCommand.NOTHING);
-        if (isEnabled()) {
-            return false;
-        }
-        throw new IOException("an upgraded copy of this cluster owns the directory " + storageId
-                + "; finish the upgrade here too, and see " + StorageLayout.CLONES_PAGE);
     }
 
     /** Fails unless the cluster is in a state, and the store has its record. */

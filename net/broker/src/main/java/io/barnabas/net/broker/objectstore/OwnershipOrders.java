@@ -28,13 +28,12 @@ public record OwnershipOrders(ClusterStorage storage) {
         return storage.ownership().orElseThrow(() -> AdminException.refused("this cluster has no storage.url"));
     }
 
-    /** Answers at any feature level, and also if the store fails, because a restore asks for the storage id. */
+    /** Answers also if the store fails, because a restore asks for the storage id. */
     public OwnershipMessages.Status status() {
         Ownership ownership = ownership();
         try {
             StorageClaim claim = ownership.claim();
-            boolean owns = ownership.isEnabled()
-                    && claim.state() == State.OWNER
+            boolean owns = claim.state() == State.OWNER
                     && ownership.isConfirmed()
                     && claim.standing(Ownership.Found.in(ownership.objects()).owner()) != Standing.FOREIGN;
             return new OwnershipMessages.Status(
@@ -50,10 +49,7 @@ public record OwnershipOrders(ClusterStorage storage) {
 
     public OwnershipMessages.Effects order(OwnershipMessages.Order order) {
         Ownership ownership = ownership();
-        if (!ownership.isEnabled()) {
-            throw AdminException.refused(
-                    "directories have owners once all nodes run this release: run 'barnabas upgrade finish'");
-        }
+
         try {
             synchronized (ownership) {
                 ownership.propose(MetadataCommand.NOTHING);

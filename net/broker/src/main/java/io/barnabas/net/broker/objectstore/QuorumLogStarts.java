@@ -20,15 +20,6 @@ import org.apache.kafka.common.TopicPartition;
 
 /** The log start offsets of tiered partitions, kept by the metadata quorum. */
 public record QuorumLogStarts(MetadataQuorum quorum) implements TieredLogStarts {
-    @Override
-    public boolean isAvailable() {
-        return quorum.image().has(FeatureLevels.Feature.TIERED_LOG_STATE);
-    }
-
-    @Override
-    public boolean allowsManifestPages() {
-        return quorum.image().has(FeatureLevels.Feature.MANIFEST_PAGES);
-    }
 
     @Override
     public boolean allowsWithheldTrims() {
@@ -64,25 +55,22 @@ public record QuorumLogStarts(MetadataQuorum quorum) implements TieredLogStarts 
 
     @Override
     public void catchUp() throws IOException {
-        if (isAvailable()) {
-            propose(MetadataCommand.NOTHING);
-        }
+        propose(MetadataCommand.NOTHING);
     }
 
     @Override
     public void report(String directory, int partition, Report report) throws IOException {
-        if (isAvailable()) {
-            MetadataImage image = quorum.image();
-            TopicInfo topic = StorageLayout.topicAt(image, directory)
-                    .orElseThrow(() -> new IOException("no topic uploads to " + directory + " any longer"));
-            propose(new MetadataCommand.ReportTieredLog(
-                    topic.id(),
-                    partition,
-                    report.leaderEpoch(),
-                    StorageLayout.directoryId(image, topic),
-                    report.startOffset(),
-                    report.isRepaired()));
-        }
+
+        MetadataImage image = quorum.image();
+        TopicInfo topic = StorageLayout.topicAt(image, directory)
+                .orElseThrow(() -> new IOException("no topic uploads to " + directory + " any longer"));
+        propose(new MetadataCommand.ReportTieredLog(
+                topic.id(),
+                partition,
+                report.leaderEpoch(),
+                StorageLayout.directoryId(image, topic),
+                report.startOffset(),
+                report.isRepaired()));
     }
 
     @Override

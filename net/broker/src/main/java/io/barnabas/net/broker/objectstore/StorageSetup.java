@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.barnabas.log.store.ObjectStore;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.image.ConfigResource;
-import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.metadata.rules.image.TopicNames;
@@ -82,15 +81,9 @@ public final class StorageSetup {
             }
             return change;
         }
-        if (!image.has(FeatureLevels.Feature.TIERED_STORAGE)) {
-            throw new IllegalArgumentException(
-                    URL + " can be set once all nodes run this release: run 'barnabas upgrade finish'");
-        }
+
         StorageUrl url = StorageUrl.parse(text);
-        if (url.isAzureOrGoogle() && !image.has(FeatureLevels.Feature.AZURE_AND_GOOGLE_STORAGE)) {
-            throw new IllegalArgumentException(URL + " can name Azure Blob Storage or Google Cloud Storage once all"
-                    + " nodes run this release: run 'barnabas upgrade finish'");
-        }
+
         for (TopicInfo topic : image.topics().values()) {
             Optional<String> error = url.nameError(topic.name());
             if (error.isPresent() && StorageLayout.isTiered(topic.configs())) {

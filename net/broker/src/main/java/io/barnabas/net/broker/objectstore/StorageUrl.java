@@ -129,11 +129,6 @@ public final class StorageUrl {
         return bucket == null;
     }
 
-    /** Whether releases below feature level 10 cannot read this address. */
-    boolean isAzureOrGoogle() {
-        return bucket instanceof AzureContainer || bucket instanceof GoogleBucket;
-    }
-
     /** Returns why the directory of a topic cannot be in this store; empty when it can. */
     Optional<String> nameError(String topic) {
         return bucket instanceof AzureContainer && topic.endsWith(".")

@@ -2,7 +2,6 @@ package io.barnabas.net.broker.objectstore;
 
 import io.barnabas.log.store.ObjectStore;
 import io.barnabas.metadata.rules.MetadataCommand.AlterConfigs;
-import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeOverrides;
 import io.barnabas.metadata.rules.image.TopicInfo;
@@ -15,7 +14,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Decides which topics can have a table, and checks a change of {@code table.url}. */
 public final class TableSetup {
@@ -23,7 +21,6 @@ public final class TableSetup {
     public static final String MARKER = "tables.json";
 
     private static final String URL = DynamicKeys.TABLE_URL.name();
-    private static final String UPGRADE = " can be set once all nodes run this release: run 'barnabas upgrade finish'";
 
     private TableSetup() {}
 
@@ -58,12 +55,8 @@ public final class TableSetup {
     static Optional<String> validationError(
             MetadataImage image, Map<String, String> before, Map<String, String> after) {
         Map<String, String> node = NodeSettings.ofCluster(image);
-        return Stream.of(TopicConfigs.TABLE_MODE.name(), TopicConfigs.TABLE_VALUE_SUBJECT.name())
-                .filter(key -> after.containsKey(key) && !image.has(FeatureLevels.Feature.TABLES))
-                .map(key -> key + UPGRADE)
-                .findFirst()
-                .or(() -> obstacle(image, after, node)
-                        .filter(_ -> obstacle(image, before, node).isEmpty()));
+        return obstacle(image, after, node)
+                .filter(_ -> obstacle(image, before, node).isEmpty());
     }
 
     static boolean isChangedBy(AlterConfigs change) {
@@ -107,7 +100,7 @@ public final class TableSetup {
                             + "' has a table; set table.mode=off for all topics first");
             return change;
         }
-        StorageUrl.require(image.has(FeatureLevels.Feature.TABLES), URL + UPGRADE);
+
         StorageUrl url = parse(text);
         StorageUrl.require(
                 !url.readerLocation().matches(".*[?#%].*"),

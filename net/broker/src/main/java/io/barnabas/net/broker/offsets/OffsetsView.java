@@ -8,8 +8,6 @@ import io.barnabas.metadata.MetadataBarrier;
 import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.rules.CommandResult;
 import io.barnabas.metadata.rules.MetadataCommand;
-import io.barnabas.metadata.rules.image.FeatureLevels;
-import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.OffsetsTopic;
 import io.barnabas.tasks.Callbacks;
 import io.barnabas.tasks.NotAvailableException;
@@ -80,11 +78,9 @@ public final class OffsetsView implements AutoCloseable {
         this.limits = limits;
     }
 
-    /** Has the topic created, unless it exists or the cluster's feature level is too low. Does not wait for that. */
+    /** Has the topic created, unless it exists. Does not wait for that. */
     public void create() {
-        MetadataImage image = quorum.image();
-        if (image.has(FeatureLevels.Feature.OFFSETS_TOPIC)
-                && OffsetsTopic.of(image).isEmpty()) {
+        if (OffsetsTopic.of(quorum.image()).isEmpty()) {
             propose();
         }
     }
@@ -95,7 +91,7 @@ public final class OffsetsView implements AutoCloseable {
      * @return completes when the topic {@link #isReady is ready} or this attempt has failed; never exceptionally
      */
     public CompletableFuture<Void> prepare() {
-        if (isReady() || !quorum.image().has(FeatureLevels.Feature.OFFSETS_TOPIC)) {
+        if (isReady()) {
             return CompletableFuture.completedFuture(null);
         }
         synchronized (this) {

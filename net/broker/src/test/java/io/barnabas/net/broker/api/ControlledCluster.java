@@ -6,6 +6,7 @@ import io.barnabas.log.PartitionReplica.Leadership;
 import io.barnabas.metadata.StateBudget;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.image.Endpoint;
+import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.broker.BrokerSettings;
@@ -50,7 +51,7 @@ public final class ControlledCluster extends StandaloneBroker {
     /** Nodes 1 to {@code nodes}; settings are at their defaults but for the explicit ones. */
     public ControlledCluster(int nodes, Map<String, String> explicit) {
         settings = settings(explicit);
-        quorum.apply(new MetadataCommand.InitCluster(CLUSTER_ID));
+        quorum.apply(new MetadataCommand.InitClusterAtLevel(CLUSTER_ID, FeatureLevels.PREVIOUS));
         for (int id = 1; id <= nodes; id++) {
             quorum.apply(new MetadataCommand.RegisterNode(
                     CLUSTER_ID,

@@ -69,7 +69,7 @@ class TransactionSurveyTest {
     }
 
     private List<IdleTransaction> hanging() {
-        NodeReport report = NodeReports.read(logDirs(), Map.of());
+        NodeReport report = NodeReports.read(logDirs());
         return new TransactionSurvey(() -> coordinators, this::ask).hanging(Map.of(1, report));
     }
 

@@ -94,18 +94,6 @@ class ClusterDirectoryTest {
         }
     }
 
-    @ParameterizedTest
-    @CsvSource({"azure://account/container", "gs://bucket"})
-    void aUrlThatEarlierReleasesCannotParseNeedsLevel10(String url) {
-        MetadataCommand.AlterConfigs change = new MetadataCommand.AlterConfigs(
-                new ConfigResource.AllNodes(), Map.of("storage.url", url + "?endpoint=http://127.0.0.1:1"), List.of());
-
-        assertThatThrownBy(() -> StorageSetup.prepare(
-                        MetadataImage.EMPTY.withFeatureLevel(9), change, _ -> new TreeMap<>(), true))
-                .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("barnabas upgrade finish");
-    }
-
     @Test
     void aCopyNeedsThePagesOfItsManifest() throws IOException {
         ObjectStore store = new DirectoryStore(root);

@@ -9,6 +9,7 @@ import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.QuorumRecoveryRules;
 import io.barnabas.metadata.rules.image.ConfigResource;
 import io.barnabas.metadata.rules.image.Endpoint;
+import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.StoredClaim;
 import io.barnabas.net.admin.message.OwnershipMessages.Action;
@@ -49,12 +50,8 @@ class OwnershipTest {
         final ObjectStore store;
 
         Cluster(String claim, long index) {
-            this(claim, index, 10);
-        }
-
-        Cluster(String claim, long index, int level) {
             UUID incarnation = UUID.randomUUID();
-            quorum.apply(new MetadataCommand.InitClusterAtLevel("c", level));
+            quorum.apply(new MetadataCommand.InitClusterAtLevel("c", FeatureLevels.PREVIOUS));
             quorum.apply(new MetadataCommand.AlterConfigs(
                     new ConfigResource.AllNodes(), Map.of(StorageLayout.ID, "id"), List.of()));
             do {
@@ -249,17 +246,13 @@ class OwnershipTest {
     }
 
     @Test
-    void aCloneThatRehearsesTheUpgradeStopsTheOriginalsUploadsAndCanBeUndone() throws IOException {
-        Cluster original = new Cluster("", 0, 9);
-        original.upload("a");
-        original.store.put("metadata/backup", ObjectStore.Content.of(new byte[1]));
-        assertThat(bucket.texts).doesNotContainKey(OwnerRecord.KEY);
+    void aCloneThatRehearsesTheUpgradeOfADirectoryWithoutAnOwnerCanBeUndone() throws IOException {
+        Cluster original = new Cluster("", 0);
+        bucket.texts.putAll(Map.of(MANIFEST, "a", SEGMENT + "a", "a", "metadata/backup", "x"));
 
         original.copy().tick().upload("b");
-
-        assertThatThrownBy(original.store::requireOwner).hasMessageContaining("an upgraded copy");
-        original.quorum.apply(new MetadataCommand.RaiseFeatureLevel(10));
         original.tick().takeBack();
+
         assertThat(objectsIn("topics/")).isEqualTo(Map.of(MANIFEST, "a", SEGMENT + "a", "a"));
     }
 

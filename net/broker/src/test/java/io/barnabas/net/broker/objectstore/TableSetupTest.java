@@ -38,7 +38,7 @@ class TableSetupTest {
     @Test
     void aMissingPrerequisiteIsNamedWithItsCommand() {
         assertThat(refusal(cluster(10, URLS), Map.of(), APPEND)).isEmpty();
-        assertThat(refusal(cluster(9, URLS), Map.of(), APPEND)).contains("upgrade finish");
+
         assertThat(refusal(cluster(10, Map.of()), Map.of(), APPEND))
                 .contains("set nodes storage.url=URL table.url=URL");
         assertThat(refusal(cluster(10, URLS), APPEND, Map.of("table.mode", "append")))

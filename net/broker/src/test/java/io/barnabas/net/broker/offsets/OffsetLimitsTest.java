@@ -8,6 +8,7 @@ import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.group.GroupRecord;
 import io.barnabas.metadata.rules.image.Endpoint;
+import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.GroupShards;
 import io.barnabas.net.broker.connection.testing.FakeQuorum;
 import java.lang.reflect.InvocationHandler;
@@ -36,7 +37,7 @@ class OffsetLimitsTest {
 
     @BeforeEach
     void createTopic() {
-        quorum.apply(new MetadataCommand.InitCluster("c"));
+        quorum.apply(new MetadataCommand.InitClusterAtLevel("c", FeatureLevels.PREVIOUS));
         quorum.apply(new MetadataCommand.RegisterNode(
                 "c",
                 1,

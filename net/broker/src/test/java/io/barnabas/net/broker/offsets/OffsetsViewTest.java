@@ -43,13 +43,8 @@ class OffsetsViewTest {
     }
 
     @Test
-    void theTopicIsCreatedOnceAndOnlyAtItsFeatureLevel() {
-        quorum.apply(new MetadataCommand.InitCluster("cluster"));
-        view.create();
-        quorum.apply(new MetadataCommand.PrepareOffsetsTopic(UUID.randomUUID(), 9));
-        assertThat(OffsetsTopic.of(quorum.image())).isEmpty();
-
-        quorum.apply(new MetadataCommand.RaiseFeatureLevel(FeatureLevels.Feature.OFFSETS_TOPIC.level()));
+    void theTopicIsCreatedOnce() {
+        quorum.apply(new MetadataCommand.InitClusterAtLevel("cluster", FeatureLevels.PREVIOUS));
         view.create();
         OffsetsTopic created = OffsetsTopic.of(quorum.image()).orElseThrow();
         assertThat(created.partitions()).isEqualTo(7);

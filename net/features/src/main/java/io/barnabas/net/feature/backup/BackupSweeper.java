@@ -184,11 +184,10 @@ final class BackupSweeper {
                             () -> unmarked.put(directory, stored.map(ObjectStore.Versioned::version)));
         }
         Map<String, String> lastBackups = lastBackups(unmarked.keySet(), backups);
-        List<Directory> all = unused.stream().map(Directory::parse).toList();
+
         for (Map.Entry<String, Optional<String>> found : unmarked.entrySet()) {
             Directory directory = Directory.parse(found.getKey());
-            boolean isKept =
-                    !PurgeRule.isGivenUp(image, directory) && !PurgeRule.isPresumedDeleted(image, directory, all);
+            boolean isKept = !PurgeRule.isGivenUp(image, directory);
             if (isKept) {
                 LOG.warn(
                         "keeping {} in remote storage: no topic uses it, but it may have the last copy of records;"

@@ -116,9 +116,7 @@ final class BackupWriter {
             throws IOException {
         Spool buffer = new Spool(directory);
         try (BackupFormat.Writer writer = new BackupFormat.Writer(buffer.output(), image.clusterId(), timeMs)) {
-            if (image.has(FeatureLevels.Feature.HISTORIES)) {
-                writer.add(new BackupEntry.Origin(image.index()));
-            }
+            writer.add(new BackupEntry.Origin(image.index()));
             // An application commits after it has written, so only later high watermarks cover the output of these
             // positions.
             positions().forEach(entry -> add(writer, entry, buffer));

@@ -5,7 +5,6 @@ import io.barnabas.metadata.MetadataUnavailableException;
 import io.barnabas.metadata.QuorumStatus;
 import io.barnabas.metadata.rules.CommandResult;
 import io.barnabas.metadata.rules.MetadataCommand;
-import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.Move;
 import io.barnabas.metadata.rules.image.PartitionIds;
@@ -89,9 +88,7 @@ final class BalanceRounds {
     /** Notes the moves that have ended, begins those that the budget allows, and returns the state after that. */
     BalanceReport run() throws ExecutionException, InterruptedException {
         BalanceInput input = survey();
-        if (!input.image().has(FeatureLevels.Feature.BALANCING)) {
-            return Reporter.report(input, BalancePlanner.plan(input), voters(), LISTED_IN_STATUS);
-        }
+
         Optional<MetadataCommand.EndMoves> ends = moveWatch.look(input);
         if (ends.isPresent()) {
             propose(ends.get());

@@ -1,6 +1,5 @@
 package io.barnabas.net.feature.balance;
 
-import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.net.admin.message.balance.BalanceSettings;
 import io.barnabas.net.admin.message.balance.BalanceSettings.Mode;
 import io.barnabas.net.broker.BrokerView;
@@ -14,12 +13,11 @@ public final class BalanceSettingsReader {
 
     private BalanceSettingsReader() {}
 
-    /** Returns the settings of this node. The mode is {@code off} until the cluster's feature level has the balancer. */
+    /** Returns the settings of this node.  */
     public static BalanceSettings of(BrokerView broker) {
         Map<String, String> node = broker.nodeSettings().inForce();
         Mode mode = BalanceKeys.MODE
                 .find(node)
-                .filter(_ -> broker.image().has(FeatureLevels.Feature.BALANCING))
                 .map(name -> Mode.valueOf(name.toUpperCase(Locale.ROOT)))
                 .orElse(Mode.OFF);
         return new BalanceSettings(

@@ -4,7 +4,6 @@ import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.QuorumStatus;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.image.BalanceState;
-import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeOverrides;
 import io.barnabas.metadata.rules.image.RecoveryState;
@@ -147,7 +146,7 @@ public final class Balancer implements AutoCloseable {
         }
         if (status.leader() != broker.nodeId()) {
             report = null;
-        } else if (input.image().has(FeatureLevels.Feature.BALANCING) && !isRecovering()) {
+        } else if (!isRecovering()) {
             if (ledTerm != status.term()) {
                 catchUp(status);
                 return;

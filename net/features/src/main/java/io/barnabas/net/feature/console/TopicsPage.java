@@ -99,7 +99,7 @@ public final class TopicsPage implements Page {
         return new Selection(List.of(topic), first, count, charted < 0 ? OptionalInt.empty() : OptionalInt.of(charted));
     }
 
-    /** Asks all live nodes at the same time. A node of an earlier release does not know the page, and counts as silent. */
+    /** Asks all live nodes at the same time.  */
     private ClusterUsage collect(PageRequest request, MetadataImage image, Selection wanted)
             throws InterruptedException {
         PageQuestion question =

@@ -7,7 +7,6 @@ import io.barnabas.log.AppendRefusal;
 import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.TrimOutcome;
 import io.barnabas.metadata.ProducerIds;
-import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.admin.report.ScheduleCondition;
 import io.barnabas.net.broker.ReplicaAccess;
@@ -208,8 +207,7 @@ final class Scheduler {
     /** A record in an intent cannot be cancelled, so intents are queued only while a transaction makes that necessary. */
     private boolean queuesIntents() {
         PartitionReplica.Offsets offsets = term.replica().offsets();
-        return offsets.lastStableOffset() < offsets.highWatermark()
-                && shared.broker().image().has(FeatureLevels.Feature.QUEUED_INTENTS);
+        return offsets.lastStableOffset() < offsets.highWatermark();
     }
 
     /** Waits for an event, and ends the thread when the term is over. */

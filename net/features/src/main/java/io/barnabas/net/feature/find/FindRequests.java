@@ -206,13 +206,8 @@ public final class FindRequests implements AdminHandler<FindQuestion, Findings> 
                     .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
                     .join();
         } catch (CompletionException e) {
-            return e.getCause() instanceof AdminException refusal && refusal.isUnsupported()
-                    ? Findings.failed(
-                            led, Reason.EARLIER_RELEASE, "node " + leader + " runs a release that cannot search by key")
-                    : Findings.failed(
-                            led,
-                            Reason.NO_LEADER,
-                            "the leader, node " + leader + ", did not search: " + Causes.message(e));
+            return Findings.failed(
+                    led, Reason.NO_LEADER, "the leader, node " + leader + ", did not search: " + Causes.message(e));
         }
     }
 }

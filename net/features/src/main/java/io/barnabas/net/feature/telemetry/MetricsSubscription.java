@@ -1,7 +1,6 @@
 package io.barnabas.net.feature.telemetry;
 
 import io.barnabas.metadata.rules.image.ConfigResource;
-import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.net.broker.connection.RequestContext;
 import io.barnabas.net.common.config.ClientMetricsConfigs;
@@ -22,10 +21,7 @@ record MetricsSubscription(List<String> metrics, int intervalMs) {
     private static final int ASK_AGAIN_MS = 60_000;
 
     static MetricsSubscription of(MetadataImage image, RequestContext context, Uuid instance) {
-        if (!image.has(FeatureLevels.Feature.DYNAMIC_SETTINGS)) {
-            // No subscription can be made yet, and nodes of the earlier release ask every client for these.
-            return new MetricsSubscription(ClientReports.WANTED, ClientReports.INTERVAL_MS);
-        }
+
         Map<String, String> client = Map.of(
                 "client_id", Objects.requireNonNullElse(context.clientId(), ""),
                 "client_instance_id", instance.toString(),

@@ -3,7 +3,6 @@ package io.barnabas.net.feature.verify;
 import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.replication.PartitionHost;
 import io.barnabas.log.rules.ScrubSchedule;
-import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.admin.message.Verification;
@@ -117,9 +116,7 @@ final class BackgroundVerification {
                 LOG.warn("{}: {}", replica, result.summary());
             }
             isComplete = true;
-            if (broker.image().has(FeatureLevels.Feature.COMPARISON_TIMES)) {
-                host.comparable(id).compared(broker.nowMs());
-            }
+            host.comparable(id).compared(broker.nowMs());
         } catch (AdminException | IOException e) {
             LOG.info("{}: the comparison of the replicas was not recorded: {}", replica, e.getMessage());
         } finally {

@@ -9,7 +9,6 @@ import io.barnabas.metadata.rules.image.DeletionHold;
 import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.PartitionInfo;
-import io.barnabas.metadata.rules.image.RemovedRecords;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.broker.objectstore.StorageLayout;
 import io.barnabas.net.broker.objectstore.StorageUrl;
@@ -39,6 +38,8 @@ class BackupSweeperTest {
             List.of(new PartitionInfo(0, List.of(1), 1, 0)),
             Map.of("remote.storage.enable", "true"));
     private static final MetadataImage WITH = MetadataImage.EMPTY.withTopic(TOPIC);
+    private static final MetadataImage DELETED =
+            WITH.withFeatureLevel(FeatureLevels.NEWEST).withTopicDeleted(TOPIC);
     private static final String DIRECTORY =
             StorageLayout.directoryOf(WITH, TOPIC).orElseThrow();
 
@@ -86,12 +87,12 @@ class BackupSweeperTest {
         BackupName last = backup(2, topic);
         BackupName newest = backup(3);
 
-        sweep(0, MetadataImage.EMPTY);
-        sweep(WEEK - 1, MetadataImage.EMPTY);
+        sweep(0, DELETED);
+        sweep(WEEK - 1, DELETED);
         assertThat(root.resolve(DIRECTORY)).exists();
         assertThat(new BackupDirectory(objects).names()).containsExactly(last, newest);
 
-        sweep(1, MetadataImage.EMPTY);
+        sweep(1, DELETED);
         assertThat(root.resolve(DIRECTORY)).doesNotExist();
         assertThat(new BackupDirectory(objects).names()).containsExactly(newest);
         assertThat(objects.list("deleted/")).isEmpty();
@@ -119,16 +120,6 @@ class BackupSweeperTest {
     }
 
     @Test
-    void theDirectoryOfAReplacedTopicStaysWhereDeletionsAreNotRecorded() throws IOException {
-        UUID id = RemovedRecords.replacementId(TOPIC.id(), UUID.randomUUID());
-        sweep(0, MetadataImage.EMPTY.withTopic(new TopicInfo(id, "t", TOPIC.partitions(), TOPIC.configs())));
-        sweep(WEEK, MetadataImage.EMPTY);
-        sweep(WEEK, MetadataImage.EMPTY);
-
-        assertThat(root.resolve(DIRECTORY)).exists();
-    }
-
-    @Test
     void aDirectoryStaysWhenTheMetadataHasLostThatItsTopicIsTiered() throws IOException {
         MetadataImage older = WITH.withTopic(new TopicInfo(TOPIC.id(), "t", TOPIC.partitions(), Map.of()));
         sweep(0, older);
@@ -140,19 +131,19 @@ class BackupSweeperTest {
     @Test
     void nothingIsDeletedUntilTheSettingsAreConfirmed() throws IOException {
         List<BackupName> all = List.of(backup(1), backup(2));
-        sweep(0, DeletionHold.untilConfirmed(MetadataImage.EMPTY));
-        sweep(2 * WEEK, DeletionHold.untilConfirmed(MetadataImage.EMPTY));
+        sweep(0, DeletionHold.untilConfirmed(DELETED));
+        sweep(2 * WEEK, DeletionHold.untilConfirmed(DELETED));
         assertThat(root.resolve(DIRECTORY)).exists();
         assertThat(new BackupDirectory(objects).names()).isEqualTo(all);
 
-        sweep(0, MetadataImage.EMPTY);
+        sweep(0, DELETED);
         assertThat(root.resolve(DIRECTORY)).doesNotExist();
         assertThat(new BackupDirectory(objects).names()).containsExactly(all.getLast());
     }
 
     @Test
     void anImageFromBeforeTheListingCondemnsNothing() throws IOException {
-        sweep(0, MetadataImage.EMPTY, WITH);
+        sweep(0, DELETED, WITH);
 
         assertThat(objects.list("deleted/")).isEmpty();
     }
@@ -178,11 +169,11 @@ class BackupSweeperTest {
 
     @Test
     void aRetentionThatIsRaisedInTheLastMomentHolds() throws IOException {
-        MetadataImage raised = MetadataImage.EMPTY.withConfigs(
+        MetadataImage raised = DELETED.withConfigs(
                 new ConfigResource.AllNodes(), Map.of("storage.backup.retention.ms", Long.toString(2 * WEEK)));
-        sweep(0, MetadataImage.EMPTY);
+        sweep(0, DELETED);
 
-        sweep(WEEK, MetadataImage.EMPTY, MetadataImage.EMPTY, raised);
+        sweep(WEEK, DELETED, DELETED, raised);
 
         assertThat(root.resolve(DIRECTORY)).exists();
     }
@@ -191,7 +182,7 @@ class BackupSweeperTest {
     void nothingHappensWithoutTheClustersMarker() throws IOException {
         objects.delete(List.of(ObjectStore.MARKER));
 
-        assertThatThrownBy(() -> sweep(0, MetadataImage.EMPTY)).hasMessageContaining("must be mounted");
+        assertThatThrownBy(() -> sweep(0, DELETED)).hasMessageContaining("must be mounted");
         assertThat(objects.list("deleted/")).isEmpty();
     }
 

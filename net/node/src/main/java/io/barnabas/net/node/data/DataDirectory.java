@@ -1,10 +1,8 @@
 package io.barnabas.net.node.data;
 
-import io.barnabas.log.LogFeatures;
 import io.barnabas.metadata.rules.identity.DirectoryIdentity.Formatted;
 import io.barnabas.metadata.rules.identity.IdentityFile;
 import io.barnabas.metadata.rules.image.FeatureLevels;
-import io.barnabas.metadata.rules.image.FeatureLevels.Feature;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.net.common.file.DurableFile;
 import java.io.IOException;
@@ -58,14 +56,14 @@ public final class DataDirectory implements AutoCloseable {
     private final Identity identity;
     private final String id;
     private final FileChannel lock;
-    private final int levelAtOpening;
+
     private volatile int featureLevel;
 
     /** The cluster and node that a directory belongs to. */
     public record Identity(String clusterId, int nodeId) {}
 
     private DataDirectory(Path path, Identity identity, int featureLevel, String id, FileChannel lock) {
-        this.levelAtOpening = featureLevel;
+
         this.featureLevel = featureLevel;
         this.path = path;
         this.identity = identity;
@@ -275,24 +273,6 @@ public final class DataDirectory implements AutoCloseable {
      */
     public int featureLevel() {
         return featureLevel;
-    }
-
-    /** The formats that replicas may use. They follow the level that this directory records, not the cluster's. */
-    public LogFeatures logFeatures() {
-        return new LogFeatures(
-                levelAtOpening >= Feature.RECOVERY_POINTS.level(),
-                () -> has(Feature.JOURNAL),
-                () -> has(Feature.ROUND_FRAMES),
-                () -> has(Feature.FILES_ON_FIRST_WRITE),
-                () -> has(Feature.KEY_FILTERS),
-                () -> has(Feature.FORMER_BATCHES),
-                () -> has(Feature.STORED_HIGH_WATERMARKS),
-                () -> has(Feature.EVICTED_PRODUCERS),
-                () -> has(Feature.REMOVED_OFFSETS));
-    }
-
-    private boolean has(Feature feature) {
-        return featureLevel >= feature.level();
     }
 
     /** Records the feature level of the cluster, so that releases that cannot run at it do not open the directory. */

@@ -204,11 +204,9 @@ public final class NodeRecovery implements RecoveryGate {
         Callbacks.watch(quorum.thenAccept(opened -> {
             RecoveryState state = RecoveryState.of(opened.image());
             List<String> reports = isRejoining ? state.keysOfReports(nodeId) : List.of();
-            Map<String, String> rejoin = new HashMap<>(
-                    opened.image().has(FeatureLevels.Feature.QUORUM_RECOVERY) ? state.ofRejoin(rejoinedMs) : Map.of());
-            if (!rejoin.isEmpty()
-                    && opened.image().has(FeatureLevels.Feature.HISTORIES)
-                    && left.number() > Math.max(own.number(), 0)) {
+            Map<String, String> rejoin = new HashMap<>(state.ofRejoin(rejoinedMs));
+            if (!rejoin.isEmpty() && left.number() > Math.max(own.number(), 0)) {
+
                 rejoin.putAll(RecoveryState.ofGivenUp(left.text()));
             }
             if (!reports.isEmpty() || !rejoin.isEmpty()) {

@@ -4,7 +4,6 @@ import io.barnabas.log.PartitionReplica.EpochEnd;
 import io.barnabas.log.directory.SetAsideLog;
 import io.barnabas.log.directory.SetAsideLog.Reason;
 import io.barnabas.metadata.rules.QuorumRecoveryRules;
-import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.PartitionMembers;
@@ -41,20 +40,9 @@ public final class ErasureRule {
         public static final LeaderReport NONE = new LeaderReport(Set.of(), -1, Optional.empty());
     }
 
-    /**
-     * Whether the topic of a partition is known to have been deleted.
-     *
-     * @param seenAs the topic's name, if this process has seen the topic in the metadata. Below the feature level that lists
-     *     deleted topics, a topic that vanishes afterwards was deleted, unless a reversal has replaced it
-     */
-    public static boolean isDeleted(MetadataImage image, UUID partitionId, Optional<String> seenAs) {
-        if (image.topicOf(partitionId).isPresent()) {
-            return false;
-        }
-        return image.has(FeatureLevels.Feature.DELETED_TOPICS)
-                ? image.deletedTopics().contains(partitionId)
-                : seenAs.filter(topic -> !mayBeReplaced(image, topic, partitionId))
-                        .isPresent();
+    /** Whether the topic of a partition is known to have been deleted. */
+    public static boolean isDeleted(MetadataImage image, UUID partitionId) {
+        return image.topicOf(partitionId).isEmpty() && image.deletedTopics().contains(partitionId);
     }
 
     /**
@@ -68,7 +56,7 @@ public final class ErasureRule {
         }
         PartitionInfo partition = image.partitionOf(log.partitionId()).orElse(null);
         if (partition == null) {
-            if (isDeleted(image, log.partitionId(), Optional.empty())) {
+            if (isDeleted(image, log.partitionId())) {
                 // An operator who has seen the log may have deleted the topic in order to restore it from there.
                 return log.isReported(nowMs) ? Optional.of(Reason.DELETED) : Optional.empty();
             }

@@ -220,10 +220,10 @@ class KafkaAdminTest {
         FeatureMetadata features = admin.describeFeatures().featureMetadata().get();
         assertThat(features.finalizedFeatures())
                 .containsKeys("metadata.version", "kraft.version", "group.version", "eligible.leader.replicas.version")
-                .doesNotContainKey("streams.version")
+                .containsKey("streams.version")
                 .containsAllEntriesOf(Map.of(
                         FeatureLevels.NAME,
-                        new FinalizedVersionRange((short) 1, (short) 1),
+                        new FinalizedVersionRange((short) FeatureLevels.PREVIOUS, (short) FeatureLevels.PREVIOUS),
                         "share.version",
                         new FinalizedVersionRange((short) 2, (short) 2),
                         "transaction.version",

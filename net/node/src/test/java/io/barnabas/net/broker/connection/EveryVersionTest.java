@@ -55,7 +55,7 @@ class EveryVersionTest extends ServedBrokerTest {
                         .as("%s", api.key())
                         .isEqualTo(api.key() == ApiKeys.PRODUCE ? 0 : api.minVersion());
             }
-            assertThat(response.finalizedFeatures()).hasSize(version >= 3 ? 7 : 0);
+            assertThat(response.finalizedFeatures()).hasSize(version >= 3 ? 8 : 0);
         }
     }
 }

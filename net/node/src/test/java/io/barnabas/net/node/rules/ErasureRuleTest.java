@@ -113,8 +113,7 @@ class ErasureRuleTest {
     void aTopicThatIsMerelyMissingWasNotDeleted() {
         SetAsideLog log = log(generation());
         image = image.withoutTopic(image.topic(TOPIC).orElseThrow());
-        assertThat(ErasureRule.isDeleted(image, PARTITION, Optional.of("orders")))
-                .isFalse();
+        assertThat(ErasureRule.isDeleted(image, PARTITION)).isFalse();
         assertThat(reason(log, NODES)).contains(Reason.UNLISTED);
     }
 
@@ -122,20 +121,20 @@ class ErasureRuleTest {
     void aDeletionErasesOnlyLogsThatWereNotReportedYet() {
         SetAsideLog log = log(generation());
         apply(new MetadataCommand.DeleteTopic(TOPIC));
-        assertThat(ErasureRule.isDeleted(image, PARTITION, Optional.empty())).isTrue();
+        assertThat(ErasureRule.isDeleted(image, PARTITION)).isTrue();
         assertThat(reason(log, Set.of())).isEmpty();
         assertThat(ErasureRule.reasonToKeep(log, LeaderReport.NONE, image, 2 * NOW_MS))
                 .contains(Reason.DELETED);
     }
 
     @Test
-    void atLevel8OnlyADeletionThatThisProcessHasSeenCounts() {
+    void aDeletionAtLevel8WasNotRecordedAndErasesNothing() {
+        SetAsideLog log = log(generation());
         image = image.withFeatureLevel(8);
         apply(new MetadataCommand.DeleteTopic(TOPIC));
-        assertThat(image.deletedTopics().ids()).isEmpty();
-        assertThat(ErasureRule.isDeleted(image, PARTITION, Optional.of("orders")))
-                .isTrue();
-        assertThat(ErasureRule.isDeleted(image, PARTITION, Optional.empty())).isFalse();
+        image = image.withFeatureLevel(FeatureLevels.NEWEST);
+        assertThat(ErasureRule.isDeleted(image, PARTITION)).isFalse();
+        assertThat(reason(log, NODES)).contains(Reason.UNLISTED);
     }
 
     @Test
@@ -195,8 +194,7 @@ class ErasureRuleTest {
         apply(new MetadataCommand.CreateTopic(
                 RemovedRecords.replacementId(TOPIC, new UUID(1, 2)), "orders", 1, 1, List.of(), Map.of()));
 
-        assertThat(ErasureRule.isDeleted(image, PARTITION, Optional.of("orders")))
-                .isFalse();
+        assertThat(ErasureRule.isDeleted(image, PARTITION)).isFalse();
         assertThat(reason(log, NODES)).contains(Reason.REPLACED);
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.MetadataCommand.ElectedLeader;
 import io.barnabas.metadata.rules.image.Endpoint;
+import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.net.broker.connection.testing.FakeQuorum;
 import java.time.Duration;
@@ -33,7 +34,7 @@ class LeaderReturnsTest {
 
     @BeforeEach
     void lead() {
-        quorum.apply(new MetadataCommand.InitCluster("cluster"));
+        quorum.apply(new MetadataCommand.InitClusterAtLevel("cluster", FeatureLevels.PREVIOUS));
         List.of(1, 2, 3).forEach(this::start);
         quorum.apply(new MetadataCommand.CreateTopic(
                 TOPIC, "orders", -1, -1, Collections.nCopies(PARTITIONS, List.of(2, 1, 3)), Map.of()));

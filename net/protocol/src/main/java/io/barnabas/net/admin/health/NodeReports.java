@@ -156,13 +156,7 @@ public final class NodeReports {
         return usages;
     }
 
-    /** Whether a response marks the replicas that lead. */
-    static boolean marksLeaders(DescribeLogDirsResponseData response) {
-        return Tags.UNPLACED_REPLICAS.isIn(response);
-    }
-
-    /** @param leaders the leaders among the replicas, for a response that does not mark them */
-    public static NodeReport read(DescribeLogDirsResponseData response, Map<TopicPartition, Leadership> leaders) {
+    public static NodeReport read(DescribeLogDirsResponseData response) {
         List<Disk> disks = new ArrayList<>();
         Map<TopicPartition, NodeReport.Replica> replicas = new HashMap<>();
         Map<String, ScheduleCondition> schedules = new HashMap<>();
@@ -180,7 +174,7 @@ public final class NodeReports {
                                         directory.logDir(),
                                         described.partitionSize(),
                                         ReplicaCondition.of(described).failure(),
-                                        leadership(described).or(() -> Optional.ofNullable(leaders.get(id))),
+                                        leadership(described),
                                         remote.containsKey(id)
                                                 && remote.get(id).status().refusesProducers()));
                     }

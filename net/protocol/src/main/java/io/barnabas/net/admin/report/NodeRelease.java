@@ -24,12 +24,6 @@ public record NodeRelease(Optional<String> version, int newestLevel) {
     /** The name of the levels among Kafka's features. */
     public static final String LEVELS = FeatureLevels.NAME;
 
-    /** The first level at which a recovered partition takes its records back from the remote storage. */
-    public static final int REPAIR_LEVEL = FeatureLevels.Feature.TIERED_LOG_STATE.level();
-
-    /** The first level at which the cluster has a balancer. */
-    public static final int BALANCING_LEVEL = FeatureLevels.Feature.BALANCING.level();
-
     private static final String ASKER = "barnabas";
 
     /** Returns the features that a cluster gets when its feature level rises, in words. */

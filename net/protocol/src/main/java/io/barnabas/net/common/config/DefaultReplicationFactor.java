@@ -1,6 +1,5 @@
 package io.barnabas.net.common.config;
 
-import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeOverrides;
 import io.barnabas.metadata.rules.image.StoredDefault;
@@ -37,10 +36,7 @@ public final class DefaultReplicationFactor {
     public static Optional<String> validationError(MetadataImage image, Map<String, String> changed) {
         Setting<Integer> setting = NodeKeys.DEFAULT_REPLICATION_FACTOR;
         Optional<Integer> factor = setting.find(changed);
-        if (factor.isPresent() && !image.has(FeatureLevels.Feature.DYNAMIC_REPLICATION_FACTOR)) {
-            return Optional.of(
-                    setting.name() + " can be changed once all nodes run this release: run 'barnabas upgrade finish'");
-        }
+
         return factor.filter(replicas -> replicas > nodes(image))
                 .map(replicas -> setting.refused(
                         replicas, "topics would need " + replicas + " nodes, and the cluster has " + nodes(image)));

@@ -148,11 +148,6 @@ public final class DynamicKeys {
         return key.equals(STORAGE_URL.name()) || key.equals(TABLE_URL.name()) || BalanceKeys.contains(key);
     }
 
-    /** Whether a setting has an effect only where the cluster has the balancer. */
-    public static boolean needsBalancer(String key) {
-        return BalanceKeys.contains(key) || key.equals(DECOMMISSIONED.name()) || key.equals(MAY_VOTE.name());
-    }
-
     /** The settings that cannot be set in {@code node.properties}, by name. */
     public static Map<String, Setting<?>> onlyDynamic() {
         return ONLY_DYNAMIC.settings();

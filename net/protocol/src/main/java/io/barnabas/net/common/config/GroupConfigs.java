@@ -9,8 +9,6 @@ import static io.barnabas.net.common.config.ValueType.word;
 
 import io.barnabas.metadata.rules.group.GroupOverrides;
 import io.barnabas.metadata.rules.group.streams.StickyTaskAssignor;
-import io.barnabas.metadata.rules.image.FeatureLevels;
-import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.TopicNames;
 import io.barnabas.net.common.text.Spelling;
 import java.time.Duration;
@@ -269,14 +267,6 @@ public final class GroupConfigs {
     /** Whether a group with these settings keeps the order of each key. */
     public static boolean isOrdered(Map<String, String> own) {
         return ORDER.in(own).equals("key");
-    }
-
-    /** Returns why a cluster cannot accept a group's valid settings yet: the leaders of an earlier release would ignore them. */
-    public static Optional<String> levelError(Map<String, String> changed, MetadataImage image) {
-        return changed.containsKey(ORDER.name()) && !image.has(FeatureLevels.Feature.ORDERED_QUEUES)
-                ? Optional.of(
-                        ORDER.name() + " can be set once all nodes run this release: run 'barnabas upgrade finish'")
-                : Optional.empty();
     }
 
     /** Returns the settings that a group can have itself by name, in the order of the documentation. */

@@ -123,7 +123,7 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequestDa
         MetadataImage image = metadata.get();
         setFeature(response, FeatureLevels.NAME, FeatureLevels.OLDEST, FeatureLevels.NEWEST, image.featureLevel());
         for (KafkaFeature feature : KafkaFeature.values()) {
-            setFeature(response, feature.kafkaName(), feature.min(), feature.max(), feature.level(image));
+            setFeature(response, feature.kafkaName(), feature.min(), feature.max(), feature.max());
         }
         response.setFinalizedFeaturesEpoch(image.index());
         if (apiVersion < FIRST_VERSION_WITH_FEATURES_FROM_ZERO) {

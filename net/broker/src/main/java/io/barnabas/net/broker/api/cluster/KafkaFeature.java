@@ -1,7 +1,6 @@
 package io.barnabas.net.broker.api.cluster;
 
 import io.barnabas.metadata.rules.image.FeatureLevels;
-import io.barnabas.metadata.rules.image.MetadataImage;
 import java.util.Optional;
 
 /**
@@ -46,32 +45,23 @@ enum KafkaFeature {
         return max;
     }
 
-    /** The level in force; 0 when the feature is off. */
-    int level(MetadataImage image) {
-        return this == STREAMS && !image.has(FeatureLevels.Feature.STREAMS_GROUPS) ? 0 : max;
-    }
-
     /** Returns why a feature cannot be updated to a level; empty when that level is in force. */
-    static Optional<String> validationError(String name, int asked, MetadataImage image) {
+    static Optional<String> validationError(String name, int asked) {
         for (KafkaFeature feature : values()) {
             if (feature.kafkaName.equals(name)) {
-                return feature.validationError(asked, feature.level(image));
+                return feature.validationError(asked);
             }
         }
         return Optional.of("feature '" + name + "' is unknown; 'kafka-features.sh describe' lists the features");
     }
 
-    private Optional<String> validationError(int asked, int present) {
+    private Optional<String> validationError(int asked) {
         if (asked < min || asked > max) {
             return Optional.of(
                     kafkaName + " level " + asked + " is not supported: its levels are " + min + " to " + max);
         }
-        if (asked < present) {
-            return Optional.of(kafkaName + " is at level " + present + " and cannot be downgraded to " + asked);
-        }
-        return asked == present
+        return asked == max
                 ? Optional.empty()
-                : Optional.of(kafkaName + " is upgraded together with " + FeatureLevels.NAME
-                        + ": run 'barnabas upgrade finish'");
+                : Optional.of(kafkaName + " is at level " + max + " and cannot be downgraded to " + asked);
     }
 }

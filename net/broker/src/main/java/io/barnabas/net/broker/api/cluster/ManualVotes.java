@@ -5,7 +5,6 @@ import io.barnabas.metadata.rules.CommandResult;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.Refusal;
 import io.barnabas.metadata.rules.image.ConfigResource;
-import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeOverrides;
 import io.barnabas.net.broker.Broker;
@@ -31,9 +30,7 @@ final class ManualVotes {
      */
     CompletableFuture<CommandResult> add(int node) {
         MetadataImage image = quorum.image();
-        if (!image.has(FeatureLevels.Feature.BALANCING)) {
-            return quorum.addVoter(node);
-        }
+
         boolean mayBeAutomatic = BalanceKeys.heals(broker.nodeSettings().inForce())
                 && !NodeOverrides.of(image, node).containsKey(NodeOverrides.MAY_VOTE);
         return quorum.addVoter(node).thenCompose(result -> {
@@ -50,7 +47,7 @@ final class ManualVotes {
     CompletableFuture<CommandResult> remove(int node) {
         MetadataImage image = quorum.image();
         boolean votes = quorum.status().voters().stream().anyMatch(voter -> voter.nodeId() == node);
-        if (!image.has(FeatureLevels.Feature.BALANCING) || image.node(node).isEmpty() || !votes || isBarred(node)) {
+        if (image.node(node).isEmpty() || !votes || isBarred(node)) {
             return quorum.removeVoter(node);
         }
         return quorum.propose(new MetadataCommand.AlterConfigs(

@@ -126,8 +126,8 @@ public final class UpdateFeaturesHandler implements ApiHandler<UpdateFeaturesReq
                                         : Optional.empty()));
     }
 
-    private Optional<String> kafkaFeatureError(FeatureUpdateKey update) {
-        return KafkaFeature.validationError(update.feature(), update.maxVersionLevel(), cluster.image());
+    private static Optional<String> kafkaFeatureError(FeatureUpdateKey update) {
+        return KafkaFeature.validationError(update.feature(), update.maxVersionLevel());
     }
 
     private static CompletableFuture<Optional<String>> validationError(String words) {

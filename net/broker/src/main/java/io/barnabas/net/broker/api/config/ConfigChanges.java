@@ -5,7 +5,6 @@ import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.group.GroupOverrides;
 import io.barnabas.metadata.rules.image.ConfigResource;
 import io.barnabas.metadata.rules.image.DeletionHold;
-import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.GivenUpOffsets;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
@@ -175,7 +174,7 @@ final class ConfigChanges {
             return TopicConfigs.validationError(
                             alter.set(), after, broker.nodeSettings().inForce())
                     .or(() -> StorageLayout.validationError(image, topic.name(), topic.configs(), after))
-                    .or(() -> ScheduleSettings.validationError(image, access, topic.name(), alter.set()))
+                    .or(() -> ScheduleSettings.validationError(access, topic.name(), alter.set()))
                     .map(validationError -> done(Errors.INVALID_CONFIG, validationError))
                     .orElseGet(() -> proposeForTopic(
                             topic,
@@ -212,8 +211,8 @@ final class ConfigChanges {
                 .toList();
         return new PartitionEnds(broker).atLeaders(partitions).thenCompose(ends -> {
             Map<String, String> all = new HashMap<>(set);
-            partitions.forEach(id -> all.putAll(GivenUpOffsets.raising(
-                    broker.image(), topic, id.partition(), ends.getOrDefault(id, Long.MAX_VALUE))));
+            partitions.forEach(id ->
+                    all.putAll(GivenUpOffsets.raising(topic, id.partition(), ends.getOrDefault(id, Long.MAX_VALUE))));
             return propose(
                     new MetadataCommand.AlterConfigs(new ConfigResource.Topic(topic.name()), all, unset), validateOnly);
         });
@@ -254,8 +253,7 @@ final class ConfigChanges {
         Map<String, String> kept = new HashMap<>(present);
         alter.unset().forEach(kept::remove);
         Optional<String> validationError = GroupConfigs.validationError(
-                        alter.set(), kept, broker.settings().explicit())
-                .or(() -> GroupConfigs.levelError(alter.set(), broker.image()));
+                alter.set(), kept, broker.settings().explicit());
         if (validationError.isPresent()) {
             return done(Errors.INVALID_CONFIG, validationError.get());
         }
@@ -315,7 +313,7 @@ final class ConfigChanges {
             if (misplaced.isPresent()) {
                 return done(Errors.INVALID_REQUEST, misplaced.get());
             }
-            // Earlier releases know this one setting, and compare its text.
+            // The metadata compares the text of this one setting.
             DynamicKeys.DRAINED.find(set).ifPresent(drained -> set.put(NodeOverrides.DRAINED, drained.toString()));
             MetadataCommand.AlterConfigs command = new MetadataCommand.AlterConfigs(
                     resource,
@@ -345,9 +343,7 @@ final class ConfigChanges {
         if (isForOneNode && DynamicKeys.isOfAllNodes(key)) {
             return Optional.of(key + " is the same for all nodes; set it for 'nodes'");
         }
-        return DynamicKeys.needsBalancer(key) && !broker.image().has(FeatureLevels.Feature.BALANCING)
-                ? Optional.of(key + " can be set once all nodes run this release: run 'barnabas upgrade finish'")
-                : Optional.empty();
+        return Optional.empty();
     }
 
     /** Leaves {@code node.decommissioned=true} to the balancer, and changes the other settings only if that accepts it. */
@@ -376,9 +372,7 @@ final class ConfigChanges {
     /** Proposes a change of nodes' settings; a new {@code storage.url} is tried first. */
     private CompletableFuture<Result> proposeForNodes(MetadataCommand.AlterConfigs change, boolean validateOnly) {
         if (!StorageSetup.isAffectedBy(change)) {
-            return Set.of(NodeOverrides.DRAINED).containsAll(change.set().keySet())
-                    ? propose(change, validateOnly)
-                    : proposeAfterUpgrade(change, validateOnly);
+            return propose(change, validateOnly);
         }
         // Whether topics are tiered must not be judged by an old image.
         return proposals
@@ -448,7 +442,7 @@ final class ConfigChanges {
                 change.apply(configsOf(resource)),
                 alter -> ClientMetricsConfigs.validationError(alter.set())
                         .map(validationError -> done(Errors.INVALID_CONFIG, validationError))
-                        .orElseGet(() -> proposeAfterUpgrade(
+                        .orElseGet(() -> propose(
                                 new MetadataCommand.AlterConfigs(
                                         resource, alter.set(), known(alter.unset(), ClientMetricsConfigs.all())),
                                 validateOnly)));
@@ -456,16 +450,6 @@ final class ConfigChanges {
 
     private Map<String, String> configsOf(ConfigResource resource) {
         return broker.image().configs().getOrDefault(resource, Map.of());
-    }
-
-    /** Proposes a change that nodes of an earlier release would ignore, or could not read. */
-    private CompletableFuture<Result> proposeAfterUpgrade(MetadataCommand command, boolean validateOnly) {
-        return broker.image().has(FeatureLevels.Feature.DYNAMIC_SETTINGS)
-                ? propose(command, validateOnly)
-                : done(
-                        Errors.INVALID_REQUEST,
-                        "this setting can be changed once all nodes run this release: run 'barnabas"
-                                + " upgrade finish'");
     }
 
     private Optional<NodeInfo> node(String name) {

@@ -144,8 +144,8 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
     }
 
     private CompletableFuture<Boolean> giveUpBelow(Partitions.Lookup.Led led, long offset) {
-        Map<String, String> set = GivenUpOffsets.raising(
-                broker.image(), led.topic(), led.replica().partition(), offset);
+        Map<String, String> set =
+                GivenUpOffsets.raising(led.topic(), led.replica().partition(), offset);
         return set.isEmpty()
                 ? CompletableFuture.completedFuture(true)
                 : broker.quorum()

@@ -21,8 +21,7 @@ record FetchConditions(
                 || isolation != before.isolation
                 || !selector.selectsLike(before.selector)
                 || isCutOff != before.isCutOff
-                || image.nodes() != before.image.nodes()
-                || image.featureLevel() != before.image.featureLevel();
+                || image.nodes() != before.image.nodes();
     }
 
     /** Whether any topic of the cluster was created, changed or deleted. */

@@ -2,7 +2,6 @@ package io.barnabas.net.broker.api.record;
 
 import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.PartitionReplica.Leadership;
-import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
@@ -99,8 +98,7 @@ record ReplicaSelector(ReplicaAccess broker, String rack, boolean anyReplica) {
 
     private boolean selectsByRack() {
         return !rack.isEmpty()
-                && !NodeKeys.REPLICA_SELECTOR.in(broker.settings().explicit()).isEmpty()
-                && broker.image().has(FeatureLevels.Feature.FOLLOWER_FETCHING);
+                && !NodeKeys.REPLICA_SELECTOR.in(broker.settings().explicit()).isEmpty();
     }
 
     private boolean isInRack(MetadataImage image, int node) {

@@ -4,7 +4,6 @@ import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.access.DelegationToken;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.access.ResourceKind;
-import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
@@ -47,11 +46,10 @@ public final class CreateDelegationTokenHandler
             List<String> renewers = request.renewers().stream()
                     .map(renewer -> renewer.principalType() + ":" + renewer.principalName())
                     .toList();
-            Optional<DelegationToken.Groups> groups =
-                    owner.equals(requester) && broker.image().has(FeatureLevels.Feature.POSSIBLE_GROUPS)
-                            ? Optional.of(DelegationToken.Groups.of(
-                                    context.login().identity().groups()))
-                            : Optional.empty();
+            Optional<DelegationToken.Groups> groups = owner.equals(requester)
+                    ? Optional.of(
+                            DelegationToken.Groups.of(context.login().identity().groups()))
+                    : Optional.empty();
             DelegationToken token = issue(owner, requester, renewers, groups, request.maxLifetimeMs());
             Errors validationError = validationError(context, token);
             return validationError != Errors.NONE

@@ -2,7 +2,6 @@ package io.barnabas.net.broker.api.security;
 
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.access.DelegationToken;
-import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.net.RefusalLog;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.api.Proposals;
@@ -78,9 +77,7 @@ final class TokenRequests {
                     context,
                     Errors.DELEGATION_TOKEN_AUTH_DISABLED,
                     SecurityKeys.DELEGATION_SECRET.name() + " is not set");
-        } else if (!broker.image().has(FeatureLevels.Feature.DELEGATION_TOKENS)) {
-            error = refuse(
-                    context, Errors.UNSUPPORTED_VERSION, "the feature level is too low; run 'barnabas upgrade finish'");
+
         } else {
             return handling.apply(principal.get());
         }

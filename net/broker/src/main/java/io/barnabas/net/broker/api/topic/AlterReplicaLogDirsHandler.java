@@ -3,7 +3,6 @@ package io.barnabas.net.broker.api.topic;
 import io.barnabas.log.directory.LogDirectoryStatus;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.MetadataCommand.PlannedMove;
-import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.Move;
 import io.barnabas.metadata.rules.image.PartitionIds;
@@ -122,7 +121,7 @@ public final class AlterReplicaLogDirsHandler
                 }
             }
         }
-        return moves.isEmpty() || !image.has(FeatureLevels.Feature.BALANCING)
+        return moves.isEmpty()
                 ? CompletableFuture.completedFuture(null)
                 : new Proposals(broker).propose(new MetadataCommand.StartMoves(moves));
     }

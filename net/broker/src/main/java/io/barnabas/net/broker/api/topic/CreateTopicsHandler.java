@@ -90,7 +90,7 @@ public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest
         Optional<String> validationError = TopicConfigs.validationError(
                         configs, broker.nodeSettings().inForce())
                 .or(() -> StorageLayout.validationError(broker.image(), topic.name(), Map.of(), configs))
-                .or(() -> ScheduleSettings.validationError(broker.image(), context.access(), topic.name(), configs));
+                .or(() -> ScheduleSettings.validationError(context.access(), topic.name(), configs));
         if (validationError.isPresent()) {
             return fail(result, Errors.INVALID_CONFIG, validationError.get());
         }

@@ -4,7 +4,6 @@ import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.MetadataRules;
 import io.barnabas.metadata.rules.Outcome;
 import io.barnabas.metadata.rules.image.DeletionHold;
-import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.RecoveryState;
 import io.barnabas.metadata.rules.image.TopicInfo;
@@ -61,9 +60,7 @@ record RecoveryPrecautions(Broker broker) {
                     .lowerToRecoveredEnd(
                             new TopicPartition(topic.name(), recovery.partition()),
                             replica.end().offset());
-        } else if (isOnlyVoter(recovery.node())
-                && !topic.name().equals(TopicNames.SCHEMAS)
-                && image.has(FeatureLevels.Feature.HISTORIES)) {
+        } else if (isOnlyVoter(recovery.node()) && !topic.name().equals(TopicNames.SCHEMAS)) {
             // If the disk is an old copy, so are the settings, and their retention would delete the uploaded records.
             broker.quorum()
                     .propose(new MetadataCommand.AlterConfigs(

@@ -1,7 +1,6 @@
 package io.barnabas.net.broker.api.topic;
 
 import io.barnabas.metadata.rules.MetadataCommand;
-import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.OffsetsTopic;
@@ -151,9 +150,7 @@ final class UncleanElection {
             return noLeader(damaged + "'barnabas partition recover " + id.topic() + ":" + id.partition()
                     + "' recovers its readable records");
         }
-        if (!canHaveFailed()) {
-            return noLeader(damaged + "the cluster can continue with it only after 'barnabas upgrade finish'");
-        }
+
         // The quorum takes a failed replica only when no other one counts. The working ones were found to hold less.
         return new Decision.Recover(recover(topic, id, node, epochs(live, rule.replicas()::containsKey)));
     }
@@ -178,11 +175,7 @@ final class UncleanElection {
 
     private MetadataCommand.RecoverPartition recover(
             TopicInfo topic, TopicPartition id, int node, Map<Integer, Long> failed) {
-        return new MetadataCommand.RecoverPartition(topic.id(), id.partition(), node, failed, canHaveFailed());
-    }
-
-    private boolean canHaveFailed() {
-        return broker.image().has(FeatureLevels.Feature.RECOVERY_OF_FAILED_REPLICAS);
+        return new MetadataCommand.RecoverPartition(topic.id(), id.partition(), node, failed, true);
     }
 
     private static CompletableFuture<ApiError> noAnswer(List<Integer> nodes) {

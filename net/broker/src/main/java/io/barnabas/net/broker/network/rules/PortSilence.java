@@ -26,7 +26,7 @@ public final class PortSilence {
         silentTicks = 0;
     }
 
-    /** Whether the port has ever answered. An earlier release accepts the connection, but answers no probe. */
+    /** Whether the port has ever answered. A starting node accepts the connection before it answers probes. */
     public boolean hasAnswered() {
         return hasAnswered;
     }

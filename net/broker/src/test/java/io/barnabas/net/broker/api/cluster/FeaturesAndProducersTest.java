@@ -105,15 +105,15 @@ class FeaturesAndProducersTest {
 
     @ParameterizedTest
     @CsvSource({
-        "barnabas.metadata.version, 1, NONE, ''",
+        "barnabas.metadata.version, 10, NONE, ''",
         "barnabas.metadata.version, 12, INVALID_UPDATE_VERSION, supports levels 1 to 11",
         "barnabas.metadata.version, 0, INVALID_UPDATE_VERSION, level 0 is not supported",
         "metadata.version, 33, NONE, ''",
         "metadata.version, 25, INVALID_UPDATE_VERSION, cannot be downgraded to 25",
         "group.version, 1, NONE, ''",
         "group.version, 2, INVALID_UPDATE_VERSION, its levels are 0 to 1",
-        "streams.version, 0, NONE, ''",
-        "streams.version, 1, INVALID_UPDATE_VERSION, barnabas upgrade finish",
+        "streams.version, 1, NONE, ''",
+        "streams.version, 0, INVALID_UPDATE_VERSION, cannot be downgraded to 0",
         "other.version, 1, INVALID_UPDATE_VERSION, is unknown",
     })
     void grantsTheLevelItHasAndNoOther(String feature, int level, Errors error, String message) throws Exception {
@@ -143,7 +143,7 @@ class FeaturesAndProducersTest {
         assertThat(caller.call(handler, 2, withoutLost).errorMessage()).startsWith("node 3 does not respond");
         Tags.LOST_NODES.put(withoutLost, 2L, 3L);
         assertThat(caller.call(handler, 2, withoutLost).errorCode()).isEqualTo(Errors.NONE.code());
-        assertThat(broker.quorum().image().featureLevel()).isEqualTo(1);
+        assertThat(broker.quorum().image().featureLevel()).isEqualTo(FeatureLevels.PREVIOUS);
 
         broker.quorum().apply(new MetadataCommand.UnregisterNode(2));
         broker.quorum().apply(new MetadataCommand.UnregisterNode(3));
@@ -153,7 +153,7 @@ class FeaturesAndProducersTest {
         UpdateFeaturesRequestData mixed = Requests.upgrade(FeatureLevels.NAME, level);
         mixed.featureUpdates().add(new UpdateFeaturesRequestData.FeatureUpdateKey().setFeature("other.version"));
         assertThat(caller.call(handler, 2, mixed).errorMessage()).contains("is unknown");
-        assertThat(broker.quorum().image().featureLevel()).isEqualTo(1);
+        assertThat(broker.quorum().image().featureLevel()).isEqualTo(FeatureLevels.PREVIOUS);
         assertThat(caller.call(handler, 2, Requests.upgrade(FeatureLevels.NAME, level))
                         .errorCode())
                 .isEqualTo(Errors.NONE.code());

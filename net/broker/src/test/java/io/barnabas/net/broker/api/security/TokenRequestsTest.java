@@ -2,7 +2,6 @@ package io.barnabas.net.broker.api.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.net.broker.api.Caller;
 import io.barnabas.net.broker.connection.testing.FakeBroker;
 import io.barnabas.net.broker.security.login.DelegationTokens;
@@ -20,17 +19,15 @@ class TokenRequestsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "User:ANONYMOUS, key, 3, DELEGATION_TOKEN_REQUEST_NOT_ALLOWED",
-        "User:anna, '', 3, DELEGATION_TOKEN_AUTH_DISABLED",
-        "User:anna, key, 2, UNSUPPORTED_VERSION",
-        "User:anna, key, 3, NONE"
+        "User:ANONYMOUS, key, DELEGATION_TOKEN_REQUEST_NOT_ALLOWED",
+        "User:anna, '', DELEGATION_TOKEN_AUTH_DISABLED",
+        "User:anna, key, NONE"
     })
-    void tokensNeedALoginAKeyAndTheFeatureLevel(
-            String principal, String key, int level, Errors error, @TempDir Path directory) throws Exception {
+    void tokensNeedALoginAndAKey(String principal, String key, Errors error, @TempDir Path directory) throws Exception {
         try (FakeBroker broker =
                         new FakeBroker(directory, FakeBroker.settings(Map.of("delegation.token.secret.key", key)));
                 Caller caller = new Caller()) {
-            broker.quorum().apply(new MetadataCommand.RaiseFeatureLevel(level));
+
             caller.logIn(principal);
             for (int version = 1; version <= 3; version++) {
                 var created = caller.call(

@@ -8,6 +8,7 @@ import io.barnabas.log.replication.rules.Members;
 import io.barnabas.log.replication.rules.ReplicaId;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.image.Endpoint;
+import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
@@ -55,7 +56,7 @@ public final class FakeBroker extends StandaloneBroker implements AutoCloseable 
     public FakeBroker(Path directory, BrokerSettings settings) {
         this.settings = settings;
         this.host = new FakeHost(ID, directory);
-        quorum.apply(new MetadataCommand.InitCluster("fake-cluster"));
+        quorum.apply(new MetadataCommand.InitClusterAtLevel("fake-cluster", FeatureLevels.PREVIOUS));
         for (int node = 1; node <= 3; node++) {
             register(node, 9090 + node);
         }

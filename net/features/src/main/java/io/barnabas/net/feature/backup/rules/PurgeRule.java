@@ -1,13 +1,8 @@
 package io.barnabas.net.feature.backup.rules;
 
-import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
-import io.barnabas.metadata.rules.image.RemovedRecords;
 import io.barnabas.metadata.rules.image.StorageGenerations;
-import io.barnabas.metadata.rules.image.TopicInfo;
-import java.util.Collection;
 import java.util.UUID;
-import java.util.stream.Stream;
 
 /** Decides whether the records in a directory that no topic uses were given up on purpose. Only then is it ever purged. */
 public final class PurgeRule {
@@ -30,21 +25,5 @@ public final class PurgeRule {
         return image.topic(directory.topicId())
                 .map(topic -> StorageGenerations.hasGivenUp(topic.configs(), directory.generation()))
                 .orElseGet(() -> image.deletedTopics().contains(directory.topicId()));
-    }
-
-    /**
-     * Whether a missing topic counts as deleted in a cluster that does not record deletions yet.
-     *
-     * @param unused the other unused directories, among which may be that of the topic's replacement
-     */
-    public static boolean isPresumedDeleted(MetadataImage image, Directory directory, Collection<Directory> unused) {
-        return !image.has(FeatureLevels.Feature.DELETED_TOPICS)
-                && image.topic(directory.topicId()).isEmpty()
-                && Stream.concat(
-                                image.topic(directory.topic()).map(TopicInfo::id).stream(),
-                                unused.stream()
-                                        .filter(other -> other.topic().equals(directory.topic()))
-                                        .map(Directory::topicId))
-                        .noneMatch(id -> RemovedRecords.isReplacedBy(directory.topicId(), id));
     }
 }

@@ -4,7 +4,6 @@ import io.barnabas.metadata.rules.MetadataCommand.EndMoves;
 import io.barnabas.metadata.rules.MetadataCommand.NewTarget;
 import io.barnabas.metadata.rules.Redundancy;
 import io.barnabas.metadata.rules.image.BalanceState;
-import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.Move;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.PartitionMembers;
@@ -123,15 +122,9 @@ public final class MoveWatch {
         if (target.equals(partition.wanted())) {
             return Progress.GOES_ON;
         }
-        List<Integer> added = target.stream().filter(move.adding()::contains).toList();
-        if (!added.isEmpty() && input.image().has(FeatureLevels.Feature.PARTIAL_MOVES)) {
-            return new Redirected(new NewTarget(move.partitionId(), members.generation(), target));
-        }
-        // Reverting a move deletes all its new replicas.
-        boolean hasCompleteReplica = added.stream()
-                .anyMatch(node ->
-                        members.voters().contains(node) || members.nextVoters().contains(node));
-        return hasCompleteReplica ? Progress.GOES_ON : Progress.ABANDONED;
+        return target.stream().anyMatch(move.adding()::contains)
+                ? new Redirected(new NewTarget(move.partitionId(), members.generation(), target))
+                : Progress.ABANDONED;
     }
 
     private boolean cannotTake(BalanceInput input, MovingReplicas replicas, Move move, int node) {

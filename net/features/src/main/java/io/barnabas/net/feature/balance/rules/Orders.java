@@ -4,7 +4,6 @@ import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.MetadataRules;
 import io.barnabas.metadata.rules.Outcome;
 import io.barnabas.metadata.rules.image.ConfigResource;
-import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.Move.Reason;
 import io.barnabas.metadata.rules.image.NodeInfo;
@@ -54,10 +53,7 @@ public final class Orders {
     }
 
     public Accepted check(BalanceRequest order) throws RefusedOrderException {
-        if (!image.has(FeatureLevels.Feature.BALANCING) && order.action() != BalanceRequest.Action.UNDO_DECOMMISSION) {
-            throw new RefusedOrderException("the cluster is at feature level " + image.featureLevel()
-                    + ", which has no balancer; run 'barnabas upgrade finish' when all nodes run this release");
-        }
+
         return switch (order.action()) {
             case STATUS, PLAN ->
                 throw new IllegalArgumentException(order.action() + " is not a valid balancer command");

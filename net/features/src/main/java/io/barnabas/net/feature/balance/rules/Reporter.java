@@ -1,7 +1,6 @@
 package io.barnabas.net.feature.balance.rules;
 
 import io.barnabas.metadata.rules.image.BalanceState;
-import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.Move;
 import io.barnabas.metadata.rules.image.NodeInfo;
@@ -99,9 +98,7 @@ public final class Reporter {
                                 .summaryStatistics()));
         FewReplicas few = new FewReplicas(NodeOverrides.stayingNodes(image).size(), factors);
         List<String> topics = few.topics();
-        return topics.isEmpty() || !image.has(FeatureLevels.Feature.BALANCING)
-                ? List.of()
-                : List.of(few.text(topics) + " " + few.advice(topics));
+        return topics.isEmpty() ? List.of() : List.of(few.text(topics) + " " + few.advice(topics));
     }
 
     private List<BalanceReport.Obstacle> obstacles(BalancePlan plan, Set<Integer> voters) {

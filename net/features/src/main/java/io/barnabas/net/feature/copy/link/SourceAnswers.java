@@ -5,7 +5,6 @@ import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.group.GroupRecord.ShareProgress;
-import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.GivenUpOffsets;
 import io.barnabas.metadata.rules.image.LetterHold;
 import io.barnabas.metadata.rules.image.MetadataImage;
@@ -57,7 +56,6 @@ record SourceAnswers(BrokerView broker, MetadataQuorum quorum, MetadataBarrier b
                 image -> Optional.of(new SourceState(
                         SourcePosition.of(image),
                         question.topics().stream()
-                                .filter(_ -> image.has(FeatureLevels.Feature.SOURCE_LOSSES))
                                 .distinct()
                                 .filter(name -> access.allowsTopic(Operation.DESCRIBE, name))
                                 .flatMap(name -> image.topic(name).stream())

@@ -2,7 +2,6 @@ package io.barnabas.net.feature.delay.validation;
 
 import io.barnabas.log.rules.BatchHeader;
 import io.barnabas.log.rules.LogConfig;
-import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.ScheduleTopics;
 import io.barnabas.metadata.rules.image.TopicInfo;
@@ -89,10 +88,7 @@ interface ScheduleRecordRule {
                                 ? " is a copy of another topic, and clients cannot write to it"
                                 : " does not accept scheduled records, because its " + ScheduleTopics.ENABLE
                                         + " is false"));
-            case ScheduleRequest.Deliver _
-            when !image.has(FeatureLevels.Feature.FRACTIONAL_DELAYS) && ScheduleHeaders.hasFractionalDelay(headers) ->
-                Optional.of(ScheduleHeaders.AFTER + " must be a whole number of milliseconds until all nodes run this"
-                        + " release: run 'barnabas upgrade finish'");
+
             case ScheduleRequest.Deliver _
             when time.isDisputed()
                     && headers.stream().anyMatch(header -> header.key().equals(ScheduleHeaders.AFTER)) ->

@@ -6,7 +6,6 @@ import io.barnabas.metadata.rules.group.GroupRecord.ShareProgress;
 import io.barnabas.metadata.rules.group.GroupRecord.ShareRun;
 import io.barnabas.metadata.rules.group.GroupRequest;
 import io.barnabas.metadata.rules.group.GroupResponse;
-import io.barnabas.metadata.rules.image.FeatureLevels.Feature;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.admin.field.Tags;
 import io.barnabas.net.admin.report.ShareStates;
@@ -88,7 +87,7 @@ public final class WriteShareGroupStateHandler
                 new PartitionResult().setPartition(partition.partition()).setErrorCode(error.code()));
     }
 
-    /** Returns the batches as changes; empty when one is invalid, or when some nodes may be unable to read changes. */
+    /** Returns the batches as changes; empty when one is invalid. */
     private Optional<List<ChangedRun>> changes(PartitionData partition) {
         List<ChangedRun> runs = new ArrayList<>();
         for (StateBatch batch : partition.stateBatches()) {
@@ -103,7 +102,7 @@ public final class WriteShareGroupStateHandler
                     batch.deliveryCount(),
                     batch.deliveryState() != ShareStates.AVAILABLE));
         }
-        return broker.image().has(Feature.ORDERED_QUEUES) ? Optional.of(runs) : Optional.empty();
+        return Optional.of(runs);
     }
 
     /** Returns the runs of the batches; empty when the batches do not follow each other from the start offset on. */

@@ -26,8 +26,6 @@ import java.util.stream.IntStream;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeaders;
-import org.apache.kafka.common.message.OffsetCommitRequestData;
-import org.apache.kafka.common.message.OffsetCommitResponseData;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.OffsetFetchResponseData;
 import org.apache.kafka.common.protocol.Errors;
@@ -192,26 +190,6 @@ final class DeadLetterQueue {
 
     RedriveProgress progress(int partition) {
         return Objects.requireNonNull(sent.get(partition));
-    }
-
-    /** Commits which letters were sent back, so that they are not sent again. */
-    void commit() throws RefusedException, InterruptedException {
-        var offsets = new OffsetCommitRequestData.OffsetCommitRequestTopic().setName(topic.name());
-        for (Map.Entry<Integer, RedriveProgress> partition : sent.entrySet()) {
-            offsets.partitions()
-                    .add(new OffsetCommitRequestData.OffsetCommitRequestPartition()
-                            .setPartitionIndex(partition.getKey())
-                            .setCommittedOffset(partition.getValue().position())
-                            .setCommittedMetadata(partition.getValue().text().orElseThrow()));
-        }
-        var answer = (OffsetCommitResponseData) questions.askCoordinator(
-                request,
-                memory(),
-                COMMIT_VERSION,
-                new OffsetCommitRequestData().setGroupId(memory()).setTopics(List.of(offsets)));
-        for (var partition : answer.topics().getFirst().partitions()) {
-            require(partition.errorCode());
-        }
     }
 
     private void require(short error) throws RefusedException {

@@ -14,18 +14,14 @@ import io.barnabas.net.broker.http.Questions;
 import io.barnabas.net.broker.http.RefusedException;
 import io.barnabas.net.broker.http.UserQuotas;
 import io.barnabas.net.broker.recordio.OutgoingBatch;
-import io.barnabas.net.broker.recordio.RecordWriter;
 import io.barnabas.net.broker.security.access.Access;
 import io.barnabas.net.common.security.QuotaKey;
 import io.barnabas.net.common.text.Causes;
 import java.io.IOException;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
@@ -68,7 +64,7 @@ record HttpRedrive(
     }
 
     @Override
-    public Optional<RedriveBatch.Outcome> writeOnce(List<Letter> letters) throws RefusedException {
+    public RedriveBatch.Outcome writeOnce(List<Letter> letters) throws RefusedException {
         MemoryRecords records = OutgoingBatch.compressed(
                 letters.stream().map(letter -> stamped(letter.record())).toList());
         RedriveBatch batch =
@@ -80,74 +76,27 @@ record HttpRedrive(
                     DefaultRecordBatch.sizeInBytes(
                             letters.stream().map(Letter::record).toList()));
             quotas.throttle(request, QuotaKey.PRODUCED, records.sizeInBytes());
-            return Optional.of(AdminApis.REDRIVE.answerIn(new Questions(broker)
+            return AdminApis.REDRIVE.answerIn(new Questions(broker)
                     .askCoordinator(
                             request,
                             RedriveProgress.groupOf(group),
                             AdminApis.REDRIVE.carrier().version(),
-                            AdminApis.REDRIVE.request(batch))));
+                            AdminApis.REDRIVE.request(batch)));
         } catch (AdminException e) {
-            if (e.isUnsupported()) {
-                return Optional.empty();
-            }
+
             throw new RefusedException(e.status(), e.reason());
         } catch (InterruptedException e) {
             throw stopping();
         }
     }
 
-    @Override
-    public Map<Letter, String> write(List<Letter> letters) throws RefusedException {
-        Map<Letter, String> rejections = new HashMap<>();
-        for (List<Letter> rest : letters.stream()
-                .collect(Collectors.groupingBy(Letter::destination))
-                .values()) {
-            TopicPartition destination = rest.getFirst().destination();
-            while (!rest.isEmpty()) {
-                OutgoingBatch batch = new RecordWriter(broker).batchFor(topic(destination));
-                List<Letter> taken = rest.stream()
-                        .takeWhile(letter -> batch.add(stamped(letter.record())))
-                        .toList();
-                write(destination, batch.build())
-                        .ifPresent(reason -> taken.forEach(letter -> rejections.put(letter, reason)));
-                rest = rest.subList(taken.size(), rest.size());
-            }
-        }
-        return rejections;
-    }
-
     private SimpleRecord stamped(SimpleRecord record) {
         return new SimpleRecord(broker.nowMs(), record.key(), record.value(), record.headers());
-    }
-
-    /** Returns why the batch was rejected; empty if it was written. */
-    private Optional<String> write(TopicPartition destination, MemoryRecords batch) throws RefusedException {
-        try {
-            quotas.throttle(request, QuotaKey.CONSUMED, batch.sizeInBytes());
-            quotas.throttle(request, QuotaKey.PRODUCED, batch.sizeInBytes());
-            return Questions.await(new RecordWriter(broker)
-                    .write(Optional.of(Questions.user(request)), topic(destination), destination.partition(), batch)
-                    .thenApply(_ -> Optional.<String>empty())
-                    .exceptionallyCompose(failure -> RecordWriter.isRefusal(failure)
-                            ? CompletableFuture.completedFuture(Optional.of(Causes.message(failure)))
-                            : CompletableFuture.failedFuture(failure)));
-        } catch (InterruptedException e) {
-            throw stopping();
-        }
     }
 
     @Override
     public RedriveProgress progress(int partition) {
         return queue.progress(partition);
-    }
-
-    @Override
-    public void commit() throws RefusedException {
-        try {
-            queue.commit();
-        } catch (InterruptedException e) {
-            throw stopping();
-        }
     }
 
     private void require(Operation operation, String verb, TopicPartition partition) throws RefusedException {

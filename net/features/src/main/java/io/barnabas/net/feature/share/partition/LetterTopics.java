@@ -5,7 +5,6 @@ import io.barnabas.metadata.rules.CommandResult;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.group.GroupRecord;
 import io.barnabas.metadata.rules.image.ConfigResource;
-import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeOverrides;
 import io.barnabas.metadata.rules.image.TopicInfo;
@@ -79,7 +78,7 @@ public record LetterTopics(PeerAccess broker, MetadataQuorum quorum) {
         int factor = Math.min(
                 wantedReplicas(source),
                 NodeOverrides.stayingNodes(broker.image()).size());
-        if (factor > wantedReplicas(topic) && broker.image().has(FeatureLevels.Feature.BALANCING)) {
+        if (factor > wantedReplicas(topic)) {
             propose(topic, new MetadataCommand.SetReplicationFactors(Map.of(topic.id(), factor)));
         }
     }

@@ -1,6 +1,5 @@
 package io.barnabas.net.feature.share.partition;
 
-import io.barnabas.metadata.rules.image.FeatureLevels.Feature;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.net.admin.field.Tags;
 import io.barnabas.net.admin.report.ShareStates;
@@ -145,10 +144,15 @@ final class ProgressClient {
                                 .setPartition(place.partition())
                                 .setStateEpoch(stateEpoch)
                                 .setLeaderEpoch(leaderEpoch)))));
-        Errors unanswered = broker.image().has(Feature.ORDERED_QUEUES)
-                ? Errors.NETWORK_EXCEPTION
-                : Errors.COORDINATOR_NOT_AVAILABLE;
-        return ask(place.group(), sinceNs, WRITE_VERSION, request, ProgressClient::errorOf, error -> error, unanswered)
+
+        return ask(
+                        place.group(),
+                        sinceNs,
+                        WRITE_VERSION,
+                        request,
+                        ProgressClient::errorOf,
+                        error -> error,
+                        Errors.NETWORK_EXCEPTION)
                 .thenCompose(error -> error == Errors.NETWORK_EXCEPTION && System.nanoTime() - sinceNs < RETRY_NS
                         ? writeInNextEpoch(place, sinceNs, stateEpoch + 1, leaderEpoch, write)
                         : CompletableFuture.completedFuture(new Written(error, stateEpoch)));
@@ -169,14 +173,15 @@ final class ProgressClient {
 
     private WriteShareGroupStateRequestData.PartitionData encoded(ShareLedger.Write write) {
         var data = new WriteShareGroupStateRequestData.PartitionData().setStartOffset(write.startOffset());
-        int rejected = broker.image().has(Feature.REJECTED_RECORDS) ? ShareStates.REJECTED : 0;
+
         for (ShareLedger.KnownRun run : write.runs()) {
             data.stateBatches()
                     .add(new WriteShareGroupStateRequestData.StateBatch()
                             .setFirstOffset(run.firstOffset())
                             .setLastOffset(run.lastOffset())
                             .setDeliveryState(run.done() ? ShareStates.ACKNOWLEDGED : ShareStates.AVAILABLE)
-                            .setDeliveryCount((short) (run.deliveries() + (run.rejected() ? rejected : 0))));
+                            .setDeliveryCount(
+                                    (short) (run.deliveries() + (run.rejected() ? ShareStates.REJECTED : 0))));
         }
         if (!write.isWhole()) {
             Tags.SHARE_CHANGES.put(data, "");

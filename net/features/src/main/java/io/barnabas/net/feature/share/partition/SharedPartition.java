@@ -2,7 +2,6 @@ package io.barnabas.net.feature.share.partition;
 
 import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.PartitionReplica.Registration;
-import io.barnabas.metadata.rules.image.FeatureLevels.Feature;
 import io.barnabas.net.admin.message.share.UnfinishedRecords;
 import io.barnabas.net.admin.report.KeyOrderCondition;
 import io.barnabas.net.admin.report.KeyOrderCondition.Obstacle;
@@ -456,7 +455,7 @@ public final class SharedPartition {
         writing = true;
         List<CompletableFuture<Errors>> answers = unwritten;
         unwritten = new ArrayList<>();
-        ShareLedger.Write write = ledger.orElseThrow().beginWrite(broker.image().has(Feature.ORDERED_QUEUES));
+        ShareLedger.Write write = ledger.orElseThrow().beginWrite();
         Callbacks.watch(progress.write(place, unwrittenSinceNs, stateEpoch, leaderEpoch, write)
                 .thenAccept(result -> written(result, answers)));
     }

@@ -168,11 +168,11 @@ final class RecordStates {
     }
 
     /** A large state is written whole only after as many changes as it has ranges, so the average cost of a change is constant. */
-    ShareLedger.Write beginWrite(boolean mayWriteChanges) {
+    ShareLedger.Write beginWrite() {
         writing = unwritten;
         unwritten = new OffsetRanges<>();
         hasUnwrittenFinish = false;
-        boolean isWhole = !mayWriteChanges || ranges() <= Math.max(FEW_RANGES, writtenChanges);
+        boolean isWhole = ranges() <= Math.max(FEW_RANGES, writtenChanges);
         List<KnownRun> runs = isWhole ? known() : known(writing.all());
         writtenChanges = isWhole ? 0 : writtenChanges + runs.size() + RANGES_PER_WRITE;
         return new ShareLedger.Write(startOffset(), runs, isWhole);

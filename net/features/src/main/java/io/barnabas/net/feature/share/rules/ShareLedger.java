@@ -62,8 +62,8 @@ public final class ShareLedger {
     public record Write(long startOffset, List<KnownRun> runs, boolean isWhole) {}
 
     /** Returns the next write. The one before must have {@link #endWrite ended}. */
-    public Write beginWrite(boolean mayWriteChanges) {
-        return states.beginWrite(mayWriteChanges);
+    public Write beginWrite() {
+        return states.beginWrite();
     }
 
     /** Notes that the write is durable, and returns the records that it has finished. */

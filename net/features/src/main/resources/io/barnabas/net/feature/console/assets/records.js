@@ -10,7 +10,6 @@ const SHOWN = 1000
 const RETRY_MS = 2000
 
 /** During an upgrade, a load balancer may send the search to a node that knows neither the grammar nor notes. */
-const EARLIER_RELEASE = 'a node of an earlier release answered; it reads a filter as one comparison, and compares times as text'
 
 /** Control characters and those that reverse the direction of text would hide or disguise what a record holds. */
 const visible = text => text?.replace(/[^\P{Cc}\n\t]|\p{Bidi_Control}/gu, letter => {
@@ -51,7 +50,7 @@ export function Records({ topic, query, at, refresh }) {
     const set = change => abort.signal.aborted || setState(change)
     records(asked, abort.signal, lines => {
       const progress = lines.filter(line => 'scanned' in line).pop()
-      if (progress) set(before => ({ ...before, scanned: progress.scanned, notes: progress.notes ?? (asked.where ? [EARLIER_RELEASE] : []), error: undefined }))
+      if (progress) set(before => ({ ...before, scanned: progress.scanned, notes: progress.notes ?? [], error: undefined }))
       const summary = lines.find(line => 'complete' in line)
       if (summary) set(before => ({ ...before, summary, error: undefined }))
       const unread = lines.filter(line => 'unread' in line).pop()

@@ -275,14 +275,12 @@ class ConfigHandlersTest {
         "BROKER, '', group.consumer.assignment.interval.ms, 15001, INVALID_REQUEST, at most 15000",
         "BROKER, 1, group.streams.assignment.interval.ms, 15001, INVALID_REQUEST, group.streams.max.assignment",
         "BROKER, 9, max.connections, 5, INVALID_REQUEST, not registered",
-        "BROKER, 1, max.connections, 5, INVALID_REQUEST, upgrade finish",
         "BROKER_LOGGER, 1, kafka.server, INFO, INVALID_CONFIG, does not exist",
         "BROKER_LOGGER, 1, root, LOUD, INVALID_CONFIG, DEBUG",
         "BROKER_LOGGER, 2, root, INFO, INVALID_REQUEST, send the request to broker",
         "CLIENT_METRICS, m, match, colour=red, INVALID_CONFIG, client_id",
         "CLIENT_METRICS, m, match, client_id=(, INVALID_CONFIG, EXPRESSION",
-        "CLIENT_METRICS, m, match, client_id=((a{999}){999}){999}, INVALID_CONFIG, EXPRESSION",
-        "CLIENT_METRICS, m, metrics, *, INVALID_REQUEST, upgrade finish"
+        "CLIENT_METRICS, m, match, client_id=((a{999}){999}){999}, INVALID_CONFIG, EXPRESSION"
     })
     void refusalsNameTheirCause(Type type, String name, String key, String value, Errors error, String cause)
             throws Exception {

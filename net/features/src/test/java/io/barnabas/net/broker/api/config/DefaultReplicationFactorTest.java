@@ -87,8 +87,6 @@ class DefaultReplicationFactorTest {
     @Test
     void aFactorThatTheClusterCannotUseIsRefused() throws Exception {
         ControlledCluster cluster = new ControlledCluster(3, Map.of());
-        cluster.quorum().apply(new MetadataCommand.RaiseFeatureLevel(6));
-        assertThat(setForAllNodes(cluster, "2").errorMessage()).contains("upgrade finish");
 
         cluster.quorum().apply(new MetadataCommand.RaiseFeatureLevel(FeatureLevels.NEWEST));
         assertThat(setForAllNodes(cluster, "4").errorMessage()).contains("need 4 nodes", "has 3");

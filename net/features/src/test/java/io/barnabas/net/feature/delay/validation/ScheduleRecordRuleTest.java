@@ -31,14 +31,6 @@ class ScheduleRecordRuleTest {
         assertThat(refusal(9, ScheduleHeaders.CANCEL, "")).isEmpty();
     }
 
-    @Test
-    void aDelayThatAnEarlierReleaseWouldSkipIsRejectedUntilTheUpgradeIsFinished() {
-        assertThat(refusal(8, ScheduleHeaders.AFTER, "+PT1.0001S")).contains("upgrade finish");
-        assertThat(refusal(8, ScheduleHeaders.AFTER, "0.0005s0.5ms")).contains("upgrade finish");
-        assertThat(refusal(8, ScheduleHeaders.AFTER, "PT1.001000S")).isEmpty();
-        assertThat(refusal(9, ScheduleHeaders.AFTER, "+PT1.0001S")).isEmpty();
-    }
-
     private String refusal(int level, String header, String value) {
         return ScheduleRecordRule.ofSchedule(MetadataImage.EMPTY.withFeatureLevel(level), ORDERS, Map.of(), time)
                 .refusal(List.of(new RecordHeader(header, Utils.utf8(value))), true, 100, 1)

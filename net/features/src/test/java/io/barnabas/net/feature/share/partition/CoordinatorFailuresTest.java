@@ -53,7 +53,7 @@ class CoordinatorFailuresTest {
             long arrivedNs = System.nanoTime() - Duration.ofSeconds(20).toNanos();
 
             assertThat(new ProgressClient(withoutPeers).write(place, arrivedNs, 0, 0, WRITE))
-                    .isCompletedWithValue(new ProgressClient.Written(Errors.COORDINATOR_NOT_AVAILABLE, 0));
+                    .isCompletedWithValue(new ProgressClient.Written(Errors.NETWORK_EXCEPTION, 0));
         }
     }
 

@@ -153,7 +153,7 @@ final class KeyOrderSimulation {
 
     private void stepWrite() {
         if (write == null) {
-            write = ledger.beginWrite(true);
+            write = ledger.beginWrite();
         } else {
             stored.apply(write);
             write = null;

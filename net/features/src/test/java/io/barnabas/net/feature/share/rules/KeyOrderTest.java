@@ -24,7 +24,7 @@ class KeyOrderTest {
     void theNextRecordOfAKeyWaitsUntilTheAcknowledgementIsStored() {
         scan("aab--");
         assertThat(take()).containsExactly(0L, 2L, 3L, 4L);
-        ledger.beginWrite(true);
+        ledger.beginWrite();
         say(0, Kind.ACCEPT);
         order.stored(ledger.endWrite(), nowMs);
         assertThat(take()).as("after a write that began before").isEmpty();
@@ -180,7 +180,7 @@ class KeyOrderTest {
     }
 
     private ShareLedger.Write store() {
-        ShareLedger.Write write = ledger.beginWrite(true);
+        ShareLedger.Write write = ledger.beginWrite();
         stored.apply(write);
         order.stored(ledger.endWrite(), nowMs);
         return write;

@@ -55,7 +55,7 @@ class QueueHeapTest {
     }
 
     private void store() {
-        ledger.beginWrite(true);
+        ledger.beginWrite();
         order.stored(ledger.endWrite(), 0);
     }
 

@@ -156,21 +156,6 @@ class RedundancyTest {
     }
 
     @Test
-    void atLevel8AMoveWithACompleteNewReplicaWaits() {
-        create(List.of(1));
-        cluster.image = cluster.image.withFeatureLevel(8);
-        setFactor(3);
-        round();
-        catchUp(2);
-        cluster.kill(3);
-        cluster.after(MoveWatch.NODE_WAIT_MS).noteEnds();
-        lead();
-
-        assertThat(inSync()).containsExactly(1, 2);
-        assertThat(partition().wanted()).containsExactly(1, 2, 3);
-    }
-
-    @Test
     void cancelledHealingKeepsTheReplicaThatItHasRebuilt() {
         create(List.of(1, 2, 3));
         for (int node : List.of(2, 3)) {

@@ -28,8 +28,7 @@ public record ClusterLayout(
 
     /** The work that the balancer can do, which decides what findings advise. */
     public enum Balancing {
-        /** The cluster's feature level has no balancer. */
-        UNAVAILABLE,
+
         /** It changes replicas when an operator asks for that, and adds no voters. */
         ON_REQUEST,
         /** It adds voters and replaces lost replicas by itself. */

@@ -3,7 +3,6 @@ package io.barnabas.net.admin.health.rules;
 import static io.barnabas.net.admin.health.rules.FewReplicas.REDUNDANT;
 
 import io.barnabas.metadata.rules.image.TopicNames;
-import io.barnabas.net.admin.health.rules.ClusterLayout.Balancing;
 import io.barnabas.net.admin.health.rules.Finding.Kind;
 import io.barnabas.net.common.text.Words;
 import java.util.ArrayList;
@@ -15,7 +14,6 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Finds the voters and replicas whose failure alone would stop a part of the cluster. */
 final class RedundancyFindings {
@@ -41,9 +39,7 @@ final class RedundancyFindings {
         if (layout.nodes().size() >= REDUNDANT) {
             rule.fewVoters().ifPresent(findings::add);
         }
-        if (layout.nodes().size() > 1 || rule.hasBalancer()) {
-            rule.unreplicatedSinceRecovery().ifPresent(findings::add);
-        }
+        rule.unreplicatedSinceRecovery().ifPresent(findings::add);
         rule.fewReplicas(Kind.INTERNAL_TOPIC_UNREPLICATED, TopicNames.SCHEMAS::equals)
                 .ifPresent(findings::add);
         rule.fewReplicas(Kind.FEW_REPLICAS, name -> !name.equals(TopicNames.SCHEMAS))
@@ -60,7 +56,6 @@ final class RedundancyFindings {
                 .map(node -> "'barnabas quorum add-voter " + node + "'")
                 .collect(Collectors.joining(" and "));
         String advice = switch (layout.balancing()) {
-            case UNAVAILABLE -> "Increase the number of voters to three with " + commands;
             case ON_REQUEST ->
                 "Let the cluster keep three voters and replace lost replicas with 'barnabas config set nodes"
                         + " balance.mode=heal', or only add voters with " + commands;
@@ -83,16 +78,13 @@ final class RedundancyFindings {
         Set<String> candidates = Set.copyOf(few.topics());
         SortedSet<String> topics = new TreeSet<>();
         List<String> names = new ArrayList<>();
-        List<String> moves = new ArrayList<>();
+
         for (ClusterLayout.Topic topic : layout.topics()) {
             if (candidates.contains(topic.name()) && selects.test(topic.name())) {
                 for (ClusterLayout.Partition partition : topic.partitions()) {
                     if (partition.replicationFactor() < few.possible() && !isAloneSinceRecovery(partition)) {
                         topics.add(topic.name());
                         names.add(name(topic, partition));
-                        if (!hasBalancer()) {
-                            moves.add(moveCommand(topic, partition, few.possible()));
-                        }
                     }
                 }
             }
@@ -103,7 +95,7 @@ final class RedundancyFindings {
                         Severity.WARNING,
                         kind,
                         few.text(List.copyOf(topics)),
-                        hasBalancer() ? few.advice(List.copyOf(topics)) : "Add replicas with " + Words.some(moves),
+                        few.advice(List.copyOf(topics)),
                         List.of(),
                         List.copyOf(names)));
     }
@@ -126,14 +118,11 @@ final class RedundancyFindings {
                     .filter(RedundancyFindings::isAloneSinceRecovery)
                     .toList();
             recovered.forEach(partition -> names.add(name(topic, partition)));
-            if (hasBalancer()) {
-                recovered.stream()
-                        .mapToInt(this::regained)
-                        .max()
-                        .ifPresent(replicas -> commands.add(few.command(topic.name(), replicas)));
-            } else {
-                recovered.forEach(partition -> commands.add(moveCommand(topic, partition, regained(partition))));
-            }
+
+            recovered.stream()
+                    .mapToInt(this::regained)
+                    .max()
+                    .ifPresent(replicas -> commands.add(few.command(topic.name(), replicas)));
         }
         if (names.isEmpty()) {
             return Optional.empty();
@@ -150,19 +139,8 @@ final class RedundancyFindings {
                 List.copyOf(names)));
     }
 
-    private boolean hasBalancer() {
-        return layout.balancing() != Balancing.UNAVAILABLE;
-    }
-
     private static String name(ClusterLayout.Topic topic, ClusterLayout.Partition partition) {
         return topic.name() + ":" + partition.number();
-    }
-
-    private String moveCommand(ClusterLayout.Topic topic, ClusterLayout.Partition partition, int replicas) {
-        List<Integer> holder = partition.replicas().subList(0, partition.replicationFactor());
-        return Stream.concat(holder.stream(), others(holder, replicas).stream())
-                .map(String::valueOf)
-                .collect(Collectors.joining(",", "'barnabas partition move " + name(topic, partition) + " --to ", "'"));
     }
 
     /** Returns the nodes that bring some nodes to a number, live ones first. */

@@ -10,18 +10,13 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.InvalidTimestampException;
-import org.apache.kafka.common.errors.RecordBatchTooLargeException;
-import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.utils.Utils;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Writes a share group's dead letters back to their source partitions, for the command and the console. Any user who may
@@ -49,21 +44,11 @@ public final class Redrive<X extends Exception> {
         /** Fails unless the user may write to the partitions and commit the progress. */
         void requirePermissions(Collection<TopicPartition> destinations) throws X;
 
-        /**
-         * Sends letters of one partition and destination as a {@link RedriveBatch}.
-         *
-         * @return empty if the node runs an earlier release, for which {@link #write} and {@link #commit} remain
-         */
-        Optional<RedriveBatch.Outcome> writeOnce(List<Letter> letters) throws X;
-
-        /** Writes letters, and returns the reasons for those whose batch was {@linkplain #isRejection rejected}. */
-        Map<Letter, String> write(List<Letter> letters) throws X;
+        /** Sends letters of one partition and destination as a {@link RedriveBatch}. */
+        RedriveBatch.Outcome writeOnce(List<Letter> letters) throws X;
 
         /** Returns the progress in a partition of the dead letter topic, which the redrive changes. */
         RedriveProgress progress(int partition);
-
-        /** Stores the progress in all partitions. */
-        void commit() throws X;
     }
 
     /** The record that a letter points to exceeds the memory for one record. */
@@ -112,14 +97,6 @@ public final class Redrive<X extends Exception> {
         this.cluster = cluster;
         this.dryRun = dryRun;
         this.groupPartitions = cluster.groupPartitions();
-    }
-
-    /** Whether a write failed because of the size or content of its records, so that other records can be written. */
-    public static boolean isRejection(@Nullable Throwable failure) {
-        return failure instanceof RecordTooLargeException
-                || failure instanceof RecordBatchTooLargeException
-                || failure instanceof InvalidRecordException
-                || failure instanceof InvalidTimestampException;
     }
 
     /** Redrives the dead letter at a partition and offset, at the latest in {@link #finish}. */
@@ -205,7 +182,7 @@ public final class Redrive<X extends Exception> {
         cluster.requirePermissions(
                 letters.stream().map(Letter::destination).distinct().toList());
         if (dryRun) {
-            redrive(letters);
+            count(letters);
             return;
         }
         for (List<Letter> alike : letters.stream()
@@ -227,15 +204,7 @@ public final class Redrive<X extends Exception> {
         if (letters.isEmpty()) {
             return;
         }
-        Optional<RedriveBatch.Outcome> answer = cluster.writeOnce(letters);
-        if (answer.isEmpty()) {
-            if (topics.isEmpty()) {
-                cluster.commit();
-            }
-            redrive(letters);
-            return;
-        }
-        RedriveBatch.Outcome outcome = answer.get();
+        RedriveBatch.Outcome outcome = cluster.writeOnce(letters);
         progress.restore(outcome.position(), outcome.text());
         if (outcome.written()) {
             topics.merge(letters.getFirst().destination().topic(), letters.size(), Integer::sum);
@@ -250,44 +219,20 @@ public final class Redrive<X extends Exception> {
         }
     }
 
-    /**
-     * Counts letters in a dry run, or writes and then commits them for an earlier release. The parts are so small that the
-     * commit succeeds whichever letters are rejected.
-     */
-    private void redrive(List<Letter> letters) throws X {
+    /** Counts the letters of a dry run, as far as the progress could track them. */
+    private void count(List<Letter> letters) {
         if (isTrackable(letters)) {
-            for (Letter letter : dryRun ? letters : write(letters)) {
+            for (Letter letter : letters) {
                 cluster.progress(letter.partition()).add(letter.from(), letter.offset());
                 topics.merge(letter.destination().topic(), 1, Integer::sum);
             }
-            if (!dryRun) {
-                cluster.commit();
-            }
+
         } else if (letters.size() > 1) {
-            redrive(letters.subList(0, letters.size() / 2));
-            redrive(letters.subList(letters.size() / 2, letters.size()));
+            count(letters.subList(0, letters.size() / 2));
+            count(letters.subList(letters.size() / 2, letters.size()));
         } else {
             untracked++;
         }
-    }
-
-    /** Returns the letters that were written. Rejected letters are retried in halves, until each has failed alone. */
-    private List<Letter> write(List<Letter> letters) throws X {
-        Map<Letter, String> rejections = cluster.write(letters);
-        List<Letter> written = new ArrayList<>();
-        List<Letter> again = new ArrayList<>();
-        letters.forEach(letter -> (rejections.containsKey(letter) ? again : written).add(letter));
-        if (again.size() == 1 && written.isEmpty()) {
-            rejected++;
-            lastRejection = rejections.values().iterator().next();
-        } else if (!again.isEmpty()) {
-            int half = Math.ceilDiv(again.size(), 2);
-            written.addAll(write(again.subList(0, half)));
-            if (half < again.size()) {
-                written.addAll(write(again.subList(half, again.size())));
-            }
-        }
-        return written;
     }
 
     private boolean isTrackable(List<Letter> letters) {

@@ -19,7 +19,7 @@ class BacklogFindingsTest {
     private static NodeReport report(int follower, Trend trend) {
         DescribeLogDirsResponseData response = new DescribeLogDirsResponseData();
         NodeReports.addBacklogs(response, Map.of(follower, trend), 4);
-        return NodeReports.read(response, Map.of());
+        return NodeReports.read(response);
     }
 
     @Test

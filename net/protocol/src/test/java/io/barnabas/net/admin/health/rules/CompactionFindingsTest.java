@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barnabas.log.compact.CompactionBacklog;
 import io.barnabas.net.admin.health.NodeReports;
 import io.barnabas.net.admin.report.ReplicaCondition;
-import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.message.DescribeLogDirsResponseData;
 import org.junit.jupiter.api.Test;
@@ -36,7 +35,7 @@ class CompactionFindingsTest {
     private static Optional<String> text(CompactionBacklog backlog) {
         DescribeLogDirsResponseData response = new DescribeLogDirsResponseData();
         NodeReports.addCompaction(response, backlog, ReplicaCondition.FIRST_VERSION);
-        return CompactionFindings.behind(2, NodeReports.read(response, Map.of()).compaction())
+        return CompactionFindings.behind(2, NodeReports.read(response).compaction())
                 .map(Finding::text);
     }
 }

@@ -149,8 +149,8 @@ class HealthRuleTest {
         assertThat(scene.verdict().status()).isEqualTo(Severity.WARNING);
         assertThat(scene.text())
                 .contains("'barnabas quorum add-voter 2' and 'barnabas quorum add-voter 3'")
-                .contains("'barnabas partition move _schemas:0 --to 2,1,3'")
-                .contains("'barnabas partition move scratch:0 --to 1,2,3'");
+                .contains("'barnabas topic alter _schemas --replication-factor 3'")
+                .contains("'barnabas topic alter scratch --replication-factor 3'");
         assertThat(scene.verdict().findings())
                 .extracting(Finding::kind)
                 .containsExactly(Kind.FEW_VOTERS, Kind.INTERNAL_TOPIC_UNREPLICATED, Kind.FEW_REPLICAS);
@@ -159,7 +159,7 @@ class HealthRuleTest {
         small.topic("_schemas", 2, 1);
         assertThat(small.verdict().status()).isEqualTo(Severity.OK);
         small.topic("scratch", 1);
-        assertThat(small.text()).contains("'barnabas partition move scratch:0 --to 1,2'");
+        assertThat(small.text()).contains("'barnabas topic alter scratch --replication-factor 2'");
     }
 
     @Test
@@ -171,7 +171,8 @@ class HealthRuleTest {
         assertThat(scene.verdict().status()).isEqualTo(Severity.WARNING);
         assertThat(scene.text())
                 .contains(
-                        "'barnabas partition move orders:0 --to 3,1,2'", "'barnabas partition move pairs:0 --to 2,1,3'")
+                        "'barnabas topic alter orders --replication-factor 3'",
+                        "'barnabas topic alter pairs --replication-factor 3'")
                 .doesNotContain("moved");
     }
 

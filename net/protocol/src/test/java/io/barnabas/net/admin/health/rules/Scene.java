@@ -32,7 +32,7 @@ final class Scene {
     private final Map<String, Topic> topics = new TreeMap<>();
     private Set<Integer> quorum = nodes;
     private boolean hasQuorum = true;
-    private ClusterLayout.Balancing balancing = ClusterLayout.Balancing.UNAVAILABLE;
+    private ClusterLayout.Balancing balancing = ClusterLayout.Balancing.ON_REQUEST;
 
     /** A topic of one partition. At first all replicas work and vote, and the first one leads. */
     static final class Topic {

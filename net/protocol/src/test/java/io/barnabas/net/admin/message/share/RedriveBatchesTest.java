@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +22,6 @@ class RedriveBatchesTest {
     private final List<Integer> batches = new ArrayList<>();
     private RedriveProgress progress = new RedriveProgress(0, "");
     private final List<Long> written = new ArrayList<>();
-    private int committed = -1;
 
     private Redrive<IllegalStateException> redrive = new Redrive<>(new FakeCluster(), false);
 
@@ -42,36 +40,28 @@ class RedriveBatchesTest {
         public void requirePermissions(Collection<TopicPartition> destinations) {}
 
         @Override
-        public Optional<RedriveBatch.Outcome> writeOnce(List<Redrive.Letter> letters) {
-            return Optional.empty();
-        }
-
-        @Override
-        public Map<Redrive.Letter, String> write(List<Redrive.Letter> letters) {
-            assertThat(committed)
-                    .as("a commit has succeeded before the first write")
-                    .isNotNegative();
+        public RedriveBatch.Outcome writeOnce(List<Redrive.Letter> letters) {
             batches.add(letters.size());
-            Map<Redrive.Letter, String> rejections = new HashMap<>();
-            for (Redrive.Letter letter : letters) {
-                if (letter.record().value().remaining() == REJECTED_BYTES) {
-                    rejections.put(letter, "too large");
-                } else {
-                    written.add(letter.offset());
-                }
+            RedriveProgress after = progress.with(letters.stream()
+                    .map(letter -> new RedriveBatch.Range(letter.from(), letter.offset()))
+                    .toList());
+            boolean isRejected =
+                    letters.stream().anyMatch(letter -> letter.record().value().remaining() == REJECTED_BYTES);
+            if (isRejected || after.text().isEmpty()) {
+                return new RedriveBatch.Outcome(
+                        false,
+                        isRejected ? "too large" : "",
+                        progress.position(),
+                        progress.text().orElseThrow());
             }
-            return rejections;
+            letters.forEach(letter -> written.add(letter.offset()));
+            return new RedriveBatch.Outcome(
+                    true, "", after.position(), after.text().orElseThrow());
         }
 
         @Override
         public RedriveProgress progress(int partition) {
             return progress;
-        }
-
-        @Override
-        public void commit() {
-            assertThat(progress.text()).isPresent();
-            committed = written.size();
         }
     }
 
@@ -115,11 +105,7 @@ class RedriveBatchesTest {
             add(offset, OWN, offset % 2 == 0 ? 1 : REJECTED_BYTES);
         }
         assertThat(redrive.finish().problems()).anyMatch(problem -> problem.contains("too many gaps"));
-        assertThat(written)
-                .isNotEmpty()
-                .doesNotHaveDuplicates()
-                .hasSize(committed)
-                .allMatch(progress::contains);
+        assertThat(written).isNotEmpty().doesNotHaveDuplicates().allMatch(progress::contains);
 
         // The next run, after the cause is fixed, writes exactly the letters that were left.
         progress = new RedriveProgress(progress.position(), progress.text().orElseThrow());

@@ -42,8 +42,7 @@ public final class LinkCalls {
     /** Proposes a command, waits until this node has applied it, and returns the image. */
     public MetadataImage propose(MetadataCommand command) {
         MetadataImage image = quorum.image();
-        MetadataCommand complete =
-                HistoryRules.complete(image, FencedPlacement.complete(image, command), SEEDS.nextLong());
+        MetadataCommand complete = HistoryRules.complete(FencedPlacement.complete(image, command), SEEDS.nextLong());
         CommandResult result;
         try {
             result = quorum.propose(complete).join();

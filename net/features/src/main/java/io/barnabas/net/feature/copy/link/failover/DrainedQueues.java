@@ -3,7 +3,6 @@ package io.barnabas.net.feature.copy.link.failover;
 import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.group.GroupRecord.ShareProgress;
-import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.GroupShards;
 import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.common.compare.ClusterReader;
@@ -133,7 +132,7 @@ record DrainedQueues(MetadataQuorum quorum, SourceTopics source, ComparedStandby
     }
 
     private boolean canTake(CopiedItem queue) {
-        return !standby.isInUse(queue) && quorum.image().has(FeatureLevels.Feature.REJECTED_RECORDS);
+        return !standby.isInUse(queue);
     }
 
     /** Reads the source's progress in the mirrored partitions, and returns whether it shows any. */

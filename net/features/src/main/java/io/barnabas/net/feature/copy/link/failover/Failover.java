@@ -2,7 +2,6 @@ package io.barnabas.net.feature.copy.link.failover;
 
 import io.barnabas.metadata.rules.LinkCommand;
 import io.barnabas.metadata.rules.MetadataCommand;
-import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.MirrorTopic;
@@ -113,8 +112,7 @@ final class Failover {
     }
 
     private List<String> withWarnings(List<String> notes) {
-        return Stream.concat(notes.stream(), HistoryNotes.at(broker.image().featureLevel()).stream())
-                .toList();
+        return Stream.concat(notes.stream(), Stream.of(HistoryNotes.ACCESS)).toList();
     }
 
     private List<String> reversalNotes(String name) {
@@ -171,9 +169,9 @@ final class Failover {
 
     /** Opens the topics of a link, unless it has changed. */
     void commit(Link link, Map<TopicPartition, Long> starts, Map<TopicPartition, Long> ends) {
-        boolean storesStarts = broker.image().has(FeatureLevels.Feature.HISTORIES);
-        calls.propose(new LinkCommand.FailOverLink(
-                link.ref(), byTopic(link, ends), broker.nowMs(), storesStarts ? byTopic(link, starts) : Map.of()));
+
+        calls.propose(
+                new LinkCommand.FailOverLink(link.ref(), byTopic(link, ends), broker.nowMs(), byTopic(link, starts)));
     }
 
     private Map<UUID, List<Long>> byTopic(Link link, Map<TopicPartition, Long> offsets) {

@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The stored gaps of one mirror partition at one moment. Its leader compares them with its findings every second, which also
- * repeats a proposal that has failed. Below feature level 9 nothing is stored.
+ * repeats a proposal that has failed.
  */
 record CopyGaps(MetadataQuorum quorum, Link.Ref link, LocalCopy copy, MirrorTopic stored) {
 
@@ -30,8 +30,7 @@ record CopyGaps(MetadataQuorum quorum, Link.Ref link, LocalCopy copy, MirrorTopi
 
     /** Proposes a gap unless it is stored; returns whether nothing was left to do. */
     boolean record(Cause cause, long from, long to) {
-        boolean isDone = !quorum.image().has(cause.feature())
-                || find(cause).filter(gap -> gap.to() >= to).isPresent();
+        boolean isDone = find(cause).filter(gap -> gap.to() >= to).isPresent();
         if (!isDone) {
             LOG.info(
                     "{}: storing a gap from offset {} to {} ({})",

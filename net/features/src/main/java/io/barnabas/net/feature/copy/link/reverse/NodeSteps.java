@@ -9,7 +9,6 @@ import io.barnabas.metadata.rules.LinkCommand;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.PartitionTruncation;
 import io.barnabas.metadata.rules.TruncationRules;
-import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.MirrorGap;
@@ -227,7 +226,7 @@ final class NodeSteps implements ReverseSteps {
         recordUnsaved();
         List<PartitionTruncation> truncations = new ArrayList<>();
         Map<UUID, List<Long>> endOffsets = new HashMap<>();
-        boolean storesEnds = image.has(FeatureLevels.Feature.DELETED_TOPICS);
+
         Set<String> staying = withOlderRecords(points);
         for (UUID id : link.mirrors().keySet()) {
             TopicInfo topic = image.topic(id).orElseThrow();
@@ -238,7 +237,7 @@ final class NodeSteps implements ReverseSteps {
                 continue;
             }
             // Without end offsets, removed records never count as mirrored back, and stay set aside.
-            if (storesEnds && !staying.contains(topic.name())) {
+            if (!staying.contains(topic.name())) {
                 endOffsets.put(id, found.stream().map(Found::endOffset).toList());
             }
             if (!TruncationRules.needsNewId(topic)) {
@@ -319,9 +318,8 @@ final class NodeSteps implements ReverseSteps {
                             start - 1,
                             topic.name(),
                             number);
-                    if (image.has(gap.cause().feature())) {
-                        ReverseWaits.propose(quorum, new LinkCommand.RecordMirrorGap(link.ref(), topic.id(), gap));
-                    }
+
+                    ReverseWaits.propose(quorum, new LinkCommand.RecordMirrorGap(link.ref(), topic.id(), gap));
                 }
             }
         }

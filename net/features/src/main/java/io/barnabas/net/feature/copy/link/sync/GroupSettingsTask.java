@@ -120,8 +120,7 @@ record GroupSettingsTask(Standby standby, Set<String> echoed, SyncRound round) {
 
     private Optional<String> refusal(Map<String, String> changed, Map<String, String> kept) {
         return GroupConfigs.validationError(
-                        changed, kept, standby.broker().settings().explicit())
-                .or(() -> GroupConfigs.levelError(changed, standby.broker().image()));
+                changed, kept, standby.broker().settings().explicit());
     }
 
     /** Returns a group's own settings, as far as this cluster accepts them. */

@@ -1,7 +1,6 @@
 package io.barnabas.net.feature.copy.link.sync;
 
 import io.barnabas.metadata.rules.LinkCommand;
-import io.barnabas.metadata.rules.image.FeatureLevels.Feature;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.StoredProblem;
 import io.barnabas.net.admin.message.link.LinkProblem;
@@ -11,7 +10,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The lasting problems that one task has found. They are stored in the metadata, or below feature level 9 in memory. */
+/** The lasting problems that one task has found. They are stored in the metadata. */
 final class KnownProblems {
 
     private static final Logger LOG = LoggerFactory.getLogger(KnownProblems.class);
@@ -42,7 +41,7 @@ final class KnownProblems {
                 .distinct()
                 .limit(Problems.MOST_PROBLEMS)
                 .toList();
-        if (image.has(Feature.HISTORIES) && !Set.copyOf(known).equals(Set.copyOf(stored))) {
+        if (!Set.copyOf(known).equals(Set.copyOf(stored))) {
             try {
                 standby.apply(new LinkCommand.StoreLinkProblems(standby.ref(), check, known));
             } catch (Standby.WriteFailedException e) {

@@ -3,7 +3,6 @@ package io.barnabas.net.feature.copy.link.sync;
 import io.barnabas.metadata.rules.CommandResult;
 import io.barnabas.metadata.rules.LinkCommand;
 import io.barnabas.metadata.rules.MetadataCommand;
-import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.TopicInfo;
@@ -155,12 +154,11 @@ final class MirrorTopics implements TopicDestination {
         }
     }
 
-    /** Returns the partitions of a topic of which this cluster already has a copy, if their shared starts can be stored. */
+    /** Returns the partitions of a topic of which this cluster already has a copy. */
     private Stream<TopicPartition> adopted(Original original) {
         MetadataImage image = standby.image();
         return image.topic(original.topic().name()).stream()
-                .filter(here -> image.has(FeatureLevels.Feature.HISTORIES)
-                        && here.configs().containsKey(Link.FOLLOWS))
+                .filter(here -> here.configs().containsKey(Link.FOLLOWS))
                 .flatMap(
                         here -> IntStream.range(0, original.topic().partitions().size())
                                 .mapToObj(number -> new TopicPartition(here.name(), number)));

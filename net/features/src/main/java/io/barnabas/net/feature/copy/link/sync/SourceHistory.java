@@ -2,7 +2,6 @@ package io.barnabas.net.feature.copy.link.sync;
 
 import io.barnabas.metadata.rules.LinkCommand;
 import io.barnabas.metadata.rules.MetadataCommand;
-import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.LetterHold;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.TopicInfo;
@@ -36,8 +35,8 @@ final class SourceHistory {
 
     /** Stores the source's position, or that it is reverted. Returns whether it is known to continue the stored one. */
     synchronized boolean check(Node source) {
-        if (isReverted() || !standby.image().has(FeatureLevels.Feature.SOURCE_LOSSES)) {
-            return !isReverted();
+        if (isReverted()) {
+            return false;
         }
         Set<String> stored = standby.owned(ItemKind.SOURCE_POSITION);
         Optional<SourceState> state;

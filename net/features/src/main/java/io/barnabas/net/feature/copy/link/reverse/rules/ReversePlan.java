@@ -1,7 +1,6 @@
 package io.barnabas.net.feature.copy.link.reverse.rules;
 
 import io.barnabas.metadata.rules.LinkRules;
-import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.LinkSource;
 import io.barnabas.metadata.rules.image.MetadataImage;
@@ -74,7 +73,7 @@ public record ReversePlan(Map<UUID, MirrorTopic> topics, List<String> notes, Lis
                     + "' has no fork offsets: it was already reversed, or had no topics; create a standby"
                     + " with 'barnabas link create' there");
         }
-        return LinkRules.levelError(image).or(() -> LinkRules.creationError(image, name, Link.State.REVERSING));
+        return LinkRules.creationError(image, name, Link.State.REVERSING);
     }
 
     /**
@@ -170,7 +169,7 @@ public record ReversePlan(Map<UUID, MirrorTopic> topics, List<String> notes, Lis
         } else {
             List<Long> offsets = fork.map(LinkView.Topic::forkOffsets).orElse(List.of());
             MirrorTopic mirror = new MirrorTopic(primaryId, 0, offsets);
-            if (fork.isPresent() && image.has(FeatureLevels.Feature.HISTORIES)) {
+            if (fork.isPresent()) {
                 mirror = mirror.withDivergedAtFork(fork.get().diverged())
                         .withSharedStarts(fork.get().sharedStarts());
             }

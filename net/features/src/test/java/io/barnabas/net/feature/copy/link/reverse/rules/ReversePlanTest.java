@@ -7,6 +7,7 @@ import io.barnabas.metadata.rules.LinkCommand;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.MetadataRules;
 import io.barnabas.metadata.rules.Outcome;
+import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.LinkSource;
 import io.barnabas.metadata.rules.image.MetadataImage;
@@ -26,8 +27,6 @@ import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class ReversePlanTest {
 
@@ -35,7 +34,7 @@ class ReversePlanTest {
     private static final Link.Definition DEFINITION = new Link.Definition(
             new LinkSource("new", List.of("lyon:9092"), Map.of()), List.of("^(?!tmp)"), Optional.empty());
 
-    private MetadataImage old = MetadataImage.EMPTY.withClusterId("old").withFeatureLevel(8);
+    private MetadataImage old = MetadataImage.EMPTY.withClusterId("old").withFeatureLevel(FeatureLevels.PREVIOUS);
     private final Map<String, PrimaryTopic> primary = new HashMap<>();
     private final List<LinkView.Topic> forked = new ArrayList<>();
 
@@ -159,15 +158,13 @@ class ReversePlanTest {
     }
 
     @Test
-    void theClusterMustBeTheOldSourceAndHaveLinks() {
+    void theClusterMustBeTheOldSource() {
         assertThat(ReversePlan.linkError(old, link()).orElseThrow()).contains("no fork offsets");
         mirrored("orders", 2, "");
 
         assertThat(ReversePlan.linkError(old, link())).isEmpty();
         assertThat(ReversePlan.linkError(old.withClusterId("third"), link()).orElseThrow())
                 .contains("this is cluster third", "has mirrored cluster old");
-        assertThat(ReversePlan.linkError(old.withFeatureLevel(7), link()).orElseThrow())
-                .contains("upgrade finish");
     }
 
     @Test
@@ -209,15 +206,13 @@ class ReversePlanTest {
                 .containsEntry(new TopicPartition("orders", 1), new Fork(0, false, false, 10));
     }
 
-    @ParameterizedTest
-    @CsvSource({"8, 7", "9, 3"})
-    void originalsEndWhereTheNewPrimaryBeganAtTheFailover(int level, long end) {
-        old = old.withFeatureLevel(level);
+    @Test
+    void originalsEndWhereTheNewPrimaryBeganAtTheFailover() {
         UUID orders = mirrored("orders", 2, "");
         MirrorTopic mirror = begin().mirror(orders).orElseThrow();
 
-        assertThat(mirror.mayHaveOriginals(0, end - 1)).isTrue();
-        assertThat(mirror.mayHaveOriginals(0, end)).isFalse();
+        assertThat(mirror.mayHaveOriginals(0, 2)).isTrue();
+        assertThat(mirror.mayHaveOriginals(0, 3)).isFalse();
     }
 
     @Test
@@ -227,8 +222,10 @@ class ReversePlanTest {
 
         assertThat(ReversePlan.forks(old, link, primary, Map.of()))
                 .isEqualTo(Map.of(
-                        new TopicPartition("orders", 0), new Fork(7, false, false, 10),
-                        new TopicPartition("orders", 1), new Fork(0, false, false, 10)));
+                        new TopicPartition("orders", 0),
+                        new Fork(7, false, true, 10),
+                        new TopicPartition("orders", 1),
+                        new Fork(0, false, false, 10)));
         primary.put("orders", new PrimaryTopic(Uuid.randomUuid(), 2, false, ""));
         assertThatThrownBy(() -> ReversePlan.forks(old, link, primary, Map.of()))
                 .hasMessageContaining("has deleted topic 'orders'");
