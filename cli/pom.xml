@@ -52,12 +52,6 @@
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
     </dependency>
-    <!-- For BarnabasExtension, which only those use that have JUnit. -->
-    <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter</artifactId>
-      <scope>provided</scope>
-    </dependency>
     <dependency>
       <groupId>io.barnabas</groupId>
       <artifactId>net</artifactId>
@@ -137,7 +131,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <environmentVariables>
-            <!-- BarnabasExtension starts its nodes without the launcher, and they live for seconds. -->
+            <!-- These tests start their nodes without the launcher, and they live for seconds. -->
             <JDK_JAVA_OPTIONS>${test.quick.start}</JDK_JAVA_OPTIONS>
           </environmentVariables>
         </configuration>

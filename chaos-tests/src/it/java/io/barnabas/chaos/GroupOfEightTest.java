@@ -2,8 +2,10 @@ package io.barnabas.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.cli.testing.BarnabasExtension;
+import io.barnabas.cli.local.NodeProgram;
 import io.barnabas.seeds.Seeds;
+import io.barnabas.testkit.BarnabasCluster;
+import io.barnabas.testkit.ClusterExtension;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -51,7 +53,8 @@ class GroupOfEightTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     @RegisterExtension
-    final BarnabasExtension cluster = BarnabasExtension.ofNodes(NODES);
+    final ClusterExtension cluster =
+            new ClusterExtension(BarnabasCluster.builder().nodes(NODES).fallbackCommand(NodeProgram.fromClassPath()));
 
     @TempDir
     Path directory;
@@ -66,7 +69,8 @@ class GroupOfEightTest {
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void everyRecordIsProcessedAtLeastOnce() throws Exception {
         long seed = Seeds.draw();
-        try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers()))) {
+        try (Admin admin =
+                Admin.create(Map.of("bootstrap.servers", cluster.cluster().bootstrapServers()))) {
             admin.createTopics(List.of(new NewTopic(TOPIC, PARTITIONS, (short) NODES)))
                     .all()
                     .get(60, TimeUnit.SECONDS);
@@ -81,9 +85,9 @@ class GroupOfEightTest {
                 present.remove(random.nextInt(present.size())).crash();
                 present.remove(random.nextInt(present.size())).leave();
                 if (round % 2 == 1) {
-                    cluster.kill(coordinator(admin));
+                    cluster.cluster().kill(coordinator(admin));
                     awaitProgress();
-                    cluster.start();
+                    cluster.cluster().start();
                 }
                 join();
                 join();
@@ -108,8 +112,8 @@ class GroupOfEightTest {
     }
 
     private void join() throws Exception {
-        GroupMember member =
-                GroupMember.start(cluster.bootstrapServers(), TOPIC, directory.resolve("member-" + everyone.size()));
+        GroupMember member = GroupMember.start(
+                cluster.cluster().bootstrapServers(), TOPIC, directory.resolve("member-" + everyone.size()));
         everyone.add(member);
         present.add(member);
     }
@@ -125,7 +129,9 @@ class GroupOfEightTest {
 
     private void load() {
         try (KafkaProducer<Long, Long> producer = new KafkaProducer<>(
-                Map.of("bootstrap.servers", cluster.bootstrapServers()), new LongSerializer(), new LongSerializer())) {
+                Map.of("bootstrap.servers", cluster.cluster().bootstrapServers()),
+                new LongSerializer(),
+                new LongSerializer())) {
             for (long value = 0; running.get(); value++) {
                 long sent = value;
                 producer.send(new ProducerRecord<>(TOPIC, (int) (sent % PARTITIONS), sent, sent), (metadata, error) -> {

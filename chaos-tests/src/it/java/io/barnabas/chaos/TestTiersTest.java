@@ -56,7 +56,6 @@ class TestTiersTest {
             "io.barnabas.cli.ClusterFixture.",
             "io.barnabas.cli.Shell.<init>(",
             "io.barnabas.cli.local.LocalCluster.start(",
-            "io.barnabas.cli.testing.BarnabasExtension.",
             "io.barnabas.testkit.ClusterBuilder.start(",
             "io.barnabas.testkit.ClusterBuilder.shared(",
             "io.barnabas.testkit.ClusterExtension.",

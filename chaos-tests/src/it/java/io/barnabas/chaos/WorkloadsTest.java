@@ -19,8 +19,10 @@ import io.barnabas.chaos.run.load.LoadContext;
 import io.barnabas.chaos.run.load.Recorder;
 import io.barnabas.chaos.run.load.Workload;
 import io.barnabas.chaos.run.load.Workloads;
-import io.barnabas.cli.testing.BarnabasExtension;
+import io.barnabas.cli.local.NodeProgram;
 import io.barnabas.seeds.Seeds;
+import io.barnabas.testkit.BarnabasCluster;
+import io.barnabas.testkit.ClusterExtension;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -57,7 +59,8 @@ class WorkloadsTest {
     static Path directory;
 
     @RegisterExtension
-    static final BarnabasExtension NODES = BarnabasExtension.ofNodes(3);
+    static final ClusterExtension NODES =
+            new ClusterExtension(BarnabasCluster.builder().nodes(3).fallbackCommand(NodeProgram.fromClassPath()));
 
     /**
      * Runs a workload until a number of changes were acknowledged. The workload of topics chooses its calls at random, and
@@ -95,7 +98,8 @@ class WorkloadsTest {
             Recorder recorder = new Recorder(System::nanoTime, journal, successes);
             recorder.started(name, seed, 3, System.currentTimeMillis());
             run(
-                    Workloads.named(name, new LoadContext(recorder, NODES.bootstrapServers(), seed)),
+                    Workloads.named(
+                            name, new LoadContext(recorder, NODES.cluster().bootstrapServers(), seed)),
                     acknowledgements,
                     () -> !name.equals("topics") || successes.kinds.containsAll(expected));
         }
@@ -118,7 +122,8 @@ class WorkloadsTest {
 
     @Test
     void aNameThatIsNotInTheCatalogueIsRefusedWithThoseThatAre() {
-        LoadContext context = new LoadContext(new Recorder(System::nanoTime), NODES.bootstrapServers(), 1);
+        LoadContext context =
+                new LoadContext(new Recorder(System::nanoTime), NODES.cluster().bootstrapServers(), 1);
         assertThatThrownBy(() -> Workloads.named("nonsense", context))
                 .hasMessageContaining("\"nonsense\"")
                 .hasMessageContaining("leader-acks");
@@ -127,7 +132,8 @@ class WorkloadsTest {
 
     private static void run(Workload load, int acknowledgements, BooleanSupplier hasMadeAllCalls) throws Exception {
         try (load;
-                Admin admin = Admin.create(Map.of("bootstrap.servers", NODES.bootstrapServers()))) {
+                Admin admin =
+                        Admin.create(Map.of("bootstrap.servers", NODES.cluster().bootstrapServers()))) {
             load.prepare(admin);
             load.start();
             Awaitility.await(load.name())

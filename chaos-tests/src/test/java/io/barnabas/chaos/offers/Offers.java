@@ -3,7 +3,6 @@ package io.barnabas.chaos.offers;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.barnabas.cli.testing.BarnabasExtension;
 import io.barnabas.net.broker.connection.Api;
 import io.barnabas.net.broker.connection.testing.FakeBroker;
 import io.barnabas.net.common.config.GroupConfigs;
@@ -16,6 +15,9 @@ import io.barnabas.net.node.settings.NodeConfig;
 import io.barnabas.net.schema.cache.ParserCache;
 import io.barnabas.net.schema.rules.RegistryApi;
 import io.barnabas.seeds.Checkout;
+import io.barnabas.testkit.BarnabasCluster;
+import io.barnabas.testkit.ClusterBuilder;
+import io.barnabas.testkit.ClusterExtension;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Modifier;
@@ -212,7 +214,8 @@ final class Offers {
 
     /** Returns the public methods of the classes that the manual names. */
     private static SortedSet<String> java() {
-        return Stream.of(BarnabasExtension.class.getDeclaredMethods())
+        return Stream.of(BarnabasCluster.class, ClusterBuilder.class, ClusterExtension.class)
+                .flatMap(type -> Stream.of(type.getDeclaredMethods()))
                 .filter(method -> Modifier.isPublic(method.getModifiers()) && !method.isSynthetic())
                 .map(method -> method.toGenericString().replace(" synchronized", ""))
                 .collect(Collectors.toCollection(TreeSet::new));

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.barnabas.cli.Run;
-import io.barnabas.cli.testing.BarnabasExtension;
+import io.barnabas.cli.local.NodeProgram;
+import io.barnabas.testkit.BarnabasCluster;
+import io.barnabas.testkit.ClusterExtension;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -17,7 +19,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class ConfigCommandsTest {
 
     @RegisterExtension
-    static final BarnabasExtension CLUSTER = BarnabasExtension.ofNodes(3);
+    static final ClusterExtension CLUSTER =
+            new ClusterExtension(BarnabasCluster.builder().nodes(3).fallbackCommand(NodeProgram.fromClassPath()));
 
     @Test
     void aNodeThatIsDownIsNamed() {
@@ -26,7 +29,7 @@ class ConfigCommandsTest {
                 .untilAsserted(() -> assertThat(config("describe node:3")).returns(0, Run::exit));
         assertThat(config("describe node:4").err()).contains("there is no node 4; the nodes are [1, 2, 3]");
 
-        CLUSTER.kill(3);
+        CLUSTER.cluster().kill(3);
 
         assertThat(config("set node:3 max.connections=100").err()).contains("node 3 is not running");
         assertThat(config("unset loggers:3 io.barnabas.log").err()).contains("node 3 is not running");
@@ -36,6 +39,8 @@ class ConfigCommandsTest {
     }
 
     private static Run config(String arguments) {
-        return Run.of(("config " + arguments + " --bootstrap-server " + CLUSTER.bootstrapServers()).split(" "));
+        return Run.of(("config " + arguments + " --bootstrap-server "
+                        + CLUSTER.cluster().bootstrapServers())
+                .split(" "));
     }
 }

@@ -3,7 +3,9 @@ package io.barnabas.cli.top;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.cli.Run;
-import io.barnabas.cli.testing.BarnabasExtension;
+import io.barnabas.cli.local.NodeProgram;
+import io.barnabas.testkit.BarnabasCluster;
+import io.barnabas.testkit.ClusterExtension;
 import java.time.Duration;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -17,10 +19,11 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class EventsIT {
 
     @RegisterExtension
-    static final BarnabasExtension NODES = BarnabasExtension.ofNodes(3);
+    static final ClusterExtension NODES =
+            new ClusterExtension(BarnabasCluster.builder().nodes(3).fallbackCommand(NodeProgram.fromClassPath()));
 
     private static Run run(String line) {
-        return Run.of((line + " --bootstrap-server " + NODES.bootstrapServers()).split(" "));
+        return Run.of((line + " --bootstrap-server " + NODES.cluster().bootstrapServers()).split(" "));
     }
 
     private static void awaitEvents(String... patterns) {
@@ -57,10 +60,10 @@ class EventsIT {
     void theLastNodeKnowsWhatTheOthersHaveRecorded() throws Exception {
         assertThat(run("topic create orders -p 30 -r 3 -c retention.ms=1d").exit())
                 .isZero();
-        String first = NODES.bootstrapServers().split(",")[0];
+        String first = NODES.cluster().bootstrapServers().split(",")[0];
         Run profile = Run.of("profile", "add", "of-events", "--bootstrap-server", first);
         Run.of("profile", "remove", "of-events");
-        assertThat(profile.out()).contains(NODES.bootstrapServers().split(","));
+        assertThat(profile.out()).contains(NODES.cluster().bootstrapServers().split(","));
         assertThat(run("topic create rejected -r 9").exit()).isOne();
         assertThat(run("config set topic:orders retention.ms=1h --dry-run").exit())
                 .isZero();
@@ -72,7 +75,14 @@ class EventsIT {
                 .asString()
                 .contains("runs a majority of the voters", "The cluster has no backup");
 
-        assertThat(Run.with("a\nb\n", "produce", "orders", "-p", "0", "--bootstrap-server", NODES.bootstrapServers())
+        assertThat(Run.with(
+                                "a\nb\n",
+                                "produce",
+                                "orders",
+                                "-p",
+                                "0",
+                                "--bootstrap-server",
+                                NODES.cluster().bootstrapServers())
                         .exit())
                 .isZero();
         assertThat(run("partition trim orders:0 --before 1").exit()).isZero();
@@ -81,9 +91,9 @@ class EventsIT {
         assertThat(run("partition move orders:0 --to 2,3 --yes").exit()).isZero();
         awaitEvents("Moves finished: orders:0 to \\[2, 3]. Cause: a user asked");
 
-        NODES.stop(1);
+        NODES.cluster().stop(1);
         awaitEvents("Partitions elected new leaders: orders:.*Cause: node 1 handed them over");
-        NODES.stop(2);
+        NODES.cluster().stop(2);
 
         String outage = awaitOutage();
         awaitEvents(
@@ -96,8 +106,8 @@ class EventsIT {
         assertThat(last.err()).contains("Node 3 is cut off");
 
         // Only node 3 has seen the outage, and it has to read that from its file.
-        NODES.stop(3);
-        NODES.start();
+        NODES.cluster().stop(3);
+        NODES.cluster().start();
         awaitEvents(Pattern.quote(outage));
         assertThat(run("events --kind topic,setting").out()).isEqualTo(last.out());
     }

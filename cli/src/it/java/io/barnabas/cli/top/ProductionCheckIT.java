@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.barnabas.cli.Run;
-import io.barnabas.cli.testing.BarnabasExtension;
+import io.barnabas.cli.local.NodeProgram;
+import io.barnabas.testkit.BarnabasCluster;
+import io.barnabas.testkit.ClusterExtension;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -14,10 +16,13 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class ProductionCheckIT {
 
     @RegisterExtension
-    static final BarnabasExtension NODES = BarnabasExtension.ofNodes(3);
+    static final ClusterExtension NODES =
+            new ClusterExtension(BarnabasCluster.builder().nodes(3).fallbackCommand(NodeProgram.fromClassPath()));
 
     private static Run run(String line) {
-        return Run.with("x".repeat(500_000), (line + " --bootstrap-server " + NODES.bootstrapServers()).split(" "));
+        return Run.with(
+                "x".repeat(500_000),
+                (line + " --bootstrap-server " + NODES.cluster().bootstrapServers()).split(" "));
     }
 
     private static void succeed(String line) {

@@ -6,8 +6,10 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.barnabas.cli.Run;
-import io.barnabas.cli.testing.BarnabasExtension;
+import io.barnabas.cli.local.NodeProgram;
 import io.barnabas.seeds.LiveFiles;
+import io.barnabas.testkit.BarnabasCluster;
+import io.barnabas.testkit.ClusterExtension;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.net.URI;
@@ -47,7 +49,8 @@ class RemoteStorageCommandsTest {
     private static final String UNMOUNTED = "is it mounted?";
 
     @RegisterExtension
-    static final BarnabasExtension CLUSTER = BarnabasExtension.ofOneNode();
+    static final ClusterExtension CLUSTER =
+            new ClusterExtension(BarnabasCluster.builder().fallbackCommand(NodeProgram.fromClassPath()));
 
     @TempDir
     static Path directory;
@@ -139,9 +142,9 @@ class RemoteStorageCommandsTest {
     @Test
     @Order(5)
     void aNewLeaderWithoutItsManifestNamesTheCauseAndGuessesNothing() throws Exception {
-        CLUSTER.kill(1);
+        CLUSTER.cluster().kill(1);
         move("store", "away");
-        CLUSTER.start();
+        CLUSTER.cluster().start();
         StringWriter tailErr = new StringWriter();
         StringWriter consumeErr = new StringWriter();
         Future<String> tail = inBackground("partition tail orders:1 --from beginning --max 1 --format %o", tailErr);
@@ -178,13 +181,13 @@ class RemoteStorageCommandsTest {
     @Test
     @Order(6)
     void theAdviceForALostObjectGivesUpOnlyTheRecordsBeforeItsEnd() throws Exception {
-        CLUSTER.kill(1);
+        CLUSTER.cluster().kill(1);
         for (Path first : LiveFiles.in(directory.resolve("store")).stream()
                 .filter(file -> file.toString().matches(".*/orders/[^/]+/1/0+-.*\\.segment"))
                 .toList()) {
             Files.delete(first);
         }
-        CLUSTER.start();
+        CLUSTER.cluster().start();
         Pattern advice = Pattern.compile(
                 "offsets 0 to (\\d+) are missing.*'barnabas (partition trim [^']+) --bootstrap-server ");
         Matcher printed =
@@ -222,7 +225,7 @@ class RemoteStorageCommandsTest {
     }
 
     private static String[] words(String line) {
-        return (line + " --bootstrap-server " + CLUSTER.bootstrapServers()).split(" ");
+        return (line + " --bootstrap-server " + CLUSTER.cluster().bootstrapServers()).split(" ");
     }
 
     private static Run run(String line) {
@@ -256,7 +259,7 @@ class RemoteStorageCommandsTest {
 
     /** Asks the console of the first node, whose port is two below that of clients. */
     private static String get(String path) throws IOException, InterruptedException {
-        URI node = URI.create("http://" + CLUSTER.bootstrapServers());
+        URI node = URI.create("http://" + CLUSTER.cluster().bootstrapServers());
         URI page = URI.create("http://" + node.getHost() + ":" + (node.getPort() - 2) + path);
         try (HttpClient client = HttpClient.newHttpClient()) {
             return client.send(HttpRequest.newBuilder(page).build(), HttpResponse.BodyHandlers.ofString())

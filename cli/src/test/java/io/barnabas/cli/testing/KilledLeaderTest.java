@@ -3,6 +3,9 @@ package io.barnabas.cli.testing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.barnabas.cli.local.NodeProgram;
+import io.barnabas.testkit.BarnabasCluster;
+import io.barnabas.testkit.ClusterExtension;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +34,8 @@ class KilledLeaderTest {
     private static final int RECORDS_IN_FLIGHT = 200;
 
     @RegisterExtension
-    final BarnabasExtension cluster = BarnabasExtension.ofNodes(3);
+    final ClusterExtension cluster =
+            new ClusterExtension(BarnabasCluster.builder().nodes(3).fallbackCommand(NodeProgram.fromClassPath()));
 
     /** The values of the records are 0, 1, 2 and so on. */
     private int acknowledged;
@@ -40,8 +44,9 @@ class KilledLeaderTest {
     void everyAcknowledgedRecordIsReadOnceAndInOrder() throws Exception {
         // Small batches keep several requests in flight.
         Map<String, Object> settings =
-                Map.of("bootstrap.servers", cluster.bootstrapServers(), "acks", "all", "batch.size", 256);
-        try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers()));
+                Map.of("bootstrap.servers", cluster.cluster().bootstrapServers(), "acks", "all", "batch.size", 256);
+        try (Admin admin = Admin.create(
+                        Map.of("bootstrap.servers", cluster.cluster().bootstrapServers()));
                 var producer = new KafkaProducer<>(settings, new IntegerSerializer(), new IntegerSerializer())) {
             admin.createTopics(List.of(new NewTopic(ORDERS.topic(), 1, (short) 3)))
                     .all()
@@ -50,7 +55,7 @@ class KilledLeaderTest {
 
             int leader = awaitFullIsr(admin).leader().id();
             CompletableFuture<Void> kill =
-                    CompletableFuture.runAsync(() -> cluster.kill(leader), Thread::startVirtualThread);
+                    CompletableFuture.runAsync(() -> cluster.cluster().kill(leader), Thread::startVirtualThread);
             do {
                 write(producer, "while leader " + leader + " is killed");
             } while (!kill.isDone());
@@ -90,7 +95,8 @@ class KilledLeaderTest {
 
     private List<Integer> readAll() {
         // A consumer that closes waits for its last fetch.
-        Map<String, Object> settings = Map.of("bootstrap.servers", cluster.bootstrapServers(), "fetch.max.wait.ms", 50);
+        Map<String, Object> settings =
+                Map.of("bootstrap.servers", cluster.cluster().bootstrapServers(), "fetch.max.wait.ms", 50);
         List<Integer> values = new ArrayList<>();
         try (var consumer = new KafkaConsumer<>(settings, new IntegerDeserializer(), new IntegerDeserializer())) {
             consumer.assign(List.of(ORDERS));

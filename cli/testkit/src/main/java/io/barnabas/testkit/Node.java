@@ -75,7 +75,7 @@ final class Node {
 
     /**
      * Returns the distances of a node's ports for clients, console and registry from the first client port. They are those
-     * of 9092, 9090 and 8081, as in {@code barnabas start}, and tests with {@code BarnabasExtension} rely on them.
+     * of 9092, 9090 and 8081, as in {@code barnabas start}.
      */
     private static List<Integer> portDistances(int id) {
         return List.of(id - 1, -1 - id, id - 1 + 8081 - 9092);

@@ -9,7 +9,9 @@ import io.barnabas.chaos.rules.checkpoint.KeysInOrder;
 import io.barnabas.chaos.rules.everything.PlanTopic;
 import io.barnabas.chaos.rules.history.Fact;
 import io.barnabas.chaos.run.load.Recorder;
-import io.barnabas.cli.testing.BarnabasExtension;
+import io.barnabas.cli.local.NodeProgram;
+import io.barnabas.testkit.BarnabasCluster;
+import io.barnabas.testkit.ClusterExtension;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -31,13 +33,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 class OrderedWorkerTest {
 
     @RegisterExtension
-    static final BarnabasExtension NODE = BarnabasExtension.ofNodes(1);
+    static final ClusterExtension NODE =
+            new ClusterExtension(BarnabasCluster.builder().fallbackCommand(NodeProgram.fromClassPath()));
 
     @ParameterizedTest
     @CsvSource({"key,true", "none,false"})
     void theCheckerPassesOnlyWithTheSetting(String order, boolean passes) throws Exception {
         PlanTopic topic = new PlanTopic(order, 1, OptionalInt.empty(), OptionalInt.empty(), Set.of());
-        Endpoint endpoint = Endpoint.plaintext(NODE.bootstrapServers());
+        Endpoint endpoint = Endpoint.plaintext(NODE.cluster().bootstrapServers());
         try (Admin admin = Admin.create(endpoint.settings(Map.of()));
                 var producer = new KafkaProducer<>(
                         endpoint.settings(Map.of()), new StringSerializer(), new StringSerializer())) {
