@@ -15,6 +15,7 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.CacheMode;
 import com.tngtech.archunit.lang.ArchRule;
+import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.extension.Feature;
 import io.barnabas.seeds.Checkout;
@@ -412,4 +413,17 @@ class ArchitectureTest {
             .resideInAnyPackage("io.barnabas.metadata..", "io.barnabas.log..", "io.barnabas.net..")
             .should(new NoDroppedCallbacks())
             .because("the dropped future would hide the callback's exception; use io.barnabas.tasks.Callbacks");
+
+    @ArchTest
+    static final ArchRule onlyTheReplayKnowsOldFeatureLevels = noClasses()
+            .that()
+            .resideOutsideOfPackage("io.barnabas.metadata.rules..")
+            .and()
+            .doNotHaveSimpleName("UpgradeWait")
+            .should()
+            .accessFieldWhere(DescribedPredicate.describe(
+                    "it is a feature that the previous release has",
+                    access -> access.getTargetOwner().isEquivalentTo(FeatureLevels.Feature.class)
+                            && FeatureLevels.Feature.valueOf(access.getName()).level() <= FeatureLevels.PREVIOUS))
+            .because("no node serves below FeatureLevels.PREVIOUS, so delete the check and its fallback");
 }

@@ -48,7 +48,7 @@ import picocli.CommandLine.Spec;
             "  barnabas chaos run --scenario balance --duration 4m",
             "  barnabas chaos run --scenario bucket --duration 2m",
             "  barnabas chaos run --scenario delayed --duration 140s",
-            "  barnabas chaos run --scenario upgrade --upgrade-from barnabas-0.1.0 --duration 3m",
+            "  barnabas chaos run --scenario upgrade --upgrade-from barnabas-0.4.0 --duration 3m",
             "  barnabas chaos run --scenario power-loss-all --duration 30s --node-config log.flush=async"
         })
 public final class ChaosRunCommand implements Callable<Integer> {
@@ -110,7 +110,7 @@ public final class ChaosRunCommand implements Callable<Integer> {
     @Option(
             names = "--upgrade-from",
             paramLabel = "DIR",
-            description = "An unpacked distribution of an earlier release, which the nodes run first.")
+            description = "An unpacked distribution of the previous release, which the nodes run first.")
     private @Nullable Path earlier;
 
     @Option(

@@ -179,7 +179,7 @@ public final class ChaosRun {
                 options.home(),
                 options.directory(),
                 options.nodes(),
-                testsBalancer() ? BalanceTrial.SPARES : needs(Fault.Needs.SPARE) ? 1 : 0,
+                needs(Fault.Needs.BALANCER) ? BalanceTrial.SPARES : needs(Fault.Needs.SPARE) ? 1 : 0,
                 // The bucket is on the loopback address, which nodes in network namespaces would not reach.
                 options.namespaces() && !hasBucket,
                 hasDisks ? diskMb() : 0,
@@ -209,7 +209,7 @@ public final class ChaosRun {
 
     private Map<String, String> nodeSettings() {
         Map<String, String> settings = new TreeMap<>(Workloads.NODE_SETTINGS);
-        if (testsBalancer()) {
+        if (needs(Fault.Needs.BALANCER)) {
             settings.putAll(BalanceTrial.settings(options.nodes()));
         }
         if (checksAvailability()) {
@@ -238,11 +238,6 @@ public final class ChaosRun {
         return options.scenarios().stream().anyMatch(Scenario::checksAvailability);
     }
 
-    /** An earlier release refuses the balancer's settings, and founds a cluster in which it is off. */
-    private boolean testsBalancer() {
-        return needs(Fault.Needs.BALANCER) && options.earlier().isEmpty();
-    }
-
     /**
      * Returns the factor by which clients slow down on a small machine. Otherwise they would leave no CPU for a
      * starting node, and the run would measure the machine instead of the cluster's recovery.
@@ -251,7 +246,7 @@ public final class ChaosRun {
         boolean crowded = (options.nodes() > FEW_NODES
                         || needs(Fault.Needs.BUCKET)
                         || needs(Fault.Needs.RELEASE)
-                        || testsBalancer()
+                        || needs(Fault.Needs.BALANCER)
                         || checksAvailability())
                 && options.nodes() > Runtime.getRuntime().availableProcessors();
         return crowded ? CROWDED_EASE : 1;
@@ -277,7 +272,7 @@ public final class ChaosRun {
         if (needs(Fault.Needs.BUCKET)) {
             met.add(Fault.Needs.BUCKET);
         }
-        if (testsBalancer()) {
+        if (needs(Fault.Needs.BALANCER)) {
             met.add(Fault.Needs.BALANCER);
         }
         if (testsClocks()) {
@@ -358,9 +353,8 @@ public final class ChaosRun {
     }
 
     private List<Workload> workloads(Plan plan, LoadContext context) {
-        // An earlier release may lack delayed delivery, and the trials of the bucket and the balancer manage every
-        // topic.
-        boolean canDelay = options.earlier().isEmpty() && !needs(Fault.Needs.BUCKET) && !testsBalancer();
+        // The trials of the bucket and the balancer manage every topic.
+        boolean canDelay = !needs(Fault.Needs.BUCKET) && !needs(Fault.Needs.BALANCER);
         if (canDelay && plan.scenarios().equals(List.of(Scenarios.DELAYED))) {
             return new ArrayList<>(List.of(DelayedLoad.heavy(context)));
         }

@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** Injects faults and heals them, and records both in the journal. For one thread. */
@@ -217,8 +216,7 @@ final class Nemesis {
                 nodes.forEach(ChaosNode::fillDisk);
                 yield () -> nodes.forEach(node -> {
                     node.freeDisk();
-                    // In an earlier release the replicas that could not write need a restart.
-                    if (cluster.hasEarlierRelease() || node.hasFailedSinceFill()) {
+                    if (node.hasFailedSinceFill()) {
                         node.terminate();
                         node.awaitEnd(STOPPING);
                         node.start();
@@ -227,10 +225,7 @@ final class Nemesis {
             }
             case Fault.PowerLoss loss -> {
                 nodes.parallelStream().forEach(node -> node.losePower(loss.draw()));
-                // An earlier release has synced the directories of its replicas, even if they are empty.
-                Consumer<ChaosNode> restart =
-                        cluster.hasEarlierRelease() ? ChaosNode::restore : node -> node.regainPower(loss.draw());
-                yield () -> nodes.parallelStream().forEach(restart);
+                yield () -> nodes.parallelStream().forEach(node -> node.regainPower(loss.draw()));
             }
             case Fault.DiskErrors errors -> {
                 nodes.forEach(ChaosNode::breakDisk);

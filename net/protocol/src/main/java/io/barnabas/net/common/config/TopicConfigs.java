@@ -225,7 +225,7 @@ public final class TopicConfigs {
 
     private static final Setting<Boolean> KEY_FILTER_ENABLE = TOPIC.add("key.filter.enable", bool(), false, """
             Whether segments get filters of their keys and headers, so that a search reads only the parts that can
-            match. The filters take about 2.5 bytes per key and header. Requires feature level 8.""");
+            match. The filters take about 2.5 bytes per key and header.""");
     public static final Setting<String> TABLE_MODE = TOPIC.add(
             "table.mode",
             text("off or append; upserts are not supported", List.of("off", "append")::contains),
