@@ -105,78 +105,78 @@
     <!-- Seconds of an open search for each fuzz target; empty for a fixed number of runs, which -Dseed=N repeats. -->
     <fuzz.seconds/>
 
-    <ratis.version>3.3.0</ratis.version>
+    <ratis.version>3.3.1</ratis.version>
+    <!-- For tests only. This module has no 3.3.1. -->
+    <ratis-metrics.version>3.3.0</ratis-metrics.version>
     <commonmark.version>0.33.0</commonmark.version>
-    <netty.version>4.2.18.Final</netty.version>
-    <protobuf.version>4.36.2</protobuf.version>
+    <netty.version>4.2.22.Final</netty.version>
+    <protobuf.version>4.37.1</protobuf.version>
     <jspecify.version>1.0.1</jspecify.version>
-    <rocksdb.version>11.8.1</rocksdb.version>
+    <rocksdb.version>11.14.0</rocksdb.version>
     <datasketches.version>9.1.0</datasketches.version>
     <picocli.version>4.7.7</picocli.version>
     <pcollections.version>5.0.0</pcollections.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <kafka-clients.version>4.4.0</kafka-clients.version>
-    <!-- The newest Kafka Connect whose file connectors are in Maven Central, and its SLF4J: for docs/examples/connect. -->
-    <connect.version>4.3.1</connect.version>
+    <!-- Kafka Connect and its SLF4J: for docs/examples/connect. -->
+    <connect.version>4.4.0</connect.version>
     <connect.slf4j.version>1.7.36</connect.slf4j.version>
-    <!-- The newest MirrorMaker there. -->
-    <mirrormaker.version>4.3.2</mirrormaker.version>
+    <mirrormaker.version>4.4.0</mirrormaker.version>
     <!-- For docs/examples/debezium. -->
     <debezium.version>3.7.1.Final</debezium.version>
     <debezium.converter.version>2.10.2</debezium.converter.version>
     <debezium.guava.version>33.5.0-jre</debezium.guava.version>
     <parallel-consumer.version>0.5.3.3</parallel-consumer.version>
-    <re2j.version>1.8</re2j.version>
+    <re2j.version>1.9</re2j.version>
     <netty-tcnative.version>2.0.87.Final</netty-tcnative.version>
     <jose4j.version>0.9.7</jose4j.version>
-    <oauth2-oidc-sdk.version>11.39</oauth2-oidc-sdk.version>
+    <oauth2-oidc-sdk.version>11.39.1</oauth2-oidc-sdk.version>
     <bouncycastle.version>1.87</bouncycastle.version>
-    <guava.version>33.7.2-jre</guava.version>
+    <guava.version>33.8.0-jre</guava.version>
     <prometheus-metrics.version>1.10.0</prometheus-metrics.version>
-    <jackson.version>2.22.4</jackson.version>
+    <jackson.version>2.23.1</jackson.version>
     <iceberg.version>1.12.0</iceberg.version>
     <!-- For .ci/tables: a Spark for which that Iceberg has a runtime. -->
     <iceberg.spark.version>4.1.1</iceberg.spark.version>
     <!-- The one that Iceberg uses. -->
     <parquet.version>1.17.1</parquet.version>
-    <!-- The one that kafka-clients uses. -->
-    <zstd.version>1.5.7-17</zstd.version>
+    <zstd.version>1.6.0-3</zstd.version>
     <hadoop.version>3.5.0</hadoop.version>
     <avro.version>1.12.2</avro.version>
     <!-- Newer than those that protobuf-java-util and kafka-clients ask for. -->
-    <gson.version>2.13.2</gson.version>
-    <snappy.version>1.1.10.8</snappy.version>
-    <common-protos.version>2.63.1</common-protos.version>
+    <gson.version>2.15.0</gson.version>
+    <snappy.version>1.1.10.13</snappy.version>
+    <common-protos.version>2.85.0</common-protos.version>
     <!-- The newest for Jackson 2. -->
     <json-schema-validator.version>2.0.8</json-schema-validator.version>
-    <diff-utils.version>4.16</diff-utils.version>
-    <aws-sdk.version>2.59.7</aws-sdk.version>
-    <azure-storage-blob.version>12.35.0</azure-storage-blob.version>
-    <azure-identity.version>1.18.4</azure-identity.version>
-    <azure-jdk-httpclient.version>1.1.4</azure-jdk-httpclient.version>
-    <google-storage-api.version>v1-rev20260524-2.0.0</google-storage-api.version>
-    <google-api-client.version>2.9.2</google-api-client.version>
-    <google-auth.version>1.58.0</google-auth.version>
+    <diff-utils.version>4.18</diff-utils.version>
+    <aws-sdk.version>2.61.10</aws-sdk.version>
+    <azure-storage-blob.version>12.37.3</azure-storage-blob.version>
+    <azure-identity.version>1.19.1</azure-identity.version>
+    <azure-jdk-httpclient.version>1.4.0</azure-jdk-httpclient.version>
+    <google-storage-api.version>v1-rev20261117-2.9.4</google-storage-api.version>
+    <google-api-client.version>2.9.4</google-api-client.version>
+    <google-auth.version>1.61.0</google-auth.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <progressbar.version>0.10.2</progressbar.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <logback.version>1.6.6</logback.version>
+    <logback.version>1.6.10</logback.version>
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.3.0</awaitility.version>
-    <s3proxy.version>4.0.0</s3proxy.version>
+    <awaitility.version>4.4.1</awaitility.version>
+    <s3proxy.version>4.4.0</s3proxy.version>
     <kerby.version>2.1.2</kerby.version>
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <!-- For the test of the Helm chart. -->
     <helm-java.version>0.0.21</helm-java.version>
     <kubernetes-model.version>8.0.0</kubernetes-model.version>
     <snakeyaml.version>2.7</snakeyaml.version>
     <!-- For the tests that Apache Kafka publishes: .ci/kafka-suite. -->
     <junit4.version>4.13.2</junit4.version>
-    <mockito.version>5.20.0</mockito.version>
+    <mockito.version>5.25.0</mockito.version>
     <jmh.version>1.37</jmh.version>
     <jazzer.version>0.30.0</jazzer.version>
-    <errorprone.version>2.50.0</errorprone.version>
+    <errorprone.version>2.54.0</errorprone.version>
     <nullaway.version>0.14.4</nullaway.version>
     <!-- Fields with these annotations are set by picocli. -->
     <nullaway.injected>picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.ArgGroup,picocli.CommandLine.Mixin,picocli.CommandLine.Spec,picocli.CommandLine.ParentCommand</nullaway.injected>
@@ -192,27 +192,25 @@
     <errorprone.plugin>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:MissingCasesInEnumSwitch:ERROR -Xep:DefaultLocale:ERROR -Xep:StringCaseLocaleUsage:ERROR ${errorprone.style} ${errorprone.deliberate} -XepExcludedPaths:.*/generated-sources/.*</errorprone.plugin>
 
     <compiler-plugin.version>3.16.0</compiler-plugin.version>
-    <toolchains-plugin.version>3.3.0</toolchains-plugin.version>
+    <enforcer-plugin.version>3.8.0</enforcer-plugin.version>
     <!-- Surefire and Failsafe, which are released together. -->
-    <surefire-plugin.version>3.6.1</surefire-plugin.version>
+    <surefire-plugin.version>3.7.0</surefire-plugin.version>
     <protobuf-plugin.version>0.6.1</protobuf-plugin.version>
     <jar-plugin.version>3.5.1</jar-plugin.version>
     <assembly-plugin.version>3.8.0</assembly-plugin.version>
     <dependency-plugin.version>3.11.0</dependency-plugin.version>
-    <exec-plugin.version>3.6.4</exec-plugin.version>
-    <build-helper-plugin.version>3.6.2</build-helper-plugin.version>
+    <exec-plugin.version>3.8.1</exec-plugin.version>
+    <build-helper-plugin.version>3.9.1</build-helper-plugin.version>
     <resources-plugin.version>3.5.0</resources-plugin.version>
-    <spotless-plugin.version>3.11.0</spotless-plugin.version>
+    <spotless-plugin.version>3.12.0</spotless-plugin.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <os-plugin.version>1.7.1</os-plugin.version>
-    <!-- The newest for Maven 3.8, which Debian has. -->
-    <flatten-plugin.version>1.8.0</flatten-plugin.version>
+    <flatten-plugin.version>1.10.2</flatten-plugin.version>
     <cyclonedx-plugin.version>2.9.3</cyclonedx-plugin.version>
-    <!-- Likewise the newest for Maven 3.8. -->
-    <license-plugin.version>2.7.1</license-plugin.version>
+    <license-plugin.version>2.11.1</license-plugin.version>
     <!-- Only for the licence texts of the SPDX list, which it contains. -->
-    <cyclonedx-core.version>12.2.0</cyclonedx-core.version>
-    <source-plugin.version>3.4.0</source-plugin.version>
+    <cyclonedx-core.version>13.5.0</cyclonedx-core.version>
+    <source-plugin.version>3.5.0</source-plugin.version>
     <javadoc-plugin.version>3.12.0</javadoc-plugin.version>
     <deploy-plugin.version>3.2.0</deploy-plugin.version>
   </properties>
@@ -344,7 +342,7 @@
       <dependency>
         <groupId>org.apache.ratis</groupId>
         <artifactId>ratis-metrics-default</artifactId>
-        <version>${ratis.version}</version>
+        <version>${ratis-metrics.version}</version>
       </dependency>
       <dependency>
         <groupId>io.netty</groupId>
@@ -771,15 +769,13 @@
               <arg>-J-Xlog:pagesize=off</arg>
               <!-- What annotation processors generate has digits that a compiler reads, whatever the system's are. -->
               <arg>-J-Duser.language=en</arg>
-              <!-- Tells .mvn/javac which calls can share a compiler. -->
-              <arg>-J-Dbuild=${maven.build.timestamp}</arg>
             </compilerArgs>
           </configuration>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
-          <artifactId>maven-toolchains-plugin</artifactId>
-          <version>${toolchains-plugin.version}</version>
+          <artifactId>maven-enforcer-plugin</artifactId>
+          <version>${enforcer-plugin.version}</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -982,15 +978,24 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <inherited>false</inherited>
         <executions>
           <execution>
             <goals>
-              <goal>select-jdk-toolchain</goal>
+              <goal>enforce</goal>
             </goals>
             <configuration>
-              <version>[25,)</version>
-              <comparator>env,lts,current,version,vendor</comparator>
+              <rules>
+                <requireJavaVersion>
+                  <version>[25,)</version>
+                  <message>Barnabas is built with JDK 25 or later. Set JAVA_HOME to one.</message>
+                </requireJavaVersion>
+                <requireMavenVersion>
+                  <version>[3.10,)</version>
+                  <message>Barnabas is built with Maven 3.10 or later. Use ./mvnw instead of mvn.</message>
+                </requireMavenVersion>
+              </rules>
             </configuration>
           </execution>
         </executions>
@@ -1062,47 +1067,6 @@
   </build>
 
   <profiles>
-    <!-- On JDK 25, Maven compiles in its own process. On an older JDK, all modules share one compiler process. -->
-    <profile>
-      <id>compile-server</id>
-      <activation>
-        <jdk>(,25)</jdk>
-        <file>
-          <exists>${maven.multiModuleProjectDirectory}/.mvn/CompileServer.java</exists>
-        </file>
-      </activation>
-      <properties>
-        <maven.compiler.fork>true</maven.compiler.fork>
-        <maven.compiler.executable>${maven.multiModuleProjectDirectory}/.mvn/javac</maven.compiler.executable>
-      </properties>
-    </profile>
-    <!-- Maven's search for a toolchain misses the JDKs of Homebrew, so the tests get their Java from a script. -->
-    <profile>
-      <id>macos-jdk</id>
-      <activation>
-        <jdk>(,25)</jdk>
-        <os>
-          <family>mac</family>
-        </os>
-      </activation>
-      <properties>
-        <jvm>${maven.multiModuleProjectDirectory}/.mvn/bin/java</jvm>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-toolchains-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>default</id>
-                <phase>none</phase>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
     <!-- A build without tests is a build for other machines, so it makes the archive. -->
     <profile>
       <id>archive</id>

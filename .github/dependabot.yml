@@ -7,10 +7,6 @@ updates:
     groups:
       minor-updates:
         update-types: [minor, patch]
-    ignore:
-      # Newer versions do not run on Maven 3.8, which Debian has.
-      - dependency-name: org.codehaus.mojo:flatten-maven-plugin
-      - dependency-name: org.codehaus.mojo:license-maven-plugin
   - package-ecosystem: npm
     directory: /.ci/linters
     schedule:

@@ -12,7 +12,7 @@ is_wanted() {
 # Installs the tests with their libraries in $work/js, and `barnabas` in $work/bin for the commands that the pages show.
 # shellcheck disable=SC2154 # cluster.bash sets the variables
 install_tests() {
-  npm install --silent --no-fund --no-audit --prefix "$work/js" playwright-core@1.66.1 kafkajs@2.2.4 axe-core@4.14.1 >/dev/null
+  npm install --silent --no-fund --no-audit --prefix "$work/js" playwright-core@1.66.1 kafkajs@2.2.4 axe-core@4.14.2 >/dev/null
   cp "$here"/*.js "$work/js/"
   mkdir "$work/bin"
   printf '#!/bin/sh\nexec "%s" "$@"\n' "$BARNABAS" >"$work/bin/barnabas"

@@ -6,7 +6,7 @@
   <version>1</version>
   <packaging>pom</packaging>
   <properties>
-    <pmd.version>7.17.0</pmd.version>
+    <pmd.version>7.27.0</pmd.version>
   </properties>
   <dependencies>
     <dependency>

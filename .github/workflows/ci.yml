@@ -19,7 +19,7 @@ jobs:
     timeout-minutes: 150
     # .ci/run needs Debian and root, and its chaos runs need loop devices and namespaces.
     container:
-      image: node:22-bookworm
+      image: node:26-bookworm
       options: --privileged --init --volume /dev:/dev
     steps:
       - uses: actions/checkout@v5
@@ -69,4 +69,4 @@ jobs:
           java-version: 25
           cache: maven
       - run: ./barnabas demo
-      - run: mvn -B verify
+      - run: ./mvnw -B verify

@@ -42,7 +42,7 @@ jobs:
     timeout-minutes: 150
     # The image is made of the Debian on which it is built, and tried in podman.
     container:
-      image: node:22-bookworm
+      image: node:26-bookworm
       options: --privileged --init
     steps:
       - uses: actions/checkout@v5
@@ -59,7 +59,7 @@ jobs:
       - name: Build the release
         run: |
           git config --global --add safe.directory "$PWD"
-          apt-get update -q && apt-get install -y -q maven openjdk-17-jdk-headless systemd
+          apt-get update -q && apt-get install -y -q openjdk-17-jdk-headless systemd
           ln -s "$JAVA_HOME" /usr/lib/jvm/jdk-25
           .ci/release --url "$PROJECT_URL" --add "$RUNNER_TEMP/arm64"
       - uses: actions/upload-artifact@v4

@@ -165,8 +165,9 @@
                   <arguments>
                     <argument>${cli.directory}/target/${distribution}.tar.gz</argument>
                   </arguments>
-                  <!-- Of the JDK that compiles, not of the one that runs Maven. -->
-                  <toolchainJavaHomeEnvName>JAVA_HOME</toolchainJavaHomeEnvName>
+                  <environmentVariables>
+                    <JAVA_HOME>${java.home}</JAVA_HOME>
+                  </environmentVariables>
                 </configuration>
               </execution>
             </executions>

@@ -119,7 +119,9 @@
                     <argument>${node.system}</argument>
                     <argument>${project.build.directory}/${project.build.finalName}-${node.system}.jar</argument>
                   </arguments>
-                  <toolchainJavaHomeEnvName>JAVA_HOME</toolchainJavaHomeEnvName>
+                  <environmentVariables>
+                    <JAVA_HOME>${java.home}</JAVA_HOME>
+                  </environmentVariables>
                 </configuration>
               </execution>
             </executions>

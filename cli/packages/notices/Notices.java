@@ -17,7 +17,6 @@ import java.util.zip.ZipFile;
 
 /**
  * Writes the licence texts and notices of all jars of a package into one file, from the jars' POMs, the files in the jars, and parts.txt.
- * It runs on Maven's own Java, and so uses nothing newer than Java 17.
  *
  * <p>Arguments: this directory, the output of libraries.ftl, a jar with the SPDX texts, the package's class path, and the file to write.
  */

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The Java and the Maven that the scripts choose, on a Mac in a directory. It has Apple's stubs and few other programs. */
@@ -23,11 +24,10 @@ class JavaSearchTest {
     private static final String LAUNCHER = "cli/src/main/scripts/barnabas";
     private static final String HOMEBREW = "opt/homebrew/opt/openjdk@25/libexec/openjdk.jdk/Contents/Home";
 
-    /** Records its name and its JDKs, and builds a distribution. */
+    /** Records its name and its JDK, and builds a distribution. */
     private static final String MAVEN = """
-            echo "${0##*/} [$JAVA_HOME] [$JAVA25_HOME]" >>"$BARNABAS_JAVA_ROOT/builds"
-            [ "$1" != --version ] || exit 0
-            [ "$JAVA_HOME" != "${REFUSED:-none}" ] || exit 1
+            [ "$1" != --version ] || exec echo "Apache Maven $INSTALLED (4234abdc)"
+            echo "${0##*/} [$JAVA_HOME]" >>"$BARNABAS_JAVA_ROOT/builds"
             sleep "${DURATION:-0}"
             mkdir -p cli/target/barnabas-1.new/bin cli/target/barnabas-1.new/lib
             mv "$BARNABAS_JAVA_ROOT/built" cli/target/barnabas-1.new/bin/barnabas
@@ -38,7 +38,7 @@ class JavaSearchTest {
 
     @BeforeEach
     void install() throws IOException {
-        for (String script : List.of("barnabas", ".mvn/jdk", ".mvn/javac", ".mvn/bin/java", LAUNCHER)) {
+        for (String script : List.of("barnabas", ".mvn/jdk", LAUNCHER)) {
             write("checkout/" + script, Files.readString(Checkout.file(script)));
         }
         write("checkout/pom.xml", "<revision>1</revision>");
@@ -118,7 +118,7 @@ class JavaSearchTest {
                 Map.of("SDKMAN_DIR", root + "/own sdkman", "HOMEBREW_PREFIX", root + "/own brew");
 
         assertThat(run(LAUNCHER, variables)).endsWith(jdk + "/bin/java");
-        assertThat(run(".mvn/javac", variables)).isEqualTo(jdk + "/bin/javac");
+        assertThat(run(".mvn/jdk", variables)).isEqualTo(jdk);
         assertThat(root.resolve("dialog")).doesNotExist();
     }
 
@@ -127,9 +127,8 @@ class JavaSearchTest {
         String homebrew = jdk(HOMEBREW, "25");
         String newer = jdk("newer", "26");
 
-        assertThat(run(".mvn/bin/java", Map.of("JAVA_HOME", newer))).isEqualTo(newer + "/bin/java");
-        assertThat(run(".mvn/bin/java", Map.of("JAVA_HOME", jdk("older", "17.0.2"))))
-                .isEqualTo(homebrew + "/bin/java");
+        assertThat(run(".mvn/jdk", Map.of("JAVA_HOME", newer))).isEqualTo(newer);
+        assertThat(run(".mvn/jdk", Map.of("JAVA_HOME", jdk("older", "17.0.2")))).isEqualTo(homebrew);
     }
 
     @Test
@@ -137,9 +136,7 @@ class JavaSearchTest {
         program("checkout/mvnw", "exit 1");
 
         assertThat(run(LAUNCHER, Map.of())).startsWith("barnabas: JDK 25 or later is required");
-        for (String script : List.of("barnabas", ".mvn/javac", ".mvn/bin/java")) {
-            assertThat(run(script, Map.of())).contains("no JDK 25 was found");
-        }
+        assertThat(run("barnabas", Map.of())).contains("no JDK 25 was found");
     }
 
     @Test
@@ -150,15 +147,18 @@ class JavaSearchTest {
         Process second = start("barnabas", Map.of("DURATION", "0.3"));
 
         assertThat(List.of(output(first), output(second))).allMatch(output -> output.endsWith("runs"));
-        assertThat(root.resolve("builds")).hasContent("mvnw [" + jdk + "] []");
+        assertThat(root.resolve("builds")).hasContent("mvnw [" + jdk + "]");
     }
 
-    @Test
-    void anInstalledMavenOnItsUsualJavaIsToldOfTheJdk() throws IOException {
+    @ParameterizedTest
+    @CsvSource({"3.8.7, mvnw", "3.9.16, mvnw", "3.10.3, mvn", "4.0.0, mvn"})
+    void anInstalledMavenBuildsUnlessItIsTooOld(String version, String chosen) throws IOException {
         String jdk = jdk(HOMEBREW, "25");
         program("usr/bin/mvn", MAVEN);
 
-        assertThat(run("barnabas", Map.of("REFUSED", jdk))).endsWith("runs").doesNotContain("Terminated");
-        assertThat(Files.readAllLines(root.resolve("builds"))).endsWith("mvn [] [" + jdk + "]");
+        assertThat(run("barnabas", Map.of("INSTALLED", version)))
+                .endsWith("runs")
+                .doesNotContain("Terminated");
+        assertThat(root.resolve("builds")).hasContent(chosen + " [" + jdk + "]");
     }
 }

@@ -101,6 +101,7 @@ final class AdmissionSteps implements Admission.Self {
     }
 
     private void join(RaftGroup group) throws IOException {
+        new RaftFiles(config.storage()).forgetFirstMembers();
         division.add(group);
         duties.standOrRest(division.get());
         onJoined.run();

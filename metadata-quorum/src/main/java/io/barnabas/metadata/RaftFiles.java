@@ -128,6 +128,14 @@ final class RaftFiles {
         DurableFiles.force(current);
     }
 
+    /**
+     * Deletes Ratis's record of the members with which the group was last opened. Until a configuration is applied,
+     * Ratis refuses to open it with others, but a corrected list of voters must count.
+     */
+    void forgetFirstMembers() throws IOException {
+        Files.deleteIfExists(current.resolve("raft-meta.conf.bootstrap"));
+    }
+
     /** Deletes the oldest segments while the log exceeds a size, as far as the newest snapshot covers them. */
     void dropOldSegments(long keptBytes) throws IOException {
         OptionalInt kept = newestSegmentsWithin(keptBytes);

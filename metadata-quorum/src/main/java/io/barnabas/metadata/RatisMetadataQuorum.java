@@ -146,6 +146,7 @@ public final class RatisMetadataQuorum implements MetadataQuorum {
             files.dropOldSegments(LOG_BYTES_AT_START);
             files.check(RaftServerConfigKeys.Log.Appender.bufferByteLimit(raft), hasOtherVoters);
             stored.requireConfiguration();
+            files.forgetFirstMembers();
             builder.setGroup(AdmissionSteps.firstGroup(config, mark));
         }
         this.server = builder.build();

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Pins the release of Ratis for which the classes in {@code src/main/java/org/apache/ratis} were written. */
 class ReplacedRatisClassesTest {
 
-    private static final String VERSION = "3.3.0";
+    private static final String VERSION = "3.3.1";
 
     /** The SHA-256 of each original's class file in that release. */
     private static final Map<String, String> ORIGINALS = Map.of(
