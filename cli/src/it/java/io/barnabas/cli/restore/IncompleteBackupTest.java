@@ -381,12 +381,15 @@ class IncompleteBackupTest {
     }
 
     @Test
-    void theObjectionOfARunningClusterFailsARestoreOfALaterTime() throws Exception {
+    void aRestoreOfATimeAfterAnObjectionNeedsAChoice() throws Exception {
         long nowMs = System.currentTimeMillis();
         Path objection = Files.createDirectories(source.resolve("objections")).resolve("1");
         String json = "{\"nodes\":\"node1\",\"ownedUntilMs\":" + nowMs + ",\"wasRunning\":%s}";
         Files.writeString(objection, json.formatted(false));
-        assertThat(dryRun().exit()).isZero();
+        Run disputed = dryRun();
+        assertThat(disputed.exit()).isOne();
+        assertThat(disputed.err()).contains("at node1, objects to the owner", "--accept-rollback");
+        assertThat(dryRun("--accept-rollback").exit()).isZero();
 
         Files.writeString(objection, json.formatted(true));
         Run later = dryRun();

@@ -148,8 +148,8 @@ public final class RestoreCommand extends ClientCommand implements Runnable {
             BackupStore store = BackupStore.open(source, retries);
             StoredCluster stored = SourceCluster.find(source, store, request, target, backupOnly || quick, notes);
             SourceChecks checks = new SourceChecks(stored, request.untilMs().orElse(Long.MAX_VALUE), notes);
-            checks.noteObjections();
             if (!acceptsRollback) {
+                checks.requireNoObjection();
                 checks.requireNoRollback();
             }
             RestorePlan plan = new RestorePlanner(stored, request, notes).plan(store.root(), target);

@@ -10,6 +10,7 @@ import io.barnabas.net.feature.backup.rules.BackupEntry;
 import io.barnabas.net.feature.backup.rules.Rollback;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,16 +25,22 @@ record SourceChecks(StoredCluster source, long untilMs, Notes notes) {
     /** The time by which the backup of a running cluster may be late, beyond twice its interval. */
     private static final Duration LATE = Duration.ofMinutes(5);
 
-    /** Fails the restore of a time after the directory was taken from a running cluster. */
-    void noteObjections() throws IOException {
-        for (OwnerObjection objection : source.objections(notes::failed)) {
-            if (objection.wasRunning() && objection.ownedUntilMs() < untilMs) {
-                String time = Notes.time(objection.ownedUntilMs());
-                notes.failed(source.id() + " was taken from the running cluster at " + objection.nodes()
-                        + ", so the data after " + time
-                        + " may be that of a clone. Run 'barnabas storage take-over' on the original if it still runs, or restore with --until "
-                        + time);
-            }
+    /** Refuses the backup of a time since which two copies of the cluster claim the directory. */
+    void requireNoObjection() throws IOException {
+        Optional<OwnerObjection> first = source.objections(notes::failed).stream()
+                .filter(objection -> objection.ownedUntilMs() < untilMs)
+                .min(Comparator.comparingLong(OwnerObjection::ownedUntilMs));
+        if (first.isPresent()) {
+            OwnerObjection objection = first.get();
+            String time = Notes.time(objection.ownedUntilMs());
+            throw new CommandFailedException((objection.wasRunning()
+                            ? source.id() + " was taken from the running cluster at " + objection.nodes()
+                            : "another copy of the cluster, at " + objection.nodes() + ", objects to the owner of "
+                                    + source.id())
+                    + ", so the data after " + time
+                    + " may be that of a clone. Run 'barnabas storage take-over' on the original if it"
+                    + " still runs. Otherwise restore with --until " + time
+                    + ", or add --accept-rollback if the owner is the original");
         }
     }
 

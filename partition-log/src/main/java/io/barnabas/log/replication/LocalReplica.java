@@ -273,13 +273,13 @@ final class LocalReplica implements DelegatingReplica, KeptReplica {
     /** With {@code log.flush=async}, any loss of power may shorten the log, and the replica goes on with the rest. */
     private CompletableFuture<Void> checkLog(PartitionSpec spec) {
         ReplicaDriver running = running();
-        if (running == null
-                || environment.flushMode() == FlushMode.ASYNC
-                || !spec.members().isMajority(running.state().self()::equals)) {
+        if (running == null) {
             return CompletableFuture.completedFuture(null);
         }
         int knownEpoch = Math.max(spec.epoch(), running.state().stored().currentEpoch());
-        return new OutdatedLogCheck(local, environment.tier(), knownEpoch).run();
+        boolean mayStop = environment.flushMode() != FlushMode.ASYNC
+                && spec.members().isMajority(running.state().self()::equals);
+        return new OutdatedLogCheck(local, remote, environment.tier(), knownEpoch, mayStop).run();
     }
 
     /**

@@ -107,6 +107,11 @@ public interface ObjectStore {
         return true;
     }
 
+    /** Whether the cluster may run on an old copy of its disks, and no operator has decided about the newer objects. Does not block. */
+    default boolean mayBeAheadOfCluster() {
+        return false;
+    }
+
     /** The bytes of an object to be written, which may be read several times. */
     interface Content {
         long size();

@@ -16,12 +16,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares the log of a partition's only voter with the manifest, before its first election. No other replica can show that it
- * is on an old copy of its disk. As leader it would give up the newer uploads, and use their offsets again.
+ * Compares a replica's log with the manifest, before its first election. As the leader of an old copy it would give up the newer
+ * uploads, and use their offsets again. A partition's only voter is stopped, because no other replica can show that its disk is old.
+ * Any replica also notes where the uploads end while the whole cluster may be an old copy, for {@link RemoteLog#refusal}.
  *
  * @param knownEpoch the highest leader epoch that the replica or the metadata knows
+ * @param mayStop whether the replica must have all uploaded records
  */
-public record OutdatedLogCheck(LocalLog local, TieredStorage node, int knownEpoch) {
+public record OutdatedLogCheck(LocalLog local, RemoteLog remote, TieredStorage node, int knownEpoch, boolean mayStop) {
 
     private static final Logger LOG = LoggerFactory.getLogger(OutdatedLogCheck.class);
 
@@ -34,12 +36,19 @@ public record OutdatedLogCheck(LocalLog local, TieredStorage node, int knownEpoc
     public CompletableFuture<Void> run() {
         LogConfig.Tiering tiering = local.config().tiering();
         Optional<RemoteStorageConfig> config = node.config();
-        if (!tiering.isEnabled() || tiering.needsRepair() || config.isEmpty()) {
+        if (!tiering.isEnabled()
+                || tiering.needsRepair()
+                || config.filter(this::isNeeded).isEmpty()) {
             return CompletableFuture.completedFuture(null);
         }
         return node.checkTimeout()
                 .limit(CompletableFuture.supplyAsync(() -> read(config.get(), tiering.directory()), node.downloads()))
-                .thenAccept(found -> found.filter(this::continuesLog).ifPresent(this::stop))
+                .thenAccept(found -> found.ifPresent(manifest -> {
+                    remote.noteUploadsAtStart(manifest.endOffset());
+                    if (mayStop && continuesLog(manifest)) {
+                        stop(manifest);
+                    }
+                }))
                 .exceptionally(error -> {
                     Throwable cause = error.getCause();
                     LOG.warn(
@@ -50,8 +59,16 @@ public record OutdatedLogCheck(LocalLog local, TieredStorage node, int knownEpoc
                 });
     }
 
+    private boolean isNeeded(RemoteStorageConfig config) {
+        return mayStop || config.store().mayBeAheadOfCluster();
+    }
+
     /** Returns the manifest, unless it may belong to a history that the operator has given up. */
     private Optional<Manifest> read(RemoteStorageConfig config, String directory) {
+        // The cluster has usually renewed its claim while this check waited for its turn.
+        if (!isNeeded(config)) {
+            return Optional.empty();
+        }
         try {
             return StoredPartition.of(config.store(), directory, local.partition())
                     .manifestWithoutSegments()

@@ -59,6 +59,9 @@ public final class RemoteLog {
     private volatile Known known = new Known("", 0, 0);
     private volatile long polledMs;
 
+    /** The end of the uploads at this replica's start, until it is known that the cluster is no old copy; else 0. */
+    private volatile long uploadedAtStart;
+
     // Of the thread that ticks.
     private long polledOffset;
     private long pollPauseMs;
@@ -186,8 +189,34 @@ public final class RemoteLog {
         return isEnabled() ? known().cleanedTo() : Long.MAX_VALUE;
     }
 
+    void noteUploadsAtStart(long endOffset) {
+        uploadedAtStart = endOffset;
+    }
+
+    /** Whether new records would take offsets that the store already had for others when this replica started. */
+    private boolean isBehindUploads() {
+        if (uploadedAtStart == 0) {
+            return false;
+        }
+        boolean isBehind = isEnabled()
+                && local.offsets().logEndOffset() < uploadedAtStart
+                && node.config()
+                        .filter(config -> config.store().mayBeAheadOfCluster())
+                        .isPresent();
+        if (!isBehind) {
+            // A later clone must not stop this partition.
+            uploadedAtStart = 0;
+        }
+        return isBehind;
+    }
+
     /** Why appends are refused; empty when they are not. */
     public Optional<String> refusal() {
+        if (isBehindUploads()) {
+            return Optional.of(
+                    local.name() + " rejects writes, because its uploads go beyond its log: these disks may be"
+                            + " old copies or clones; run 'barnabas status'");
+        }
         Term present = term;
         return present == null || !isEnabled()
                 ? Optional.empty()

@@ -92,7 +92,7 @@ final class OtherClusters implements AutoCloseable {
     /** Ends the manual's recipe for a rehearsal: a fork, and the recovery of the partitions that waited for it. */
     void forkClones() throws InterruptedException {
         first.bucket().mount();
-        for (Site clone : first.terminal().offers("storage") ? clones : List.<Site>of()) {
+        for (Site clone : clones) {
             Terminal.Result fork = clone.terminal().runInside(1, "storage fork --yes", Terminal.Wait.LONG);
             if (fork.exit() != 0) {
                 ledger.unresolved.add(
@@ -145,6 +145,10 @@ final class OtherClusters implements AutoCloseable {
             Terminal.Result result = target.terminal().run(command, wait);
             if (result.exit() != 0 && result.output().contains(choice)) {
                 result = target.terminal().run(command + " " + choice, wait);
+            }
+            if (result.exit() != 0 && result.output().contains("objects to the owner")) {
+                // The operator knows that the cluster which objects is a clone. The checks show whether that is true.
+                result = target.terminal().run(command + " " + choice + " --accept-rollback", wait);
             }
             if (result.exit() == 0 || result.output().contains("Clients can write")) {
                 for (PlanTopic topic : tiered()) {

@@ -4,11 +4,12 @@ import io.barnabas.log.store.ObjectStore;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.NodeOverrides;
 import io.barnabas.net.admin.message.OwnershipMessages.State;
+import io.barnabas.net.broker.objectstore.rules.ClaimRules;
 import io.barnabas.net.broker.objectstore.rules.OwnerObjection;
 import io.barnabas.net.broker.objectstore.rules.OwnerRecord;
 import io.barnabas.net.broker.objectstore.rules.OwnershipJson;
+import io.barnabas.net.broker.objectstore.rules.Renewals.Standing;
 import io.barnabas.net.broker.objectstore.rules.StorageClaim;
-import io.barnabas.net.broker.objectstore.rules.StorageClaim.Standing;
 import io.barnabas.net.common.config.DynamicKeys;
 import java.io.IOException;
 import java.time.Duration;
@@ -29,6 +30,7 @@ final class ClaimRenewal {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClaimRenewal.class);
     private static final long LONGEST_PERIOD_MS = 15_000;
+    private static final Duration WATCH_EVERY = Duration.ofSeconds(1);
     private static final int MOST_NAMED = 3;
     private static final String UNKNOWN_ADDRESS = "an unknown address";
 
@@ -40,6 +42,8 @@ final class ClaimRenewal {
     private long dueNs;
     private long counter = -1;
     private long counterSeenNs;
+    private String watchedToken = "";
+    private long watchedSinceNs;
 
     ClaimRenewal(Ownership ownership, LongSupplier clockNs) {
         this.ownership = ownership;
@@ -70,20 +74,41 @@ final class ClaimRenewal {
             return;
         }
         Ownership.Found found = Ownership.Found.in(objects);
-        boolean isForeign = claim.standing(found.owner()) == Standing.FOREIGN;
-        if (isForeign && claim.state() == State.TAKING) {
-            ownership.commit(
-                    claim,
-                    claim.taking(
-                            found.owner(),
-                            claim.conflict().undone(),
-                            claim.decision().keepsUploads()));
-        } else if (isForeign || claim.state() == State.OVERTAKEN) {
-            object(claim, found.owner(), isConfirmed);
-        } else {
-            renew(claim, found, isConfirmed);
+        switch (ClaimRules.next(claim, found.owner(), isConfirmed)) {
+            case ClaimRules.Objection _ -> object(claim, found.owner(), isConfirmed);
+            case ClaimRules.RenewalAfter(OwnerRecord watched)
+            when mayRunElsewhere(watched, claim, isConfirmed) -> {
+                dueNs = nowNs + WATCH_EVERY.toNanos();
+                return;
+            }
+            case ClaimRules.RenewalAfter _, ClaimRules.Renewal _ -> renew(claim, found, isConfirmed);
         }
+        watchedToken = "";
         dueNs = nowNs + TimeUnit.MILLISECONDS.toNanos(periodMs());
+    }
+
+    /**
+     * Whether the writer of a record may still renew it. It does not if a node of this cluster now runs at its address, as after an
+     * ordinary restart, or if the record has stayed unchanged for long enough.
+     */
+    private boolean mayRunElsewhere(OwnerRecord watched, StorageClaim claim, boolean isConfirmed) {
+        if (ownership.image().nodes().values().stream()
+                .filter(node -> !node.fenced()
+                        && (isConfirmed || node.epoch() > claim.last().index()))
+                .anyMatch(node -> node.metadataAddress().equals(watched.nodes()))) {
+            return false;
+        }
+        long nowNs = clockNs.getAsLong();
+        long silentMs = watched.msUntilSilent(ownership.nowMs());
+        if (!watched.token().equals(watchedToken)) {
+            watchedToken = watched.token();
+            watchedSinceNs = nowNs;
+            LOG.info(
+                    "uploads wait for up to {} ms, in case the node at {} still owns the remote storage",
+                    silentMs,
+                    watched.nodes());
+        }
+        return TimeUnit.NANOSECONDS.toMillis(nowNs - watchedSinceNs) < silentMs;
     }
 
     /** Whether a command, or a node that has started, waits for the next renewal. */
@@ -100,31 +125,34 @@ final class ClaimRenewal {
     }
 
     private void renew(StorageClaim claim, Ownership.Found found, boolean isConfirmed) throws IOException {
-        StorageClaim renewing = claim.pending().exists() ? claim : drawn(claim, isConfirmed);
+        StorageClaim renewing = ClaimRules.needsDraw(claim, found.owner())
+                ? ClaimRules.renewing(claim, found.owner(), draw(claim, isConfirmed))
+                : claim;
         ownership.commit(claim, renewing);
         if (renewing.standing(found.owner()) != Standing.RENEWED
-                && objects.replace(OwnerRecord.KEY, found.version(), OwnershipJson.bytes(renewing.pending()))
+                && objects.replace(
+                                OwnerRecord.KEY,
+                                found.version(),
+                                OwnershipJson.bytes(
+                                        renewing.renewals().pending().orElseThrow()))
                         .isEmpty()) {
             throw new IOException("another writer has changed the object " + OwnerRecord.KEY);
         }
         ownership.commit(renewing, renewing.renewed());
     }
 
-    private StorageClaim drawn(StorageClaim claim, boolean isConfirmed) throws IOException {
-        List<String> objectors = objectors();
-        boolean isStart = !isConfirmed
-                && (claim.last().exists()
-                        || !objects.list(StorageLayout.BACKUPS).isEmpty());
-        boolean mayEnd = objectors.isEmpty() && clockNs.getAsLong() - holdsSeenNs >= HOLD.toNanos();
-        OwnerRecord next = new OwnerRecord(
-                claim.last().counter() + 1,
+    private ClaimRules.Draw draw(StorageClaim claim, boolean isConfirmed) throws IOException {
+        return new ClaimRules.Draw(
                 UUID.randomUUID().toString(),
                 ownership.nowMs(),
                 periodMs(),
                 address(),
                 ownership.image().index(),
-                claim.nextHolds(isStart, mayEnd));
-        return claim.renewing(next, objectors);
+                !isConfirmed
+                        && (claim.last().exists()
+                                || !objects.list(StorageLayout.BACKUPS).isEmpty()),
+                clockNs.getAsLong() - holdsSeenNs >= HOLD.toNanos(),
+                objectors());
     }
 
     private List<String> objectors() throws IOException {
@@ -143,23 +171,23 @@ final class ClaimRenewal {
 
     /** The commit comes first: it fails on a former leader, which has only missed a renewal. */
     private void object(StorageClaim claim, OwnerRecord owner, boolean isConfirmed) throws IOException {
-        boolean isKnown = claim.state() == State.OVERTAKEN;
-        String id = isKnown ? claim.conflict().id() : UUID.randomUUID().toString();
-        boolean wasRunning = isKnown ? claim.conflict().wasRunning() : isConfirmed;
-        ownership.commit(claim, claim.overtakenBy(owner, id, wasRunning));
-        if (!isKnown) {
+        StorageClaim overtaken =
+                ClaimRules.overtaken(claim, owner, UUID.randomUUID().toString(), isConfirmed);
+        ownership.commit(claim, overtaken);
+        StorageClaim.Conflict conflict = overtaken.conflict().orElseThrow();
+        if (claim.conflict().isEmpty()) {
             LOG.warn(
                     "a copy of this cluster at {} owns the directory {} in the remote storage; run 'barnabas status'",
                     owner.nodes(),
                     claim.storageId());
         }
-        String key = OwnerObjection.DIRECTORY + id;
+        String key = OwnerObjection.DIRECTORY + conflict.id();
         if (objects.get(key).isEmpty()) {
             objects.replace(
                     key,
                     Optional.empty(),
                     OwnershipJson.bytes(
-                            new OwnerObjection(address(), claim.last().renewedMs(), wasRunning)));
+                            new OwnerObjection(address(), claim.last().renewedMs(), conflict.wasRunning())));
         }
     }
 

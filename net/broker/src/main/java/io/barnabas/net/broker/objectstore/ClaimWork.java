@@ -44,8 +44,8 @@ final class ClaimWork {
         }
         if (claim.state() == State.SETTLING && ownership.isConfirmed()) {
             settle(claim);
-        } else if (claim.state() == State.FORKING) {
-            fork(claim);
+        } else if (claim.phase() instanceof StorageClaim.Forking forking) {
+            fork(claim, forking);
         } else if (mayHaveUndoRecords && claim.allowsDeletion() && ownership.isConfirmed()) {
             new UndoRecords(new OwnedStore(ownership)).deleteUpTo(claim.last().counter());
             mayHaveUndoRecords = false;
@@ -54,11 +54,10 @@ final class ClaimWork {
 
     private void settle(StorageClaim claim) throws IOException {
         Ownership.pause(lastWrites.toMillis());
-        new UndoRecords(objects)
-                .undo(claim.conflict().undone(), claim.last().holds().getLast(), () -> {
-                    requireLeader();
-                    ownership.require(State.SETTLING, false);
-                });
+        new UndoRecords(objects).undo(claim.undone(), claim.last().holds().getLast(), () -> {
+            requireLeader();
+            ownership.require(State.SETTLING, false);
+        });
         ownership.require(State.SETTLING, true);
         objects.delete(StoredContent.sizesIn(objects, OwnerObjection.DIRECTORY).keySet());
         // A renewal in between would fail the commit, and the work would be repeated.
@@ -75,9 +74,9 @@ final class ClaimWork {
         }
     }
 
-    private void fork(StorageClaim claim) throws IOException {
+    private void fork(StorageClaim claim, StorageClaim.Forking forking) throws IOException {
         Ownership.pause(lastWrites.toMillis());
-        String forkId = claim.decision().forkId();
+        String forkId = forking.forkId();
         ObjectStore target = ownership.root().child(forkId).open();
         ObjectStore.requireMarker(target);
         if (target.get(OwnerRecord.KEY).isPresent()) {
@@ -95,13 +94,10 @@ final class ClaimWork {
         }
         ObjectStore.requireMarker(objects);
         synchronized (ownership) {
-            ownership.commit(
-                    claim,
-                    claim.forking(claim.conflict().undone(), forkId, ownership.nowMs()),
-                    claim.conflict().seesNewerUploads());
-            if (!claim.conflict().id().isEmpty()) {
-                objects.delete(
-                        List.of(OwnerObjection.DIRECTORY + claim.conflict().id()));
+            ownership.commit(claim, claim.forked(ownership.nowMs()), forking.seesNewerUploads());
+            if (forking.conflict().isPresent()) {
+                objects.delete(List.of(
+                        OwnerObjection.DIRECTORY + forking.conflict().get().id()));
             }
             ownership.propose(new MetadataCommand.AlterConfigs(
                     new ConfigResource.AllNodes(), Map.of(StorageLayout.ID, forkId), List.of()));
@@ -113,8 +109,7 @@ final class ClaimWork {
     private void copy(StoredPartition from, ObjectStore target, StorageClaim claim) throws IOException {
         String manifestKey = from.directory() + StoredPartition.MANIFEST;
         Optional<ObjectStore.Versioned> manifest = from.store().get(manifestKey);
-        Map<String, StoredContent> missing =
-                new UndoRecords(objects).objectsBefore(claim.conflict().undone(), from.directory());
+        Map<String, StoredContent> missing = new UndoRecords(objects).objectsBefore(claim.undone(), from.directory());
         removeCopied(missing, target, from.directory());
         for (Map.Entry<String, StoredContent> object : missing.entrySet()) {
             requireUnchanged(claim);

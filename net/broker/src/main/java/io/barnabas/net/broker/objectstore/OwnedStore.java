@@ -61,6 +61,15 @@ final class OwnedStore implements ObjectStore {
         return ownership.isConfirmed() && ownership.claim().allowsDeletion();
     }
 
+    @Override
+    public boolean mayBeAheadOfCluster() {
+        try {
+            return ownership.claim().mayBeOldCopy(ownership.isConfirmed());
+        } catch (IOException hasMoved) {
+            return false;
+        }
+    }
+
     /** A running cluster never gets the manifest of one that has overtaken it. */
     @Override
     public Optional<Versioned> get(String key) throws IOException {
@@ -72,7 +81,7 @@ final class OwnedStore implements ObjectStore {
         if (claim.state() == OwnershipMessages.State.OWNER && ownership.isConfirmed()) {
             ownership.require(true);
         }
-        return undo.before(claim.conflict().undone(), key, found);
+        return undo.before(claim.undone(), key, found);
     }
 
     @Override

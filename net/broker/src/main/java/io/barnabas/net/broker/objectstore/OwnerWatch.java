@@ -5,7 +5,6 @@ import io.barnabas.metadata.rules.QuorumRecoveryRules;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.StoredClaim;
 import io.barnabas.net.broker.objectstore.rules.OwnerRecord;
-import io.barnabas.net.broker.objectstore.rules.OwnershipJson;
 import io.barnabas.net.broker.objectstore.rules.StorageClaim;
 import java.io.IOException;
 import java.util.Optional;
@@ -60,6 +59,6 @@ public record OwnerWatch(OwnerRecord owner, boolean isRunning) {
         StorageClaim claim = StorageLayout.claim(recovered);
         boolean succeeds = !isRunning && isOwnHistory && claim.maySucceed(owner);
 
-        return succeeds ? StoredClaim.with(recovered, OwnershipJson.text(claim.succeeding(owner))) : recovered;
+        return succeeds ? StoredClaim.with(recovered, claim.succeeding(owner).text()) : recovered;
     }
 }

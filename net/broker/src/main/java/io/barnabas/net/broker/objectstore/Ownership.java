@@ -10,8 +10,8 @@ import io.barnabas.metadata.rules.image.StoredClaim;
 import io.barnabas.net.admin.message.OwnershipMessages.State;
 import io.barnabas.net.broker.objectstore.rules.OwnerRecord;
 import io.barnabas.net.broker.objectstore.rules.OwnershipJson;
+import io.barnabas.net.broker.objectstore.rules.Renewals.Standing;
 import io.barnabas.net.broker.objectstore.rules.StorageClaim;
-import io.barnabas.net.broker.objectstore.rules.StorageClaim.Standing;
 import io.barnabas.net.common.text.Causes;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -117,8 +117,9 @@ final class Ownership {
         while (claim().state() == State.OWNER && !isConfirmed()) {
             if (System.nanoTime() - Objects.requireNonNull(firstWriteNs.get()) > FIRST_RENEWAL.toNanos()) {
                 Found.in(objects);
-                throw new IOException("the cluster has not been able to write " + storageId + "/" + OwnerRecord.KEY
-                        + " since this node started; see the log of the quorum's leader");
+                throw new IOException(
+                        "the cluster has not been able to write " + storageId + "/" + OwnerRecord.KEY
+                                + " since this node started. After a change of its address that takes up to 35 s; see the log of the quorum's leader");
             }
             pause(POLL_MS);
         }
@@ -130,13 +131,9 @@ final class Ownership {
         long beginNs = System.nanoTime();
         if (claim().state() == state && (asksStore || beginNs - leaseEndNs >= 0)) {
             OwnerRecord found = Found.in(objects).owner();
-            if (claim().standing(found) == Standing.FOREIGN) {
+            if (!claim().allowsWrites(found)) {
                 leaseEndNs = beginNs;
-                // This node may not have applied the last renewal yet.
-                propose(MetadataCommand.NOTHING);
-                if (claim().standing(found) == Standing.FOREIGN) {
-                    throw refusal(State.OVERTAKEN);
-                }
+                requireOwnRecord();
             }
             leaseEndNs = beginNs + LEASE.toNanos();
         }
@@ -145,6 +142,18 @@ final class Ownership {
             throw refusal(claim.state());
         }
         return claim;
+    }
+
+    /** Looks again, because this node may not have applied the last renewal yet, or a renewal may have overtaken its read. */
+    private void requireOwnRecord() throws IOException {
+        StorageClaim before = claim();
+        OwnerRecord found = Found.in(objects).owner();
+        propose(MetadataCommand.NOTHING);
+        StorageClaim after = claim();
+        if (!before.allowsWrites(found) && !after.allowsWrites(found)) {
+            boolean isForeign = after.standing(found) == Standing.FOREIGN;
+            throw refusal(isForeign ? State.OVERTAKEN : State.TAKING);
+        }
     }
 
     private IOException refusal(State state) {
@@ -166,7 +175,7 @@ final class Ownership {
         if (!StorageLayout.claim(image).equals(before)) {
             throw new ClaimChangedException();
         } else if (!after.equals(before)) {
-            propose(new MetadataCommand.ReplaceStorageClaim(StoredClaim.of(image), OwnershipJson.text(after), seed));
+            propose(new MetadataCommand.ReplaceStorageClaim(StoredClaim.of(image), after.text(), seed));
         }
     }
 

@@ -9,8 +9,8 @@ import io.barnabas.net.admin.message.OwnershipMessages.Action;
 import io.barnabas.net.admin.message.OwnershipMessages.State;
 import io.barnabas.net.broker.objectstore.rules.OwnerObjection;
 import io.barnabas.net.broker.objectstore.rules.OwnerRecord;
+import io.barnabas.net.broker.objectstore.rules.Renewals.Standing;
 import io.barnabas.net.broker.objectstore.rules.StorageClaim;
-import io.barnabas.net.broker.objectstore.rules.StorageClaim.Standing;
 import io.barnabas.net.common.text.Causes;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -35,7 +35,8 @@ public record OwnershipOrders(ClusterStorage storage) {
             StorageClaim claim = ownership.claim();
             boolean owns = claim.state() == State.OWNER
                     && ownership.isConfirmed()
-                    && claim.standing(Ownership.Found.in(ownership.objects()).owner()) != Standing.FOREIGN;
+                    && claim.allowsWrites(
+                            Ownership.Found.in(ownership.objects()).owner());
             return new OwnershipMessages.Status(
                     claim.storageId(),
                     claim.state(),
@@ -79,7 +80,7 @@ public record OwnershipOrders(ClusterStorage storage) {
         if (!order.dryRun()) {
             String forkId = StorageSetup.claim(
                     ownership.root().open(), ownership.image().clusterId());
-            ownership.commit(claim, claim.forking(claim.undoable(found), forkId, 0));
+            ownership.commit(claim, claim.forking(claim.undoable(found), forkId));
         }
         List<String> effects = new ArrayList<>();
         if (claim.state() == State.OWNER && claim.standing(found) != Standing.FOREIGN) {
@@ -90,7 +91,7 @@ public record OwnershipOrders(ClusterStorage storage) {
         effects.add(
                 "This cluster copies the uploads of its topics from the original's directory " + claim.storageId()
                         + " to a new directory, and uploads nothing until that is done. Earlier backups and deleted topics are not copied.");
-        if (claim.forking(claim.undoable(found), "", 0).conflict().seesNewerUploads()) {
+        if (new StorageClaim.Forking("", claim.conflict(), claim.undoable(found)).seesNewerUploads()) {
             effects.add(CONTINUES_AFTER_UPLOADS);
         }
         return effects;
@@ -112,7 +113,7 @@ public record OwnershipOrders(ClusterStorage storage) {
         }
         boolean wasRunning = claim.state() == State.OWNER
                 ? ownership.isConfirmed()
-                : claim.conflict().wasRunning();
+                : claim.conflict().filter(StorageClaim.Conflict::wasRunning).isPresent();
         if (isForeign
                 && !wasRunning
                 && OwnerWatch.of(ownership.objects(), ownership.nowMs()).isRunning()) {
@@ -122,21 +123,26 @@ public record OwnershipOrders(ClusterStorage storage) {
         }
         boolean keeps = isForeign && keeps(order.action(), wasRunning);
         List<Long> undone = isForeign && !keeps ? claim.undoable(found) : List.of();
+        List<String> discarded = isForeign && !keeps
+                ? new DiscardedUploads(ownership.objects()).of(ownership.image(), claim.last(), undone)
+                : List.of();
         if (!order.dryRun()) {
             if (isForeign && undone.isEmpty()) {
                 // This cluster's settings may be older than the uploads that it takes.
                 ownership.propose(new MetadataCommand.AlterConfigs(
                         RecoveryState.RESOURCE, Map.of(DeletionHold.UNCONFIRMED, "true"), List.of()));
             }
-            ownership.commit(claim, claim.taking(found, undone, keeps), keeps);
+            ownership.commit(claim, claim.taking(undone, keeps), keeps);
         }
         if (!isForeign) {
             return List.of("This cluster keeps " + claim.storageId()
                     + ". In an hour it resumes deleting objects, including those that other copies of it still need.");
         }
-        return List.of(
+        List<String> effects = new ArrayList<>(List.of(
                 "The cluster at " + found.nodes() + " loses the directory " + claim.storageId() + ".",
-                effectOnUploads(keeps, !undone.isEmpty()));
+                effectOnUploads(keeps, !undone.isEmpty())));
+        discarded.forEach(uploads -> effects.add("  " + uploads));
+        return effects;
     }
 
     private static String effectOnUploads(boolean keeps, boolean isUndone) {
@@ -144,7 +150,7 @@ public record OwnershipOrders(ClusterStorage storage) {
             return CONTINUES_AFTER_UPLOADS;
         }
         return isUndone
-                ? "All that it has uploaded since this cluster last owned the directory is set aside, and deleted in an hour."
+                ? "All that it has uploaded since this cluster last owned the directory is set aside, and deleted in an hour. No other copy of these records is checked."
                 : "What it has purged or compacted cannot be brought back. Its newer records stay for storage.backup.retention.ms, and their offsets are used again.";
     }
 

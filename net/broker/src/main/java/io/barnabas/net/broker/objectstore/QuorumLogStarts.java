@@ -36,21 +36,27 @@ public record QuorumLogStarts(MetadataQuorum quorum) implements TieredLogStarts 
 
     @Override
     public long rivalGivenUpMs() {
-        StorageClaim.Decision decision = StorageLayout.claim(quorum.image()).decision();
-        return Math.max(
-                RecoveryState.of(quorum.image()).rejoinedMs(), decision.forkId().isEmpty() ? 0 : decision.doneMs());
+        long forkedMs = lastChange()
+                .filter(StorageClaim.Forked.class::isInstance)
+                .map(StorageClaim.Change::doneMs)
+                .orElse(0L);
+        return Math.max(RecoveryState.of(quorum.image()).rejoinedMs(), forkedMs);
     }
 
     @Override
     public long takenOverMs() {
         return Math.max(
-                rivalGivenUpMs(), StorageLayout.claim(quorum.image()).decision().doneMs());
+                rivalGivenUpMs(), lastChange().map(StorageClaim.Change::doneMs).orElse(0L));
+    }
+
+    private Optional<StorageClaim.Change> lastChange() {
+        return StorageLayout.claim(quorum.image()).lastChange();
     }
 
     @Override
     public long foreignStartsBeforeMs() {
-        StorageClaim.Decision decision = StorageLayout.claim(quorum.image()).decision();
-        return decision.foreignStartsBeforeMs(quorum.image().index() >= QuorumRecoveryRules.SKIPPED_INDEXES);
+        return StorageLayout.claim(quorum.image())
+                .foreignStartsBeforeMs(quorum.image().index() >= QuorumRecoveryRules.SKIPPED_INDEXES);
     }
 
     @Override

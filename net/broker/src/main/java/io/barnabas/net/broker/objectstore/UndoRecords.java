@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.utils.Utils;
 
@@ -93,6 +94,18 @@ final class UndoRecords {
                 .removeIf(object ->
                         isReplaceable(object.getKey()) || object.getValue().size() == 0);
         return all;
+    }
+
+    /** Passes on the key of each object that was written or replaced during a hold, in a directory or below it. */
+    void forEachWritten(long hold, String directory, Consumer<String> keys) throws IOException {
+        for (ObjectStore.Listed earlier : list(hold, directory)) {
+            String key = directory + earlier.name();
+            if (key.endsWith("/")) {
+                forEachWritten(hold, key, keys);
+            } else if (earlier.size() == 0 || isReplaceable(key)) {
+                keys.accept(key);
+            }
+        }
     }
 
     /** Undoes the writes of some holds. It saves what it changes under the newest hold, so it can be undone in turn. */

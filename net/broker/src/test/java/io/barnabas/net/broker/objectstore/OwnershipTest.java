@@ -15,9 +15,11 @@ import io.barnabas.metadata.rules.image.StoredClaim;
 import io.barnabas.net.admin.message.OwnershipMessages.Action;
 import io.barnabas.net.admin.message.OwnershipMessages.State;
 import io.barnabas.net.broker.connection.testing.FakeQuorum;
+import io.barnabas.net.broker.objectstore.rules.ClaimRules;
 import io.barnabas.net.broker.objectstore.rules.OwnerObjection;
 import io.barnabas.net.broker.objectstore.rules.OwnerRecord;
 import io.barnabas.net.broker.objectstore.rules.OwnershipJson;
+import io.barnabas.net.broker.objectstore.rules.Renewals;
 import io.barnabas.net.broker.objectstore.rules.StorageClaim;
 import io.barnabas.seeds.Seeds;
 import java.io.IOException;
@@ -50,6 +52,10 @@ class OwnershipTest {
         final ObjectStore store;
 
         Cluster(String claim, long index) {
+            this(claim, index, "h:2");
+        }
+
+        Cluster(String claim, long index, String address) {
             UUID incarnation = UUID.randomUUID();
             quorum.apply(new MetadataCommand.InitClusterAtLevel("c", FeatureLevels.PREVIOUS));
             quorum.apply(new MetadataCommand.AlterConfigs(
@@ -62,7 +68,7 @@ class OwnershipTest {
                     1,
                     incarnation,
                     List.of(new Endpoint("PLAINTEXT", "h", 1)),
-                    "h:2",
+                    address,
                     "h:3",
                     Optional.empty(),
                     new UUID(0, 0)));
@@ -76,7 +82,11 @@ class OwnershipTest {
         }
 
         Cluster copy() {
-            return new Cluster(StoredClaim.of(quorum.image()), quorum.image().index());
+            return copyAt("h:2");
+        }
+
+        Cluster copyAt(String address) {
+            return new Cluster(StoredClaim.of(quorum.image()), quorum.image().index(), address);
         }
 
         Cluster tick() throws IOException {
@@ -93,7 +103,7 @@ class OwnershipTest {
         boolean owns() throws IOException {
             return claim().state() == State.OWNER
                     && ownership.isConfirmed()
-                    && claim().standing(owner()) != StorageClaim.Standing.FOREIGN;
+                    && claim().standing(owner()) != Renewals.Standing.FOREIGN;
         }
 
         void upload(String text) throws IOException {
@@ -103,7 +113,7 @@ class OwnershipTest {
 
         void takeBack() throws IOException {
             assertThat(claim().undoable(owner())).isNotEmpty();
-            ownership.commit(claim(), claim().taking(owner(), claim().undoable(owner()), false));
+            ownership.commit(claim(), claim().taking(claim().undoable(owner()), false));
             tick();
         }
     }
@@ -142,7 +152,7 @@ class OwnershipTest {
 
         clone.tick();
 
-        assertThat(original.tick().claim().objectors()).containsExactly("h:2");
+        assertThat(original.tick().claim().phase()).isEqualTo(new StorageClaim.Owner(List.of("h:2")));
     }
 
     @Test
@@ -182,8 +192,7 @@ class OwnershipTest {
         assertThat(original.owns()).isTrue();
         assertThat(objectsIn("topics/")).isEqualTo(originals);
         assertThat(objectsIn("objections/")).isEmpty();
-        assertThat(new UndoRecords(bucket)
-                        .objectsBefore(clone.tick().claim().conflict().undone(), "topics/t/id.0/0/"))
+        assertThat(new UndoRecords(bucket).objectsBefore(clone.tick().claim().undone(), "topics/t/id.0/0/"))
                 .as("what a fork copies")
                 .containsOnlyKeys(SEGMENT + "a", SEGMENT + "b", SEGMENT + "c");
         clone.takeBack();
@@ -198,7 +207,7 @@ class OwnershipTest {
             Map<String, String> originals = objectsIn("topics/");
             original.copy().tick().upload("b");
             StorageClaim overtaken = original.tick().claim();
-            original.ownership.commit(overtaken, overtaken.taking(owner(), overtaken.undoable(owner()), false));
+            original.ownership.commit(overtaken, overtaken.taking(overtaken.undoable(owner()), false));
             AtomicInteger left = new AtomicInteger(failing);
             bucket.losesRequest = () -> left.decrementAndGet() == 0;
             try {
@@ -222,14 +231,47 @@ class OwnershipTest {
         for (boolean keeps : List.of(true, false)) {
             Action same = keeps ? Action.TAKE_OVER_AND_KEEP : Action.TAKE_OVER_AND_DISCARD;
             Action opposite = keeps ? Action.TAKE_OVER_AND_DISCARD : Action.TAKE_OVER_AND_KEEP;
-            StorageClaim taking = overtaken.taking(owner(), List.of(), keeps);
+            StorageClaim taking = overtaken.taking(List.of(), keeps);
             assertThat(overtaken.whyNot(same, owner())).isEmpty();
-            for (StorageClaim decided : List.of(taking, taking.settled(5))) {
-                assertThat(decided.whyNot(Action.TAKE_OVER, owner())).isEmpty();
-                assertThat(decided.whyNot(same, owner())).isEmpty();
-                assertThat(decided.whyNot(opposite, owner()).orElseThrow()).contains("cannot be changed");
+            for (StorageClaim decided : List.of(taking, settled(taking))) {
+                OwnerRecord found = decided == taking ? owner() : decided.last();
+                assertThat(decided.whyNot(Action.TAKE_OVER, found)).isEmpty();
+                assertThat(decided.whyNot(same, found)).isEmpty();
+                assertThat(decided.whyNot(opposite, found).orElseThrow()).contains("cannot be changed");
             }
         }
+    }
+
+    private StorageClaim settled(StorageClaim taking) throws IOException {
+        ClaimRules.Draw draw = new ClaimRules.Draw("t", 0, 0, "", 0, false, false, List.of());
+        return ClaimRules.renewing(taking, owner(), draw).renewed().settled(5);
+    }
+
+    @Test
+    void aCloneAtAnotherAddressWaitsForTheOriginalsNextRenewalOrItsSilence() throws IOException {
+        Cluster original = founded();
+        Cluster early = original.copyAt("clone:2").tick();
+        assertThat(original.tick().owns()).isTrue();
+        assertThat(early.tick().claim().state()).isEqualTo(State.OVERTAKEN);
+
+        Cluster moved = original.copyAt("moved:2").tick().tick().tick();
+        assertThat(moved.owns()).isFalse();
+        assertThat(moved.tick().owns()).isTrue();
+    }
+
+    @Test
+    void aCloneThatHasRenewedMoreOftenInACopyOfTheBucketDoesNotTakeTheRealOne() throws IOException {
+        Cluster original = founded();
+        Map<String, String> real = Map.copyOf(bucket.texts);
+        Cluster clone = original.copy().tick().tick().tick().tick().tick();
+        bucket.texts.clear();
+        bucket.texts.putAll(real);
+        original.tick().upload("b");
+
+        assertThatThrownBy(clone.store::requireOwner).hasMessageContaining("another copy");
+        assertThat(clone.copy().tick().claim().state()).isEqualTo(State.OVERTAKEN);
+        assertThat(clone.claim().undoable(owner())).isEmpty();
+        assertThat(original.tick().owns()).isTrue();
     }
 
     @Test
@@ -271,7 +313,8 @@ class OwnershipTest {
         lost.copy().tick().upload("b");
 
         assertThat(lost.claim().maySucceed(owner())).isFalse();
-        OwnerRecord muchLater = new OwnerRecord(900, "t", 0, 0, "", QuorumRecoveryRules.SKIPPED_INDEXES + 9, List.of());
+        OwnerRecord muchLater =
+                new OwnerRecord(900, "t", 0, 0, "", QuorumRecoveryRules.SKIPPED_INDEXES + 9, List.of(), null);
         MetadataImage image = lost.quorum.image();
         assertThat(new OwnerWatch(muchLater, false).appliedTo(image, image.index()))
                 .isSameAs(image);
@@ -344,29 +387,39 @@ class OwnershipTest {
     /** Later releases read these texts. */
     @Test
     void theStoredFormsAreAsReleased() {
-        OwnerRecord last = new OwnerRecord(1, "t", 2, 3, "n", 4, List.of(1L));
+        OwnerRecord last = new OwnerRecord(1, "t", 2, 3, "n", 4, List.of(1L), null);
         String owner = "{'counter':1,'token':'t','renewedMs':2,'periodMs':3,'nodes':'n','index':4,'holds':[1]}";
         Map<Record, String> forms = Map.of(
                 new OwnerObjection("n", 2, true),
                 "{'nodes':'n','ownedUntilMs':2,'wasRunning':true}",
-                new StorageClaim(
-                        "id",
-                        State.FORKING,
-                        last,
-                        last,
-                        List.of("o"),
-                        new StorageClaim.Conflict("c", "n", true, List.of(2L)),
-                        new StorageClaim.Decision(5, "f", true)),
-                "{'storageId':'id','state':'FORKING','last':" + owner + ",'pending':" + owner + ",'objectors':['o'],"
-                        + "'conflict':{'id':'c','ownerNodes':'n','wasRunning':true,'undone':[2]},"
-                        + "'decision':{'doneMs':5,'forkId':'f','keepsUploads':true}}");
-        assertThat(OwnershipJson.read("{\"doneMs\":5,\"forkId\":\"\"}", StorageClaim.Decision.class))
-                .contains(new StorageClaim.Decision(5, "", false));
+                last,
+                owner,
+                new OwnerRecord(1, "t", 2, 3, "n", 4, List.of(1L), new OwnerRecord.Descent("r", "p", Map.of(1L, "b"))),
+                owner.replace("}", ",'descent':{'run':'r','previous':'p','replaced':{'1':'b'}}}"));
         forms.forEach((value, text) -> {
             assertThat(OwnershipJson.text(value)).isEqualTo(text.replace('\'', '"'));
             assertThat(OwnershipJson.read(text.replace('\'', '"'), value.getClass())
                             .orElseThrow())
                     .isEqualTo(value);
         });
+
+        String released = ("{'storageId':'id','state':'FORKING','last':" + owner + ",'pending':" + owner
+                        + ",'objectors':[],"
+                        + "'conflict':{'id':'c','ownerNodes':'n','wasRunning':true,'undone':[2]},"
+                        + "'decision':{'doneMs':5,'forkId':'f','keepsUploads':false}}")
+                .replace('\'', '"');
+        StorageClaim claim = new StorageClaim(
+                "id",
+                new Renewals(last, Optional.of(last), List.of()),
+                new StorageClaim.Forking("f", Optional.of(new StorageClaim.Conflict("c", "n", true)), List.of(2L)),
+                Optional.of(new StorageClaim.Forked(5, "f")));
+        assertThat(claim.text()).isEqualTo(released);
+        assertThat(StorageClaim.of("id", released)).isEqualTo(claim);
+        assertThat(StorageClaim.of("id", released.replace(",\"keepsUploads\":false", "")))
+                .isEqualTo(claim);
+        assertThat(StorageClaim.of("id", released.replaceFirst("}$", ",\"runs\":[{\"id\":\"r\",\"lastCounter\":7}]}"))
+                        .renewals()
+                        .earlierRuns())
+                .containsExactly(new Renewals.Run("r", 7));
     }
 }

@@ -5,7 +5,6 @@ import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.metadata.rules.image.TopicNames;
-import io.barnabas.net.admin.message.OwnershipMessages;
 import io.barnabas.net.broker.BrokerView;
 import io.barnabas.net.broker.objectstore.ClusterStorage;
 import io.barnabas.net.broker.objectstore.StorageLayout;
@@ -49,9 +48,9 @@ record ConverterOrders(BrokerView broker, MetadataQuorum quorum, ClusterStorage 
     private Order order(MetadataImage image, TopicInfo topic, int verifiedBuild) throws IOException {
         StorageClaim claim = StorageLayout.claim(image);
         long hold = claim.last().holds().isEmpty() ? 0 : claim.last().holds().getLast();
-        StorageClaim.Decision decision = claim.decision();
-        boolean hasDiscarded =
-                hold != 0 && decision.doneMs() > 0 && decision.forkId().isEmpty() && !decision.keepsUploads();
+        boolean hasDiscarded = hold != 0
+                && claim.lastChange().orElse(null) instanceof StorageClaim.TakenOver taken
+                && !taken.keepsUploads();
         return new Order(
                 places(image).orElseThrow(() -> new IOException("the cluster lacks storage.url or table.url")),
                 new ConverterMessages.Topic(
@@ -60,8 +59,7 @@ record ConverterOrders(BrokerView broker, MetadataQuorum quorum, ClusterStorage 
                                 .orElseThrow(() -> new IOException("topic '" + topic.name() + "' is not tiered")),
                         topic.partitions().size(),
                         TopicConfigs.TABLE_VALUE_SUBJECT.in(topic.configs())),
-                new ConverterMessages.Ownership(
-                        hold, hasDiscarded, claim.state() == OwnershipMessages.State.OWNER && claim.allowsDeletion()),
+                new ConverterMessages.Ownership(hold, hasDiscarded, claim.allowsDeletion()),
                 verifiedBuild,
                 broker.nowMs(),
                 broker.clock().expiryMs());

@@ -20,32 +20,31 @@ final class OwnershipFindings {
         }
         StorageClaim claim = StorageLayout.claim(image);
         String directory = "the directory " + claim.storageId() + " in the remote storage";
-        return switch (claim.state()) {
-            case OWNER ->
-                claim.objectors().isEmpty()
+        return switch (claim.phase()) { case StorageClaim.Owner(List<String> objectors) ->
+                objectors.isEmpty()
                         ? List.of()
                         : List.of(Finding.of(
                                 Severity.WARNING,
                                 Finding.Kind.STORAGE_OBJECTION,
-                                "Another copy of this cluster, at " + String.join(" and at ", claim.objectors())
+                                "Another copy of this cluster, at " + String.join(" and at ", objectors)
                                         + ", claims " + directory
                                         + ". This cluster owns it, but deletes nothing there until you decide.",
                                 "If this cluster is the original, stop the other and run 'barnabas storage take-over'. If this cluster is the clone, run 'barnabas storage fork'"
                                         + SEE));
-            case OVERTAKEN ->
+            case StorageClaim.Overtaken(StorageClaim.Conflict conflict, _) ->
                 List.of(Finding.of(
                         Severity.ERROR,
                         Finding.Kind.STORAGE_OVERTAKEN,
-                        "Another copy of this cluster, at " + claim.conflict().ownerNodes()
-                                + (claim.conflict().wasRunning()
+                        "Another copy of this cluster, at " + conflict.ownerNodes()
+                                + (conflict.wasRunning()
                                         ? ", has taken " + directory + " while this cluster was running."
                                         : ", has used " + directory
-                                                + " since this cluster last ran, so these disks may be clones or old copies.")
+                                                + " since this cluster last ran, so these disks may be clones or old copies." + " Tiered partitions whose uploads are ahead of their logs accept no writes.")
                                 + " Nothing is uploaded or backed up, and records stay on the disks.",
                         "If this cluster replaces the other, run 'barnabas storage take-over'. If this cluster is the clone, run 'barnabas storage fork'"
                                 + SEE));
-            case TAKING, SETTLING -> List.of(unfinished("take-over", directory));
-            case FORKING -> List.of(unfinished("fork", directory));
+            case StorageClaim.Taking _, StorageClaim.Settling _ -> List.of(unfinished("take-over", directory));
+            case StorageClaim.Forking _ -> List.of(unfinished("fork", directory));
         };
     }
 

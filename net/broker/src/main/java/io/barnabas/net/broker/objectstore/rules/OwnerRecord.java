@@ -1,30 +1,61 @@
 package io.barnabas.net.broker.objectstore.rules;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One renewal of the ownership of a directory. It is the content of the object {@link #KEY}.
  *
- * @param counter grows with each renewal, whichever cluster makes it
+ * @param counter grows with each renewal in a directory, whichever cluster makes it. It does not order the records of two copies
+ *     of a directory
  * @param token random, so that two copies of a cluster never draw the same
  * @param periodMs the time until the next renewal
- * @param nodes addresses of the owner's nodes, for messages; at least that of the writer
+ * @param nodes the address of the node that wrote it
  * @param index the owner's metadata index when it drew the token. Nodes that had registered by then may write
  * @param holds the counters of the starts and take-overs whose writes can still be undone, oldest first. Nothing is deleted
  *     while there are any
+ * @param descent null in a record of release 0.4.0
  */
 public record OwnerRecord(
-        long counter, String token, long renewedMs, long periodMs, String nodes, long index, List<Long> holds) {
+        long counter,
+        String token,
+        long renewedMs,
+        long periodMs,
+        String nodes,
+        long index,
+        List<Long> holds,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Descent descent) {
 
     public static final String KEY = "owner";
-    public static final OwnerRecord NONE = new OwnerRecord(0, "", 0, 0, "", -1, List.of());
+    public static final OwnerRecord NONE = new OwnerRecord(0, "", 0, 0, "", -1, List.of(), null);
 
     /** The time by which a renewal may be late. */
     public static final long LATE_MS = 5_000;
 
     /** A younger record proves nothing by its time, since it comes from another machine's clock. */
     private static final long OLD_MS = 86_400_000;
+
+    /**
+     * The place of a record in its cluster's history.
+     *
+     * @param run the token of the first renewal after a start or a take-over. Only one copy of a cluster continues a run
+     * @param previous the token of the record that this one replaces
+     * @param replaced by hold, the token of the record that its first renewal has replaced
+     */
+    public record Descent(String run, String previous, Map<Long, String> replaced) {
+
+        public Descent {
+            Objects.requireNonNull(run);
+            Objects.requireNonNull(previous);
+            replaced = Collections.unmodifiableMap(new TreeMap<>(replaced));
+        }
+    }
 
     public OwnerRecord {
         Objects.requireNonNull(token);
@@ -40,8 +71,21 @@ public record OwnerRecord(
         return nowMs - renewedMs > OLD_MS ? 0 : 2 * periodMs + LATE_MS;
     }
 
-    /** Returns this record for a cluster with other metadata indexes. */
+    Optional<String> run() {
+        return Optional.ofNullable(descent).map(Descent::run);
+    }
+
+    /** Returns by hold the token of the record before it, as far as that is known. */
+    Map<Long, String> replaced() {
+        return descent == null ? Map.of() : descent.replaced();
+    }
+
+    /** Returns this record for a recovered cluster, which has other metadata indexes and has seen that its writer is silent. */
     OwnerRecord inherited() {
-        return new OwnerRecord(counter, token, renewedMs, periodMs, nodes, -1, holds);
+        return new OwnerRecord(counter, token, renewedMs, periodMs, nodes, -1, holds, descent);
+    }
+
+    boolean wasInherited() {
+        return index < 0;
     }
 }

@@ -4,221 +4,255 @@ import io.barnabas.net.admin.message.OwnershipMessages.Action;
 import io.barnabas.net.admin.message.OwnershipMessages.State;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * What a cluster's metadata knows about the ownership of its directory. A renewal commits a pending record, writes it to the
- * store on the condition that the last one is still there, and commits the result. Of two copies of a cluster, only one succeeds.
+ * store on the condition that the record that was read is still there, and commits the result. {@link ClaimRules} decide the steps.
  *
  * <pre>
- *   OWNER -> OVERTAKEN -> TAKING -> SETTLING -> OWNER
- *                      -> FORKING -> OWNER of another directory
+ *   Owner -> Overtaken -> Taking -> Settling -> Owner
+ *                      -> Forking -> Owner of another directory
  * </pre>
  *
- * @param pending stays until the store shows its outcome, because a write without a response may still take effect
- * @param objectors the nodes of the clusters that object to this owner
+ * <p>An operator can also order a take-over or a fork of an {@link Owner}. {@code OwnershipSearchTest} checks these invariants:
+ *
+ * <ol>
+ *   <li>At most one running copy of a cluster may write to a directory.
+ *   <li>Without an operator's order, a cluster replaces only records of its own history, and none whose writer still renews.
+ *   <li>The holds that a take-over undoes cover exactly the writes of others since the cluster's last renewal.
+ * </ol>
+ *
+ * @param lastChange the last take-over or fork, if it is finished
  */
-public record StorageClaim(
-        String storageId,
-        State state,
-        OwnerRecord last,
-        OwnerRecord pending,
-        List<String> objectors,
-        Conflict conflict,
-        Decision decision) {
+public record StorageClaim(String storageId, Renewals renewals, Phase phase, Optional<Change> lastChange) {
 
-    /** A node that keeps restarting extends the newest hold once there are so many. */
-    private static final int MAX_HOLDS = 100;
+    /** The state of the claim. */
+    public sealed interface Phase {}
 
-    /** The meaning of the record that is in the store. */
-    public enum Standing {
-        RENEWED,
-        UNCHANGED,
-        /** It is missing or older, as in a copy of the bucket. */
-        BEHIND,
-        FOREIGN
+    /** @param objectors the nodes of the clusters that object to this owner */
+    public record Owner(List<String> objectors) implements Phase {}
+
+    /** A phase in which the store may have the writes of another copy. */
+    public sealed interface Disputed extends Phase {
+
+        /** The other's holds whose writes this cluster does not see. */
+        List<Long> undone();
+    }
+
+    /** The cluster has found another copy's record, and changes nothing until an operator decides. */
+    public record Overtaken(Conflict conflict, List<Long> undone) implements Disputed {}
+
+    /**
+     * The next renewal replaces the record of any owner.
+     *
+     * @param keepsUploads whether the other cluster was this one's lost future, whose uploads and deletions count as its own
+     */
+    public record Taking(List<Long> undone, boolean keepsUploads) implements Disputed {}
+
+    /** The former owner's last writes are awaited, and then the holds are undone. */
+    public record Settling(List<Long> undone, boolean keepsUploads) implements Disputed {}
+
+    /** The objects are being copied to the directory {@code forkId}. */
+    public record Forking(String forkId, Optional<Conflict> conflict, List<Long> undone) implements Disputed {
+
+        /** Whether the cluster was overtaken before its start, and has no view of its own manifests. */
+        public boolean seesNewerUploads() {
+            return undone.isEmpty()
+                    && conflict.filter(known -> !known.wasRunning()).isPresent();
+        }
     }
 
     /**
      * The conflict with another owner.
      *
      * @param id the name of this cluster's objection
-     * @param undone the other's holds whose writes this cluster does not see
+     * @param wasRunning whether this cluster had renewed since its start, so that it is not an old copy
      */
-    public record Conflict(String id, String ownerNodes, boolean wasRunning, List<Long> undone) {
+    public record Conflict(String id, String ownerNodes, boolean wasRunning) {}
 
-        static final Conflict NONE = new Conflict("", "", false, List.of());
-
-        /** Whether the cluster was overtaken before its start, and has no view of its own manifests. */
-        public boolean seesNewerUploads() {
-            return !id.isEmpty() && !wasRunning && undone.isEmpty();
-        }
-
-        Conflict undoing(List<Long> holds) {
-            return new Conflict(id, ownerNodes, wasRunning, holds);
-        }
+    /** A finished change of the ownership. */
+    public sealed interface Change {
+        long doneMs();
     }
 
-    /**
-     * The last take-over or fork.
-     *
-     * @param doneMs when it was finished; 0 until then
-     * @param forkId the storage id of the fork; empty for a take-over
-     * @param keepsUploads whether the other cluster was this one's lost future, whose deletions count as its own
-     */
-    public record Decision(long doneMs, String forkId, boolean keepsUploads) {
+    public record TakenOver(long doneMs, boolean keepsUploads) implements Change {}
 
-        static final Decision NONE = new Decision(0, "", false);
-
-        /**
-         * Returns the time before which a manifest's log start may be that of the other cluster. Metadata that was never
-         * recovered knows all of this cluster's own deletions, so the other's clock need not be trusted then.
-         */
-        public long foreignStartsBeforeMs(boolean isRecovered) {
-            if (keepsUploads || doneMs == 0) {
-                return 0;
-            }
-            return isRecovered ? doneMs : Long.MAX_VALUE;
-        }
-    }
+    public record Forked(long doneMs, String forkId) implements Change {}
 
     /** Returns the claim to a directory, given the text that the metadata has. */
     public static StorageClaim of(String storageId, String stored) {
-        Decision origin = Decision.NONE;
-        if (!stored.isEmpty()) {
-            StorageClaim claim = OwnershipJson.read(stored, StorageClaim.class).orElseThrow();
-            if (claim.storageId.equals(storageId)) {
-                return claim;
-            } else if (claim.decision.forkId().equals(storageId)) {
-                origin = claim.decision;
-            }
-        }
-        return new StorageClaim(
-                storageId, State.OWNER, OwnerRecord.NONE, OwnerRecord.NONE, List.of(), Conflict.NONE, origin);
+        Optional<StorageClaim> known =
+                Optional.of(stored).filter(text -> !text.isEmpty()).map(ClaimForm::read);
+        return known.filter(claim -> claim.storageId.equals(storageId))
+                .orElseGet(() -> new StorageClaim(
+                        storageId,
+                        Renewals.NONE,
+                        new Owner(List.of()),
+                        known.flatMap(StorageClaim::lastChange)
+                                .filter(change -> change instanceof Forked fork
+                                        && fork.forkId().equals(storageId))));
     }
 
-    public Standing standing(OwnerRecord found) {
-        if (pending.exists() && found.token().equals(pending.token())) {
-            return Standing.RENEWED;
-        } else if (found.token().equals(last.token())) {
-            return Standing.UNCHANGED;
-        }
-        return found.counter() < last.counter() ? Standing.BEHIND : Standing.FOREIGN;
+    /** Returns the text for the metadata. */
+    public String text() {
+        return OwnershipJson.text(ClaimForm.of(this));
+    }
+
+    public State state() {
+        return switch (phase) {
+            case Owner _ -> State.OWNER;
+            case Overtaken _ -> State.OVERTAKEN;
+            case Taking _ -> State.TAKING;
+            case Settling _ -> State.SETTLING;
+            case Forking _ -> State.FORKING;
+        };
+    }
+
+    public OwnerRecord last() {
+        return renewals.last();
+    }
+
+    public Renewals.Standing standing(OwnerRecord found) {
+        return renewals.standing(found);
+    }
+
+    public Optional<Conflict> conflict() {
+        return switch (phase) {
+            case Overtaken overtaken -> Optional.of(overtaken.conflict());
+            case Forking forking -> forking.conflict();
+            case Owner _, Taking _, Settling _ -> Optional.empty();
+        };
+    }
+
+    /** The holds of another owner whose writes this cluster does not see. */
+    public List<Long> undone() {
+        return phase instanceof Disputed disputed ? disputed.undone() : List.of();
+    }
+
+    /**
+     * Whether a cluster that has renewed since its start may write beside a record. One that finds its ancestor may be in another
+     * bucket than before, and first begins a hold there.
+     */
+    public boolean allowsWrites(OwnerRecord found) {
+        return switch (standing(found)) {
+            case UNCHANGED, MISSING -> true;
+            // Writes are recorded under the holds of the last record, which that bucket may not know.
+            case RENEWED ->
+                found.descent() == null
+                        || List.of(last().token(), "").contains(found.descent().previous());
+            case ANCESTOR, FOREIGN -> false;
+        };
     }
 
     /** Whether an owner may delete objects. */
     public boolean allowsDeletion() {
-        return state == State.OWNER && last.holds().isEmpty() && objectors.isEmpty();
+        return phase instanceof Owner owner
+                && owner.objectors().isEmpty()
+                && last().holds().isEmpty();
+    }
+
+    /**
+     * Whether the cluster's disks may be older than the uploads.
+     *
+     * @param isConfirmed whether it has renewed since this node's start
+     */
+    public boolean mayBeOldCopy(boolean isConfirmed) {
+        return phase instanceof Owner
+                ? !isConfirmed
+                : conflict().filter(known -> !known.wasRunning()).isPresent();
     }
 
     /** Returns a value that changes whenever leaders have to read their manifests again. */
     public List<Object> view() {
-        return List.of(state, conflict.undone(), decision);
+        return List.of(state(), undone(), lastChange);
     }
 
     /**
-     * Returns the holds of the next renewal.
-     *
-     * @param isStart whether the cluster has just started or upgraded in a used directory, and so may be a copy
-     * @param mayEnd whether the newest hold has lasted its time, and no cluster objects
+     * Returns the time before which a manifest's log start may be that of another copy. Metadata that was never recovered knows all
+     * of this cluster's own deletions, so the other's clock need not be trusted then.
      */
-    public List<Long> nextHolds(boolean isStart, boolean mayEnd) {
-        if (state == State.TAKING || (isStart && last.holds().size() < MAX_HOLDS)) {
-            return Stream.concat(last.holds().stream(), Stream.of(last.counter() + 1))
-                    .toList();
-        }
-        return mayEnd && !isStart && state == State.OWNER ? List.of() : last.holds();
+    public long foreignStartsBeforeMs(boolean isRecovered) {
+        return lastChange
+                .filter(change -> !(change instanceof TakenOver taken && taken.keepsUploads()))
+                .map(change -> isRecovered ? change.doneMs() : Long.MAX_VALUE)
+                .orElse(0L);
     }
 
-    /** Returns the holds that cover all writes of other owners since this cluster's last renewal; none if some are not covered. */
+    /** Returns the holds that a take-over or a fork can undo. */
     public List<Long> undoable(OwnerRecord found) {
-        if (state != State.OWNER && state != State.OVERTAKEN) {
-            return conflict.undone();
-        }
-        List<Long> later =
-                found.holds().stream().filter(hold -> hold > last.counter()).toList();
-        boolean isCovered = !later.isEmpty() && later.getFirst() <= Math.max(last.counter(), pending.counter()) + 1;
-        return isCovered && standing(found) == Standing.FOREIGN ? later : List.of();
-    }
-
-    public StorageClaim renewing(OwnerRecord next, List<String> presentObjectors) {
-        return new StorageClaim(storageId, state, last, next, presentObjectors, conflict, decision);
-    }
-
-    public StorageClaim renewed() {
-        State next = state == State.TAKING ? State.SETTLING : state;
-        return new StorageClaim(storageId, next, pending, OwnerRecord.NONE, objectors, conflict, decision);
-    }
-
-    /** A cluster that has just started may be an old copy, so it must see the newer uploads. A running one keeps seeing its own. */
-    public StorageClaim overtakenBy(OwnerRecord found, String objectionId, boolean wasRunning) {
-        Conflict next = new Conflict(objectionId, found.nodes(), wasRunning, wasRunning ? undoable(found) : List.of());
-        return new StorageClaim(storageId, State.OVERTAKEN, last, pending, List.of(), next, decision);
+        return phase instanceof Owner || phase instanceof Overtaken ? renewals.undoable(found) : undone();
     }
 
     /** Whether the owner may be this cluster's own lost future. One that began from this very state may be a clone. */
     public boolean maySucceed(OwnerRecord found) {
-        return standing(found) == Standing.FOREIGN
-                && (state == State.OWNER || state == State.OVERTAKEN)
-                && !conflict.wasRunning()
-                && undoable(found).isEmpty();
+        boolean isUndecided = phase instanceof Owner
+                || (phase instanceof Overtaken overtaken
+                        && !overtaken.conflict().wasRunning());
+        return switch (standing(found)) {
+            case UNCHANGED -> phase instanceof Owner && found.exists();
+            case FOREIGN ->
+                isUndecided
+                        && found.counter() >= last().counter()
+                        && undoable(found).isEmpty();
+            case RENEWED, ANCESTOR, MISSING -> false;
+        };
     }
 
     /** Returns the claim of a recovered cluster, which continues after the last renewal of the lost one. */
     public StorageClaim succeeding(OwnerRecord found) {
-        return new StorageClaim(
-                storageId, State.OWNER, found.inherited(), OwnerRecord.NONE, List.of(), Conflict.NONE, decision);
+        return new StorageClaim(storageId, renewals.after(found.inherited()), new Owner(List.of()), lastChange);
     }
 
     /** Returns why a take-over's choice about the other cluster's uploads would have no effect. A repeated choice is accepted. */
     public Optional<String> whyNot(Action action, OwnerRecord found) {
-        boolean isTaking = state == State.TAKING || state == State.SETTLING;
-        boolean owns = state == State.OWNER && standing(found) != Standing.FOREIGN;
-        if (action == Action.TAKE_OVER || !(isTaking || owns)) {
-            return Optional.empty();
-        }
+        boolean owns = phase instanceof Owner && standing(found) != Renewals.Standing.FOREIGN;
+        Optional<Boolean> chosen = switch (phase) {
+            case Taking taking -> Optional.of(taking.keepsUploads());
+            case Settling settling -> Optional.of(settling.keepsUploads());
+            case Owner _
+            when owns && lastChange.orElse(null) instanceof TakenOver taken -> Optional.of(taken.keepsUploads());
+            default -> Optional.empty();
+        };
         boolean keeps = action == Action.TAKE_OVER_AND_KEEP;
-        if (owns && (decision.doneMs() == 0 || !decision.forkId().isEmpty())) {
-            return keeps
-                    ? Optional.empty()
-                    : Optional.of("this cluster already owns " + storageId
-                            + ", so no uploads can be discarded; leave out --uploads");
+        if (action == Action.TAKE_OVER) {
+            return Optional.empty();
+        } else if (chosen.isEmpty() && owns && !keeps) {
+            return Optional.of(
+                    "this cluster already owns " + storageId + ", so no uploads can be discarded; leave out --uploads");
         }
-        return keeps == decision.keepsUploads()
-                ? Optional.empty()
-                : Optional.of("this cluster has already taken " + storageId + " over, " + (keeps ? "without" : "with")
+        return chosen.filter(kept -> kept != keeps)
+                .map(kept -> "this cluster has already taken " + storageId + " over, " + (kept ? "with" : "without")
                         + " '--uploads keep', and that cannot be changed; leave out --uploads");
     }
 
-    /** Begins a take-over. If it undoes any holds, it also undoes those that the other owner has begun since. */
-    public StorageClaim taking(OwnerRecord found, List<Long> undone, boolean keepsUploads) {
-        List<Long> all = found.holds().stream()
-                .filter(hold -> !undone.isEmpty() && hold >= undone.getFirst())
-                .toList();
-        OwnerRecord newest = standing(found) == Standing.BEHIND ? last : found.inherited();
-        return new StorageClaim(
-                storageId,
-                State.TAKING,
-                newest,
-                OwnerRecord.NONE,
-                List.of(),
-                conflict.undoing(all),
-                new Decision(0, "", keepsUploads));
+    public StorageClaim taking(List<Long> undone, boolean keepsUploads) {
+        return new StorageClaim(storageId, renewals, new Taking(undone, keepsUploads), Optional.empty());
+    }
+
+    /** Returns the claim after the store has shown the pending record. */
+    public StorageClaim renewed() {
+        Phase next = phase instanceof Taking(List<Long> undone, boolean keeps) ? new Settling(undone, keeps) : phase;
+        return new StorageClaim(storageId, renewals.after(renewals.pending().orElseThrow()), next, lastChange);
     }
 
     public StorageClaim settled(long nowMs) {
         return new StorageClaim(
                 storageId,
-                State.OWNER,
-                last,
-                pending,
-                List.of(),
-                Conflict.NONE,
-                new Decision(nowMs, "", decision.keepsUploads()));
+                renewals,
+                new Owner(List.of()),
+                Optional.of(new TakenOver(nowMs, ((Settling) phase).keepsUploads())));
     }
 
-    public StorageClaim forking(List<Long> undone, String forkId, long doneMs) {
-        Decision fork = new Decision(doneMs, forkId, false);
-        return new StorageClaim(storageId, State.FORKING, last, pending, List.of(), conflict.undoing(undone), fork);
+    public StorageClaim forking(List<Long> undone, String forkId) {
+        return new StorageClaim(storageId, renewals, new Forking(forkId, conflict(), undone), Optional.empty());
+    }
+
+    /** Returns the claim after all objects are copied. The fork's own claim begins when the storage id changes. */
+    public StorageClaim forked(long nowMs) {
+        return new StorageClaim(storageId, renewals, phase, Optional.of(new Forked(nowMs, ((Forking) phase).forkId())));
+    }
+
+    StorageClaim with(Renewals nextRenewals, Phase next) {
+        return new StorageClaim(storageId, nextRenewals, next, lastChange);
     }
 }

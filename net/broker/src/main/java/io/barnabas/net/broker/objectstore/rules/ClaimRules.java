@@ -1,0 +1,131 @@
+package io.barnabas.net.broker.objectstore.rules;
+
+import io.barnabas.net.broker.objectstore.rules.Renewals.Standing;
+import io.barnabas.net.broker.objectstore.rules.StorageClaim.Conflict;
+import io.barnabas.net.broker.objectstore.rules.StorageClaim.Overtaken;
+import io.barnabas.net.broker.objectstore.rules.StorageClaim.Owner;
+import io.barnabas.net.broker.objectstore.rules.StorageClaim.Phase;
+import io.barnabas.net.broker.objectstore.rules.StorageClaim.Taking;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Decides the next step of a {@link StorageClaim}, given the record that the store has. */
+public final class ClaimRules {
+
+    /** A node that keeps restarting extends the newest hold once there are so many. */
+    private static final int MAX_HOLDS = 100;
+
+    private ClaimRules() {}
+
+    /** The next step of a cluster that is not forking. */
+    public sealed interface Step {}
+
+    /** Commit {@link #overtaken}, and leave an objection in the store. */
+    public record Objection() implements Step {}
+
+    /** Renew, but only when it is known that the writer of a record no longer does. */
+    public record RenewalAfter(OwnerRecord watched) implements Step {}
+
+    /** Commit {@link #renewing}, write its pending record, and commit {@link StorageClaim#renewed}. */
+    public record Renewal() implements Step {}
+
+    /**
+     * The facts from which a record is made.
+     *
+     * @param token random
+     * @param isStart whether the cluster has just started or upgraded in a used directory, and so may be a copy
+     * @param mayEndHolds whether the newest hold has lasted its time
+     */
+    public record Draw(
+            String token,
+            long nowMs,
+            long periodMs,
+            String address,
+            long index,
+            boolean isStart,
+            boolean mayEndHolds,
+            List<String> objectors) {}
+
+    /** @param isConfirmed whether the cluster has renewed since this node's start */
+    public static Step next(StorageClaim claim, OwnerRecord found, boolean isConfirmed) {
+        if (claim.phase() instanceof Taking) {
+            return new Renewal();
+        } else if (claim.phase() instanceof Overtaken) {
+            return new Objection();
+        }
+        // A cluster that has just started may be a clone, whose original renews that very record in a moment.
+        boolean mayHaveTwin =
+                !isConfirmed && claim.last().exists() && !claim.last().wasInherited();
+        return switch (claim.standing(found)) {
+            case FOREIGN -> new Objection();
+            case ANCESTOR -> new RenewalAfter(found);
+            case UNCHANGED, MISSING -> mayHaveTwin ? new RenewalAfter(claim.last()) : new Renewal();
+            case RENEWED -> new Renewal();
+        };
+    }
+
+    /** A cluster that has just started may be an old copy, so it must see the newer uploads. A running one keeps seeing its own. */
+    public static StorageClaim overtaken(StorageClaim claim, OwnerRecord found, String newId, boolean isConfirmed) {
+        Conflict known = claim.conflict().orElse(new Conflict(newId, "", isConfirmed));
+        return claim.with(
+                claim.renewals(),
+                new Overtaken(
+                        new Conflict(known.id(), found.nodes(), known.wasRunning()),
+                        known.wasRunning() ? claim.undoable(found) : List.of()));
+    }
+
+    /** Whether the next renewal needs a new record, because the pending one is neither in the store nor made for the one there. */
+    public static boolean needsDraw(StorageClaim claim, OwnerRecord found) {
+        return claim.standing(found) != Standing.RENEWED
+                && claim.renewals().repeatableOver(found).isEmpty();
+    }
+
+    /** Returns the claim with a new pending record, which is to replace the one in the store. */
+    public static StorageClaim renewing(StorageClaim claim, OwnerRecord found, Draw draw) {
+        Phase phase = switch (claim.phase()) {
+            case Owner _ -> new Owner(draw.objectors());
+            // A take-over also undoes the holds that the other owner has begun since it was ordered.
+            case Taking(List<Long> undone, boolean keeps)
+            when !undone.isEmpty() ->
+                new Taking(
+                        found.holds().stream()
+                                .dropWhile(hold -> !hold.equals(undone.getFirst()))
+                                .toList(),
+                        keeps);
+            default -> claim.phase();
+        };
+        return claim.with(claim.renewals().withPending(drawn(claim, found, draw)), phase);
+    }
+
+    private static OwnerRecord drawn(StorageClaim claim, OwnerRecord found, Draw draw) {
+        // The holds name the undo records in this store.
+        OwnerRecord before = found.exists() ? found : claim.last();
+        long counter = Math.max(claim.last().counter(), found.counter()) + 1;
+        boolean isAnother = claim.phase() instanceof Taking || claim.standing(found) == Standing.ANCESTOR;
+        List<Long> holds = new ArrayList<>(before.holds());
+        Map<Long, String> replaced = new HashMap<>(before.replaced());
+        if (isAnother || (draw.isStart() && holds.size() < MAX_HOLDS)) {
+            holds.add(counter);
+            replaced.put(counter, before.token());
+        } else if (draw.mayEndHolds()
+                && !draw.isStart()
+                && draw.objectors().isEmpty()
+                && claim.phase() instanceof Owner) {
+            holds.clear();
+            replaced.clear();
+        }
+        String run =
+                claim.last().run().filter(_ -> !isAnother && !draw.isStart()).orElse(draw.token());
+        return new OwnerRecord(
+                counter,
+                draw.token(),
+                draw.nowMs(),
+                draw.periodMs(),
+                draw.address(),
+                draw.index(),
+                holds,
+                new OwnerRecord.Descent(run, found.token(), replaced));
+    }
+}
