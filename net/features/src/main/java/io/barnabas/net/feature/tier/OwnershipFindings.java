@@ -20,7 +20,8 @@ final class OwnershipFindings {
         }
         StorageClaim claim = StorageLayout.claim(image);
         String directory = "the directory " + claim.storageId() + " in the remote storage";
-        return switch (claim.phase()) { case StorageClaim.Owner(List<String> objectors) ->
+        return switch (claim.phase()) {
+            case StorageClaim.Owner(List<String> objectors) ->
                 objectors.isEmpty()
                         ? List.of()
                         : List.of(Finding.of(
@@ -31,7 +32,7 @@ final class OwnershipFindings {
                                         + ". This cluster owns it, but deletes nothing there until you decide.",
                                 "If this cluster is the original, stop the other and run 'barnabas storage take-over'. If this cluster is the clone, run 'barnabas storage fork'"
                                         + SEE));
-            case StorageClaim.Overtaken(StorageClaim.Conflict conflict, _) ->
+            case StorageClaim.Overtaken(StorageClaim.Conflict conflict, var _) ->
                 List.of(Finding.of(
                         Severity.ERROR,
                         Finding.Kind.STORAGE_OVERTAKEN,
@@ -39,7 +40,8 @@ final class OwnershipFindings {
                                 + (conflict.wasRunning()
                                         ? ", has taken " + directory + " while this cluster was running."
                                         : ", has used " + directory
-                                                + " since this cluster last ran, so these disks may be clones or old copies." + " Tiered partitions whose uploads are ahead of their logs accept no writes.")
+                                                + " since this cluster last ran, so these disks may be clones or old copies."
+                                                + " Tiered partitions whose uploads are ahead of their logs accept no writes.")
                                 + " Nothing is uploaded or backed up, and records stay on the disks.",
                         "If this cluster replaces the other, run 'barnabas storage take-over'. If this cluster is the clone, run 'barnabas storage fork'"
                                 + SEE));
