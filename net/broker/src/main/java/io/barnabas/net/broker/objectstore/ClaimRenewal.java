@@ -1,15 +1,15 @@
 package io.barnabas.net.broker.objectstore;
 
 import io.barnabas.log.store.ObjectStore;
+import io.barnabas.metadata.rules.claim.ClaimRules;
+import io.barnabas.metadata.rules.claim.OwnerObjection;
+import io.barnabas.metadata.rules.claim.OwnerRecord;
+import io.barnabas.metadata.rules.claim.OwnershipJson;
+import io.barnabas.metadata.rules.claim.Renewals.Standing;
+import io.barnabas.metadata.rules.claim.StorageClaim;
+import io.barnabas.metadata.rules.claim.StorageClaim.State;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.NodeOverrides;
-import io.barnabas.net.admin.message.OwnershipMessages.State;
-import io.barnabas.net.broker.objectstore.rules.ClaimRules;
-import io.barnabas.net.broker.objectstore.rules.OwnerObjection;
-import io.barnabas.net.broker.objectstore.rules.OwnerRecord;
-import io.barnabas.net.broker.objectstore.rules.OwnershipJson;
-import io.barnabas.net.broker.objectstore.rules.Renewals.Standing;
-import io.barnabas.net.broker.objectstore.rules.StorageClaim;
 import io.barnabas.net.common.config.DynamicKeys;
 import java.io.IOException;
 import java.time.Duration;

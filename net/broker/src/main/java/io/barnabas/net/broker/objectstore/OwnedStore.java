@@ -4,8 +4,7 @@ import io.barnabas.log.store.ObjectStore;
 import io.barnabas.log.store.ObjectStore.Content;
 import io.barnabas.log.store.ObjectStore.Listed;
 import io.barnabas.log.store.ObjectStore.Versioned;
-import io.barnabas.net.admin.message.OwnershipMessages;
-import io.barnabas.net.broker.objectstore.rules.StorageClaim;
+import io.barnabas.metadata.rules.claim.StorageClaim;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Collection;
@@ -78,7 +77,7 @@ final class OwnedStore implements ObjectStore {
             return found;
         }
         StorageClaim claim = ownership.claim();
-        if (claim.state() == OwnershipMessages.State.OWNER && ownership.isConfirmed()) {
+        if (claim.state() == StorageClaim.State.OWNER && ownership.isConfirmed()) {
             ownership.require(true);
         }
         return undo.before(claim.undone(), key, found);

@@ -2,10 +2,10 @@ package io.barnabas.net.broker.objectstore;
 
 import io.barnabas.log.store.ObjectStore;
 import io.barnabas.metadata.rules.QuorumRecoveryRules;
+import io.barnabas.metadata.rules.claim.OwnerRecord;
+import io.barnabas.metadata.rules.claim.StorageClaim;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.StoredClaim;
-import io.barnabas.net.broker.objectstore.rules.OwnerRecord;
-import io.barnabas.net.broker.objectstore.rules.StorageClaim;
 import java.io.IOException;
 import java.util.Optional;
 

@@ -1,16 +1,16 @@
 package io.barnabas.net.broker.objectstore;
 
 import io.barnabas.metadata.rules.MetadataCommand;
+import io.barnabas.metadata.rules.claim.OwnerObjection;
+import io.barnabas.metadata.rules.claim.OwnerRecord;
+import io.barnabas.metadata.rules.claim.Renewals.Standing;
+import io.barnabas.metadata.rules.claim.StorageClaim;
+import io.barnabas.metadata.rules.claim.StorageClaim.State;
 import io.barnabas.metadata.rules.image.DeletionHold;
 import io.barnabas.metadata.rules.image.RecoveryState;
 import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.admin.message.OwnershipMessages;
 import io.barnabas.net.admin.message.OwnershipMessages.Action;
-import io.barnabas.net.admin.message.OwnershipMessages.State;
-import io.barnabas.net.broker.objectstore.rules.OwnerObjection;
-import io.barnabas.net.broker.objectstore.rules.OwnerRecord;
-import io.barnabas.net.broker.objectstore.rules.Renewals.Standing;
-import io.barnabas.net.broker.objectstore.rules.StorageClaim;
 import io.barnabas.net.common.text.Causes;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -101,7 +101,9 @@ public record OwnershipOrders(ClusterStorage storage) {
             Ownership ownership, StorageClaim claim, OwnerRecord found, OwnershipMessages.Order order)
             throws IOException {
         boolean isForeign = claim.standing(found) == Standing.FOREIGN;
-        Optional<String> refusal = claim.whyNot(order.action(), found);
+        Optional<String> refusal = order.action() == Action.TAKE_OVER
+                ? Optional.empty()
+                : claim.whyNot(order.action() == Action.TAKE_OVER_AND_KEEP, found);
         if (refusal.isPresent()) {
             throw AdminException.refused(refusal.get());
         }

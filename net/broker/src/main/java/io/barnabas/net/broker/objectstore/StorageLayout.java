@@ -1,6 +1,7 @@
 package io.barnabas.net.broker.objectstore;
 
 import io.barnabas.log.rules.LogConfig;
+import io.barnabas.metadata.rules.claim.StorageClaim;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeOverrides;
 import io.barnabas.metadata.rules.image.PartitionInfo;
@@ -9,7 +10,6 @@ import io.barnabas.metadata.rules.image.StoredClaim;
 import io.barnabas.metadata.rules.image.TieredLogState;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.metadata.rules.image.TopicNames;
-import io.barnabas.net.broker.objectstore.rules.StorageClaim;
 import io.barnabas.net.common.config.DynamicKeys;
 import io.barnabas.net.common.config.TopicConfigs;
 import java.util.HashMap;

@@ -7,20 +7,19 @@ import io.barnabas.log.store.ObjectStore;
 import io.barnabas.metadata.QuorumStatus;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.QuorumRecoveryRules;
+import io.barnabas.metadata.rules.claim.ClaimRules;
+import io.barnabas.metadata.rules.claim.OwnerObjection;
+import io.barnabas.metadata.rules.claim.OwnerRecord;
+import io.barnabas.metadata.rules.claim.OwnershipJson;
+import io.barnabas.metadata.rules.claim.Renewals;
+import io.barnabas.metadata.rules.claim.StorageClaim;
+import io.barnabas.metadata.rules.claim.StorageClaim.State;
 import io.barnabas.metadata.rules.image.ConfigResource;
 import io.barnabas.metadata.rules.image.Endpoint;
 import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.StoredClaim;
-import io.barnabas.net.admin.message.OwnershipMessages.Action;
-import io.barnabas.net.admin.message.OwnershipMessages.State;
 import io.barnabas.net.broker.connection.testing.FakeQuorum;
-import io.barnabas.net.broker.objectstore.rules.ClaimRules;
-import io.barnabas.net.broker.objectstore.rules.OwnerObjection;
-import io.barnabas.net.broker.objectstore.rules.OwnerRecord;
-import io.barnabas.net.broker.objectstore.rules.OwnershipJson;
-import io.barnabas.net.broker.objectstore.rules.Renewals;
-import io.barnabas.net.broker.objectstore.rules.StorageClaim;
 import io.barnabas.seeds.Seeds;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -224,20 +223,18 @@ class OwnershipTest {
     @Test
     void aChoiceAboutTheUploadsCanBeRepeatedButNotChanged() throws IOException {
         Cluster original = founded();
-        assertThat(original.claim().whyNot(Action.TAKE_OVER_AND_DISCARD, owner()))
-                .isPresent();
+        assertThat(original.claim().whyNot(false, owner())).isPresent();
         original.copy().tick();
         StorageClaim overtaken = original.tick().claim();
         for (boolean keeps : List.of(true, false)) {
-            Action same = keeps ? Action.TAKE_OVER_AND_KEEP : Action.TAKE_OVER_AND_DISCARD;
-            Action opposite = keeps ? Action.TAKE_OVER_AND_DISCARD : Action.TAKE_OVER_AND_KEEP;
+
             StorageClaim taking = overtaken.taking(List.of(), keeps);
-            assertThat(overtaken.whyNot(same, owner())).isEmpty();
+            assertThat(overtaken.whyNot(keeps, owner())).isEmpty();
             for (StorageClaim decided : List.of(taking, settled(taking))) {
                 OwnerRecord found = decided == taking ? owner() : decided.last();
-                assertThat(decided.whyNot(Action.TAKE_OVER, found)).isEmpty();
-                assertThat(decided.whyNot(same, found)).isEmpty();
-                assertThat(decided.whyNot(opposite, found).orElseThrow()).contains("cannot be changed");
+
+                assertThat(decided.whyNot(keeps, found)).isEmpty();
+                assertThat(decided.whyNot(!keeps, found).orElseThrow()).contains("cannot be changed");
             }
         }
     }

@@ -2,6 +2,7 @@ package io.barnabas.net.feature.table;
 
 import io.barnabas.log.store.ObjectStore;
 import io.barnabas.metadata.MetadataQuorum;
+import io.barnabas.metadata.rules.claim.StorageClaim;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.metadata.rules.image.TopicNames;
@@ -9,7 +10,6 @@ import io.barnabas.net.broker.BrokerView;
 import io.barnabas.net.broker.objectstore.ClusterStorage;
 import io.barnabas.net.broker.objectstore.StorageLayout;
 import io.barnabas.net.broker.objectstore.TableSetup;
-import io.barnabas.net.broker.objectstore.rules.StorageClaim;
 import io.barnabas.net.common.config.Follows;
 import io.barnabas.net.common.config.TopicConfigs;
 import io.barnabas.net.common.text.Causes;

@@ -1,10 +1,10 @@
 package io.barnabas.net.feature.tier;
 
+import io.barnabas.metadata.rules.claim.StorageClaim;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.net.admin.health.rules.Finding;
 import io.barnabas.net.admin.health.rules.Severity;
 import io.barnabas.net.broker.objectstore.StorageLayout;
-import io.barnabas.net.broker.objectstore.rules.StorageClaim;
 import java.util.List;
 
 /** Reports that two copies of a cluster claim one directory in the remote storage. */

@@ -1,6 +1,7 @@
 package io.barnabas.net.node.recovery;
 
 import io.barnabas.metadata.rules.Continuation;
+import io.barnabas.metadata.rules.claim.StorageClaim;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.PartitionIds;
 import io.barnabas.metadata.rules.image.PartitionInfo;
@@ -8,7 +9,6 @@ import io.barnabas.metadata.rules.image.RecoveryState;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.admin.health.rules.Cause;
 import io.barnabas.net.admin.health.rules.PartitionHealth;
-import io.barnabas.net.admin.message.OwnershipMessages;
 import io.barnabas.net.admin.report.HeldReplica;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.PartitionEnds;
@@ -227,7 +227,7 @@ final class PartitionRecovery {
                         .flatMap(topic -> topic.partition(name.partition()))
                         .filter(PartitionInfo::needsRepairFromBucket)
                         .isPresent()
-                && StorageLayout.claim(image()).state() == OwnershipMessages.State.OVERTAKEN;
+                && StorageLayout.claim(image()).state() == StorageClaim.State.OVERTAKEN;
     }
 
     private boolean isCopying(PartitionChoice choice) {

@@ -1,23 +1,12 @@
 package io.barnabas.net.admin.message;
 
+import io.barnabas.metadata.rules.claim.StorageClaim.State;
 import java.util.List;
 
 /** The admin requests of {@code barnabas storage}. */
 public final class OwnershipMessages {
 
     private OwnershipMessages() {}
-
-    /** The state of the cluster's claim to the remote storage. */
-    public enum State {
-        OWNER,
-        OVERTAKEN,
-        /** The next renewal replaces the record of any owner. */
-        TAKING,
-        /** The former owner's last writes are awaited, and perhaps undone. */
-        SETTLING,
-        /** The objects are being copied to another directory. */
-        FORKING
-    }
 
     public enum Action {
         /** Refused if there is a choice between keeping and discarding the other cluster's uploads. */

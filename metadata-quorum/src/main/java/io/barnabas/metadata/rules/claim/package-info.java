@@ -1,5 +1,5 @@
 /** The ownership of a cluster's directory in the remote storage. */
 @NullMarked
-package io.barnabas.net.broker.objectstore.rules;
+package io.barnabas.metadata.rules.claim;
 
 import org.jspecify.annotations.NullMarked;

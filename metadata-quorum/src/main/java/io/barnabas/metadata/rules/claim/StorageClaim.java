@@ -1,7 +1,5 @@
-package io.barnabas.net.broker.objectstore.rules;
+package io.barnabas.metadata.rules.claim;
 
-import io.barnabas.net.admin.message.OwnershipMessages.Action;
-import io.barnabas.net.admin.message.OwnershipMessages.State;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,6 +23,15 @@ import java.util.Optional;
  * @param lastChange the last take-over or fork, if it is finished
  */
 public record StorageClaim(String storageId, Renewals renewals, Phase phase, Optional<Change> lastChange) {
+
+    /** The kind of {@link Phase}, as commands see it. */
+    public enum State {
+        OWNER,
+        OVERTAKEN,
+        TAKING,
+        SETTLING,
+        FORKING
+    }
 
     /** The state of the claim. */
     public sealed interface Phase {}
@@ -204,7 +211,7 @@ public record StorageClaim(String storageId, Renewals renewals, Phase phase, Opt
     }
 
     /** Returns why a take-over's choice about the other cluster's uploads would have no effect. A repeated choice is accepted. */
-    public Optional<String> whyNot(Action action, OwnerRecord found) {
+    public Optional<String> whyNot(boolean keeps, OwnerRecord found) {
         boolean owns = phase instanceof Owner && standing(found) != Renewals.Standing.FOREIGN;
         Optional<Boolean> chosen = switch (phase) {
             case Taking taking -> Optional.of(taking.keepsUploads());
@@ -213,10 +220,7 @@ public record StorageClaim(String storageId, Renewals renewals, Phase phase, Opt
             when owns && lastChange.orElse(null) instanceof TakenOver taken -> Optional.of(taken.keepsUploads());
             default -> Optional.empty();
         };
-        boolean keeps = action == Action.TAKE_OVER_AND_KEEP;
-        if (action == Action.TAKE_OVER) {
-            return Optional.empty();
-        } else if (chosen.isEmpty() && owns && !keeps) {
+        if (chosen.isEmpty() && owns && !keeps) {
             return Optional.of(
                     "this cluster already owns " + storageId + ", so no uploads can be discarded; leave out --uploads");
         }

@@ -1,8 +1,8 @@
-package io.barnabas.net.broker.objectstore.rules;
+package io.barnabas.metadata.rules.claim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.net.broker.objectstore.rules.Renewals.Standing;
+import io.barnabas.metadata.rules.claim.Renewals.Standing;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

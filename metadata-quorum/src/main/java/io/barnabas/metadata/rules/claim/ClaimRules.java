@@ -1,11 +1,11 @@
-package io.barnabas.net.broker.objectstore.rules;
+package io.barnabas.metadata.rules.claim;
 
-import io.barnabas.net.broker.objectstore.rules.Renewals.Standing;
-import io.barnabas.net.broker.objectstore.rules.StorageClaim.Conflict;
-import io.barnabas.net.broker.objectstore.rules.StorageClaim.Overtaken;
-import io.barnabas.net.broker.objectstore.rules.StorageClaim.Owner;
-import io.barnabas.net.broker.objectstore.rules.StorageClaim.Phase;
-import io.barnabas.net.broker.objectstore.rules.StorageClaim.Taking;
+import io.barnabas.metadata.rules.claim.Renewals.Standing;
+import io.barnabas.metadata.rules.claim.StorageClaim.Conflict;
+import io.barnabas.metadata.rules.claim.StorageClaim.Overtaken;
+import io.barnabas.metadata.rules.claim.StorageClaim.Owner;
+import io.barnabas.metadata.rules.claim.StorageClaim.Phase;
+import io.barnabas.metadata.rules.claim.StorageClaim.Taking;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

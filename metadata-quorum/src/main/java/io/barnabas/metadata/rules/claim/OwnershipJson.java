@@ -1,4 +1,4 @@
-package io.barnabas.net.broker.objectstore.rules;
+package io.barnabas.metadata.rules.claim;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
