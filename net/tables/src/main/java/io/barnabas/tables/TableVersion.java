@@ -221,7 +221,7 @@ final class TableVersion implements TableOperations {
         TableState next = given.withTotals(totals(given));
         if (build.isReadable()) {
             next = next.withCheckpoints(VersionRules.checkpoints(
-                    next.checkpoints(), job.order().ownership().hold(), build.hint()));
+                    next.checkpoints(), job.order().ownership().undoPeriod(), build.hint()));
         }
         metadata = TableMetadata.buildFrom(metadata)
                 .setProperties(Map.of(TableState.PROPERTY, ReportJson.write(next)))

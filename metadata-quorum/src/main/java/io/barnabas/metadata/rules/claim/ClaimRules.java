@@ -14,8 +14,8 @@ import java.util.Map;
 /** Decides the next step of a {@link StorageClaim}, given the record that the store has. */
 public final class ClaimRules {
 
-    /** A node that keeps restarting extends the newest hold once there are so many. */
-    private static final int MAX_HOLDS = 100;
+    /** A node that keeps restarting extends the newest undo period once there are so many. */
+    private static final int MAX_UNDO_PERIODS = 100;
 
     private ClaimRules() {}
 
@@ -36,7 +36,7 @@ public final class ClaimRules {
      *
      * @param token random
      * @param isStart whether the cluster has just started or upgraded in a used directory, and so may be a copy
-     * @param mayEndHolds whether the newest hold has lasted its time
+     * @param mayEndUndoPeriods whether the newest undo period has lasted its time
      */
     public record Draw(
             String token,
@@ -45,7 +45,7 @@ public final class ClaimRules {
             String address,
             long index,
             boolean isStart,
-            boolean mayEndHolds,
+            boolean mayEndUndoPeriods,
             List<String> objectors) {}
 
     /** @param isConfirmed whether the cluster has renewed since this node's start */
@@ -86,12 +86,12 @@ public final class ClaimRules {
     public static StorageClaim renewing(StorageClaim claim, OwnerRecord found, Draw draw) {
         Phase phase = switch (claim.phase()) {
             case Owner _ -> new Owner(draw.objectors());
-            // A take-over also undoes the holds that the other owner has begun since it was ordered.
+            // A take-over also undoes the undo periods that the other owner has begun since it was ordered.
             case Taking(List<Long> undone, boolean keeps)
             when !undone.isEmpty() ->
                 new Taking(
-                        found.holds().stream()
-                                .dropWhile(hold -> !hold.equals(undone.getFirst()))
+                        found.undoPeriods().stream()
+                                .dropWhile(undoPeriod -> !undoPeriod.equals(undone.getFirst()))
                                 .toList(),
                         keeps);
             default -> claim.phase();
@@ -100,20 +100,20 @@ public final class ClaimRules {
     }
 
     private static OwnerRecord drawn(StorageClaim claim, OwnerRecord found, Draw draw) {
-        // The holds name the undo records in this store.
+        // The undo periods name the undo records in this store.
         OwnerRecord before = found.exists() ? found : claim.last();
         long counter = Math.max(claim.last().counter(), found.counter()) + 1;
         boolean isAnother = claim.phase() instanceof Taking || claim.standing(found) == Standing.ANCESTOR;
-        List<Long> holds = new ArrayList<>(before.holds());
+        List<Long> undoPeriods = new ArrayList<>(before.undoPeriods());
         Map<Long, String> replaced = new HashMap<>(before.replaced());
-        if (isAnother || (draw.isStart() && holds.size() < MAX_HOLDS)) {
-            holds.add(counter);
+        if (isAnother || (draw.isStart() && undoPeriods.size() < MAX_UNDO_PERIODS)) {
+            undoPeriods.add(counter);
             replaced.put(counter, before.token());
-        } else if (draw.mayEndHolds()
+        } else if (draw.mayEndUndoPeriods()
                 && !draw.isStart()
                 && draw.objectors().isEmpty()
                 && claim.phase() instanceof Owner) {
-            holds.clear();
+            undoPeriods.clear();
             replaced.clear();
         }
         String run =
@@ -125,7 +125,7 @@ public final class ClaimRules {
                 draw.periodMs(),
                 draw.address(),
                 draw.index(),
-                holds,
+                undoPeriods,
                 new OwnerRecord.Descent(run, found.token(), replaced));
     }
 }

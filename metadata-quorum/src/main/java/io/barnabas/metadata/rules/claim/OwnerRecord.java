@@ -1,6 +1,7 @@
 package io.barnabas.metadata.rules.claim;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param periodMs the time until the next renewal
  * @param nodes the address of the node that wrote it
  * @param index the owner's metadata index when it drew the token. Nodes that had registered by then may write
- * @param holds the counters of the starts and take-overs whose writes can still be undone, oldest first. Nothing is deleted
+ * @param undoPeriods the counters of the starts and take-overs whose writes can still be undone, oldest first. Nothing is deleted
  *     while there are any
  * @param descent null in a record of release 0.4.0
  */
@@ -29,7 +30,7 @@ public record OwnerRecord(
         long periodMs,
         String nodes,
         long index,
-        List<Long> holds,
+        @JsonProperty("holds") List<Long> undoPeriods,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Descent descent) {
 
     public static final String KEY = "owner";
@@ -46,7 +47,7 @@ public record OwnerRecord(
      *
      * @param run the token of the first renewal after a start or a take-over. Only one copy of a cluster continues a run
      * @param previous the token of the record that this one replaces
-     * @param replaced by hold, the token of the record that its first renewal has replaced
+     * @param replaced by undo period, the token of the record that its first renewal has replaced
      */
     public record Descent(String run, String previous, Map<Long, String> replaced) {
 
@@ -59,7 +60,7 @@ public record OwnerRecord(
 
     public OwnerRecord {
         Objects.requireNonNull(token);
-        holds = List.copyOf(holds);
+        undoPeriods = List.copyOf(undoPeriods);
     }
 
     public boolean exists() {
@@ -75,14 +76,14 @@ public record OwnerRecord(
         return Optional.ofNullable(descent).map(Descent::run);
     }
 
-    /** Returns by hold the token of the record before it, as far as that is known. */
+    /** Returns by undo period the token of the record before it, as far as that is known. */
     Map<Long, String> replaced() {
         return descent == null ? Map.of() : descent.replaced();
     }
 
     /** Returns this record for a recovered cluster, which has other metadata indexes and has seen that its writer is silent. */
     OwnerRecord inherited() {
-        return new OwnerRecord(counter, token, renewedMs, periodMs, nodes, -1, holds, descent);
+        return new OwnerRecord(counter, token, renewedMs, periodMs, nodes, -1, undoPeriods, descent);
     }
 
     boolean wasInherited() {

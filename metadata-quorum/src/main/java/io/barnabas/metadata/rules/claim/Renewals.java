@@ -55,21 +55,22 @@ public record Renewals(OwnerRecord last, Optional<OwnerRecord> pending, List<Run
         return Stream.concat(earlierRuns.stream(), last.run().map(id -> new Run(id, last.counter())).stream());
     }
 
-    /** Returns the holds that cover all writes of other owners since this cluster's last renewal; none if some are not covered. */
+    /** Returns the undo periods that cover all writes of other owners since this cluster's last renewal; none if some are not covered. */
     List<Long> undoable(OwnerRecord found) {
         return standing(found) == Standing.FOREIGN
-                ? found.holds().stream()
-                        .dropWhile(hold -> !followsOwnRecord(hold, found))
+                ? found.undoPeriods().stream()
+                        .dropWhile(undoPeriod -> !followsOwnRecord(undoPeriod, found))
                         .toList()
                 : List.of();
     }
 
-    private boolean followsOwnRecord(long hold, OwnerRecord found) {
-        String replaced = found.replaced().get(hold);
+    private boolean followsOwnRecord(long undoPeriod, OwnerRecord found) {
+        String replaced = found.replaced().get(undoPeriod);
         return Stream.concat(Stream.of(last), pending.stream())
                 // Release 0.4.0 has stored only the counter, and a missing record has no token.
-                .anyMatch(own ->
-                        replaced == null || !own.exists() ? hold == own.counter() + 1 : replaced.equals(own.token()));
+                .anyMatch(own -> replaced == null || !own.exists()
+                        ? undoPeriod == own.counter() + 1
+                        : replaced.equals(own.token()));
     }
 
     /** Returns the pending record if it was drawn for the one that is in the store, and so may be written again. */

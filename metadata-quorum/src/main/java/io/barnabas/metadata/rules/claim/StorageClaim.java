@@ -17,7 +17,7 @@ import java.util.Optional;
  * <ol>
  *   <li>At most one running copy of a cluster may write to a directory.
  *   <li>Without an operator's order, a cluster replaces only records of its own history, and none whose writer still renews.
- *   <li>The holds that a take-over undoes cover exactly the writes of others since the cluster's last renewal.
+ *   <li>The undo periods that a take-over undoes cover exactly the writes of others since the cluster's last renewal.
  * </ol>
  *
  * @param lastChange the last take-over or fork, if it is finished
@@ -42,7 +42,7 @@ public record StorageClaim(String storageId, Renewals renewals, Phase phase, Opt
     /** A phase in which the store may have the writes of another copy. */
     public sealed interface Disputed extends Phase {
 
-        /** The other's holds whose writes this cluster does not see. */
+        /** The other's undo periods whose writes this cluster does not see. */
         List<Long> undone();
     }
 
@@ -56,7 +56,7 @@ public record StorageClaim(String storageId, Renewals renewals, Phase phase, Opt
      */
     public record Taking(List<Long> undone, boolean keepsUploads) implements Disputed {}
 
-    /** The former owner's last writes are awaited, and then the holds are undone. */
+    /** The former owner's last writes are awaited, and then the undo periods are undone. */
     public record Settling(List<Long> undone, boolean keepsUploads) implements Disputed {}
 
     /** The objects are being copied to the directory {@code forkId}. */
@@ -131,19 +131,19 @@ public record StorageClaim(String storageId, Renewals renewals, Phase phase, Opt
         };
     }
 
-    /** The holds of another owner whose writes this cluster does not see. */
+    /** The undo periods of another owner whose writes this cluster does not see. */
     public List<Long> undone() {
         return phase instanceof Disputed disputed ? disputed.undone() : List.of();
     }
 
     /**
      * Whether a cluster that has renewed since its start may write beside a record. One that finds its ancestor may be in another
-     * bucket than before, and first begins a hold there.
+     * bucket than before, and first begins an undo period there.
      */
     public boolean allowsWrites(OwnerRecord found) {
         return switch (standing(found)) {
             case UNCHANGED, MISSING -> true;
-            // Writes are recorded under the holds of the last record, which that bucket may not know.
+            // Writes are recorded under the undo periods of the last record, which that bucket may not know.
             case RENEWED ->
                 found.descent() == null
                         || List.of(last().token(), "").contains(found.descent().previous());
@@ -155,7 +155,7 @@ public record StorageClaim(String storageId, Renewals renewals, Phase phase, Opt
     public boolean allowsDeletion() {
         return phase instanceof Owner owner
                 && owner.objectors().isEmpty()
-                && last().holds().isEmpty();
+                && last().undoPeriods().isEmpty();
     }
 
     /**
@@ -185,7 +185,7 @@ public record StorageClaim(String storageId, Renewals renewals, Phase phase, Opt
                 .orElse(0L);
     }
 
-    /** Returns the holds that a take-over or a fork can undo. */
+    /** Returns the undo periods that a take-over or a fork can undo. */
     public List<Long> undoable(OwnerRecord found) {
         return phase instanceof Owner || phase instanceof Overtaken ? renewals.undoable(found) : undone();
     }

@@ -10,7 +10,7 @@ import java.util.UUID;
  * Decides when nothing may be deleted automatically. After a recovery the settings may be older than the operator's last
  * changes, so the whole cluster waits for a confirmation. It also waits for the nodes that the {@link
  * ClusterDefaults} await, since they may keep more. During a reverse, the link's topics have records that are not saved
- * yet. So has a topic with a {@link LetterHold}. Deletions that a client requests are never held.
+ * yet. So has a topic with a {@link StuckLetters}. Deletions that a client requests are never held.
  */
 public final class DeletionHold {
 
@@ -39,14 +39,14 @@ public final class DeletionHold {
     /** Whether a topic keeps its records, whatever its settings are. */
     public static boolean covers(MetadataImage image, UUID topicId) {
         return coversCluster(image)
-                || LetterHold.covers(image, topicId)
+                || StuckLetters.covers(image, topicId)
                 || reversingTopics(image).stream().anyMatch(ids -> ids.contains(topicId));
     }
 
     /** Whether the hold may cover other topics in one image than in another. */
     public static boolean differs(MetadataImage before, MetadataImage after) {
         return coversCluster(before) != coversCluster(after)
-                || !LetterHold.all(before).equals(LetterHold.all(after))
+                || !StuckLetters.all(before).equals(StuckLetters.all(after))
                 || !reversingTopics(before).equals(reversingTopics(after));
     }
 

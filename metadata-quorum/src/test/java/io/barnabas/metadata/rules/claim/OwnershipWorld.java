@@ -28,8 +28,8 @@ final class OwnershipWorld {
     private final List<String> steps = new ArrayList<>();
     private int draws;
 
-    /** The uploads as they were at one moment of a hold. */
-    private record Undo(long hold, List<Integer> before) {}
+    /** The uploads as they were at one moment of an undo period. */
+    private record Undo(long undoPeriod, List<Integer> before) {}
 
     private static final class Directory {
         OwnerRecord owner = OwnerRecord.NONE;
@@ -39,16 +39,17 @@ final class OwnershipWorld {
         /** By token, the uploads when that record was replaced. */
         Map<String, List<Integer>> left = new HashMap<>();
 
-        void change(List<Long> holds, List<Integer> next) {
-            if (!holds.isEmpty() && undoRecords.stream().noneMatch(undo -> undo.hold() == holds.getLast())) {
-                undoRecords.add(new Undo(holds.getLast(), uploads));
+        void change(List<Long> undoPeriods, List<Integer> next) {
+            if (!undoPeriods.isEmpty()
+                    && undoRecords.stream().noneMatch(undo -> undo.undoPeriod() == undoPeriods.getLast())) {
+                undoRecords.add(new Undo(undoPeriods.getLast(), uploads));
             }
             uploads = next;
         }
 
-        List<Integer> without(List<Long> holds) {
-            return holds.stream()
-                    .flatMap(hold -> undoRecords.stream().filter(undo -> undo.hold() == hold))
+        List<Integer> without(List<Long> undoPeriods) {
+            return undoPeriods.stream()
+                    .flatMap(undoPeriod -> undoRecords.stream().filter(undo -> undo.undoPeriod() == undoPeriod))
                     .findFirst()
                     .map(Undo::before)
                     .orElse(uploads);
@@ -198,7 +199,7 @@ final class OwnershipWorld {
         if (cluster.mayWrite()) {
             Directory directory = cluster.directory;
             directory.change(
-                    cluster.claim.last().holds(),
+                    cluster.claim.last().undoPeriods(),
                     Stream.concat(directory.uploads.stream(), Stream.of(++draws))
                             .toList());
         }
@@ -273,7 +274,7 @@ final class OwnershipWorld {
     private void settle(Cluster cluster) {
         Directory directory = cluster.directory;
         if (cluster.claim.phase() instanceof StorageClaim.Settling && cluster.isConfirmed) {
-            directory.change(cluster.claim.last().holds(), directory.without(cluster.claim.undone()));
+            directory.change(cluster.claim.last().undoPeriods(), directory.without(cluster.claim.undone()));
             cluster.commit(cluster.claim.settled(1));
         }
     }
@@ -292,12 +293,12 @@ final class OwnershipWorld {
     /** An undo must give the uploads as they were when one of the cluster's two newest records was replaced in that directory. */
     private void checkUndo(Cluster cluster) {
         Directory directory = cluster.directory;
-        List<Long> holds = cluster.claim.renewals().undoable(directory.owner);
-        if (!holds.isEmpty()) {
+        List<Long> undoPeriods = cluster.claim.renewals().undoable(directory.owner);
+        if (!undoPeriods.isEmpty()) {
             assertThat(Stream.concat(Stream.of(cluster.claim.last()), cluster.claim.renewals().pending().stream())
                             .map(own -> directory.left.get(own.token())))
                     .as("the uploads after an undo")
-                    .contains(directory.without(holds));
+                    .contains(directory.without(undoPeriods));
         }
     }
 }

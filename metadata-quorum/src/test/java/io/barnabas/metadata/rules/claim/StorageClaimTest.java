@@ -24,7 +24,7 @@ class StorageClaimTest {
     }
 
     @Test
-    void theHoldOfRelease040IsUndoneIfItFollowsTheLastRenewal() {
+    void theUndoPeriodOfRelease040IsUndoneIfItFollowsTheLastRenewal() {
         Renewals own = Renewals.NONE.after(new OwnerRecord(4, "own", 0, 0, "", 0, List.of(), null));
 
         assertThat(own.undoable(new OwnerRecord(9, "other", 0, 0, "", 0, List.of(2L, 5L, 8L), null)))

@@ -29,22 +29,22 @@ public final class VersionRules {
     }
 
     /**
-     * Returns the checkpoints of the next version. Nothing is deleted during a hold, so their files remain.
+     * Returns the checkpoints of the next version. Nothing is deleted during an undo period, so their files remain.
      *
-     * @param hold the newest hold of the remote storage; 0 without one
+     * @param undoPeriod the newest undo period of the remote storage; 0 without one
      * @param version the version that the next one replaces
      */
-    public static List<Checkpoint> checkpoints(List<Checkpoint> present, long hold, String version) {
-        if (hold == 0) {
+    public static List<Checkpoint> checkpoints(List<Checkpoint> present, long undoPeriod, String version) {
+        if (undoPeriod == 0) {
             return List.of();
-        } else if (!present.isEmpty() && present.getLast().hold() == hold) {
+        } else if (!present.isEmpty() && present.getLast().undoPeriod() == undoPeriod) {
             return present;
         }
         List<Checkpoint> next = new ArrayList<>(present);
         if (next.size() >= MAX_CHECKPOINTS) {
             next.remove(1);
         }
-        next.add(new Checkpoint(hold, version));
+        next.add(new Checkpoint(undoPeriod, version));
         return next;
     }
 }

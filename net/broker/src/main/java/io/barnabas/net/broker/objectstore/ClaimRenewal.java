@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 final class ClaimRenewal {
 
     /** A conditional write does not fence deletions. An overtaken cluster has this long to object before they begin. */
-    static final Duration HOLD = Duration.ofHours(1);
+    static final Duration UNDO_PERIOD = Duration.ofHours(1);
 
     private static final Logger LOG = LoggerFactory.getLogger(ClaimRenewal.class);
     private static final long LONGEST_PERIOD_MS = 15_000;
@@ -37,8 +37,8 @@ final class ClaimRenewal {
     private final Ownership ownership;
     private final ObjectStore objects;
     private final LongSupplier clockNs;
-    private List<Long> holds = List.of();
-    private long holdsSeenNs;
+    private List<Long> undoPeriods = List.of();
+    private long undoPeriodsSeenNs;
     private long dueNs;
     private long counter = -1;
     private long counterSeenNs;
@@ -52,13 +52,13 @@ final class ClaimRenewal {
         this.dueNs = clockNs.getAsLong();
     }
 
-    /** Runs on every node, so that a change of the leader does not extend a hold. */
+    /** Runs on every node, so that a change of the leader does not extend an undo period. */
     void tick() throws IOException {
         StorageClaim claim = ownership.claim();
         long nowNs = clockNs.getAsLong();
-        if (!claim.last().holds().equals(holds)) {
-            holds = claim.last().holds();
-            holdsSeenNs = nowNs;
+        if (!claim.last().undoPeriods().equals(undoPeriods)) {
+            undoPeriods = claim.last().undoPeriods();
+            undoPeriodsSeenNs = nowNs;
         }
         if (claim.last().counter() != counter) {
             counter = claim.last().counter();
@@ -151,7 +151,7 @@ final class ClaimRenewal {
                 !isConfirmed
                         && (claim.last().exists()
                                 || !objects.list(StorageLayout.BACKUPS).isEmpty()),
-                clockNs.getAsLong() - holdsSeenNs >= HOLD.toNanos(),
+                clockNs.getAsLong() - undoPeriodsSeenNs >= UNDO_PERIOD.toNanos(),
                 objectors());
     }
 

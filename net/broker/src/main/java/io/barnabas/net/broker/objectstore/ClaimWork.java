@@ -19,7 +19,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The long work that follows a take-over, a fork or a hold. Each leader of the metadata quorum resumes it. For one thread. */
+/** The long work that follows a take-over, a fork or an undo period. Each leader of the metadata quorum resumes it. For one thread. */
 final class ClaimWork {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClaimWork.class);
@@ -38,7 +38,7 @@ final class ClaimWork {
 
     void tick() throws IOException {
         StorageClaim claim = ownership.claim();
-        mayHaveUndoRecords |= !claim.last().holds().isEmpty();
+        mayHaveUndoRecords |= !claim.last().undoPeriods().isEmpty();
         if (!ownership.leadsQuorum() || ownership.registration().isEmpty()) {
             return;
         }
@@ -54,7 +54,7 @@ final class ClaimWork {
 
     private void settle(StorageClaim claim) throws IOException {
         Ownership.pause(lastWrites.toMillis());
-        new UndoRecords(objects).undo(claim.undone(), claim.last().holds().getLast(), () -> {
+        new UndoRecords(objects).undo(claim.undone(), claim.last().undoPeriods().getLast(), () -> {
             requireLeader();
             ownership.require(State.SETTLING, false);
         });

@@ -28,7 +28,7 @@ record DiscardedUploads(ObjectStore objects) {
      * Returns a line for each partition that the other owner has uploaded to.
      *
      * @param last this cluster's last renewal
-     * @param undone the holds that the take-over undoes; none if it cannot
+     * @param undone the undo periods that the take-over undoes; none if it cannot
      */
     List<String> of(MetadataImage image, OwnerRecord last, List<Long> undone) throws IOException {
         List<String> all = undone.isEmpty() ? byManifests(image, last.renewedMs()) : byUndoRecords(undone);
@@ -42,8 +42,8 @@ record DiscardedUploads(ObjectStore objects) {
 
     private List<String> byUndoRecords(List<Long> undone) throws IOException {
         Map<String, LongSummaryStatistics> offsets = new TreeMap<>();
-        for (long hold : undone) {
-            new UndoRecords(objects).forEachWritten(hold, StorageLayout.TOPICS, key -> {
+        for (long undoPeriod : undone) {
+            new UndoRecords(objects).forEachWritten(undoPeriod, StorageLayout.TOPICS, key -> {
                 // topics/NAME/TOPIC_ID.GENERATION/PARTITION/OBJECT
                 String[] names = key.split("/", -1);
                 SegmentName.parse(names[names.length - 1]).ifPresent(segment -> {

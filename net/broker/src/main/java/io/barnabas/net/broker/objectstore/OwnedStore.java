@@ -38,7 +38,7 @@ final class OwnedStore implements ObjectStore {
     }
 
     private void beforeWrite(String key) throws IOException {
-        undo.beforeWrite(ownership.require(false).last().holds(), key);
+        undo.beforeWrite(ownership.require(false).last().undoPeriods(), key);
     }
 
     @Override

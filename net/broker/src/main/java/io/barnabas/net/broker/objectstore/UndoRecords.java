@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 import org.apache.kafka.common.utils.Utils;
 
 /**
- * The objects by which an owner's writes can be undone. Before its first change of {@code KEY} during a hold, the owner copies
- * the object to {@code earlier/HOLD/KEY.undo}. An empty copy means that there was none. Every method may be repeated.
+ * The objects by which an owner's writes can be undone. Before its first change of {@code KEY} during an undo period, the owner copies
+ * the object to {@code earlier/PERIOD/KEY.undo}. An empty copy means that there was none. Every method may be repeated.
  */
 final class UndoRecords {
 
@@ -25,7 +25,7 @@ final class UndoRecords {
     private static final byte[] ABSENT = {};
 
     private final ObjectStore objects;
-    /** The newest hold in which this node has saved each replaceable object. */
+    /** The newest undo period in which this node has saved each replaceable object. */
     private final Map<String, Long> saved = new ConcurrentHashMap<>();
 
     /** Fails when the work must stop. */
@@ -42,36 +42,36 @@ final class UndoRecords {
         return key.endsWith("/" + StoredPartition.MANIFEST) || key.startsWith(StorageLayout.DELETED);
     }
 
-    private static String keyOf(long hold, String key) {
-        return DIRECTORY + hold + "/" + key + (key.isEmpty() || key.endsWith("/") ? "" : SUFFIX);
+    private static String keyOf(long undoPeriod, String key) {
+        return DIRECTORY + undoPeriod + "/" + key + (key.isEmpty() || key.endsWith("/") ? "" : SUFFIX);
     }
 
-    /** Lists the records and directories of a hold under their original names. */
-    private List<ObjectStore.Listed> list(long hold, String directory) throws IOException {
-        return objects.list(keyOf(hold, directory)).stream()
+    /** Lists the records and directories of an undo period under their original names. */
+    private List<ObjectStore.Listed> list(long undoPeriod, String directory) throws IOException {
+        return objects.list(keyOf(undoPeriod, directory)).stream()
                 .filter(listed -> listed.name().endsWith("/") || listed.name().endsWith(SUFFIX))
                 .map(listed -> new ObjectStore.Listed(
                         listed.name().replaceFirst(Pattern.quote(SUFFIX) + "$", ""), listed.size()))
                 .toList();
     }
 
-    void beforeWrite(List<Long> holds, String key) throws IOException {
-        if (holds.isEmpty()) {
+    void beforeWrite(List<Long> undoPeriods, String key) throws IOException {
+        if (undoPeriods.isEmpty()) {
             saved.clear();
         } else if (!isReplaceable(key)) {
-            objects.put(keyOf(holds.getLast(), key), ObjectStore.Content.of(ABSENT));
-        } else if (!holds.getLast().equals(saved.get(key))) {
+            objects.put(keyOf(undoPeriods.getLast(), key), ObjectStore.Content.of(ABSENT));
+        } else if (!undoPeriods.getLast().equals(saved.get(key))) {
             byte[] present =
                     objects.get(key).map(found -> Utils.toArray(found.bytes())).orElse(ABSENT);
-            objects.replace(keyOf(holds.getLast(), key), Optional.empty(), present);
-            saved.put(key, holds.getLast());
+            objects.replace(keyOf(undoPeriods.getLast(), key), Optional.empty(), present);
+            saved.put(key, undoPeriods.getLast());
         }
     }
 
-    /** Returns a replaceable object as it was before some holds, given how it was just read. */
-    Optional<Versioned> before(List<Long> holds, String key, Optional<Versioned> present) throws IOException {
-        for (long hold : holds) {
-            Optional<Versioned> earlier = objects.get(keyOf(hold, key));
+    /** Returns a replaceable object as it was before some undo periods, given how it was just read. */
+    Optional<Versioned> before(List<Long> undoPeriods, String key, Optional<Versioned> present) throws IOException {
+        for (long undoPeriod : undoPeriods) {
+            Optional<Versioned> earlier = objects.get(keyOf(undoPeriod, key));
             if (earlier.isPresent()) {
                 return earlier.filter(found -> found.bytes().hasRemaining());
             }
@@ -79,15 +79,15 @@ final class UndoRecords {
         return present;
     }
 
-    /** Returns the objects that are written once, by their keys, as a directory had them before some holds. */
-    Map<String, StoredContent> objectsBefore(List<Long> holds, String directory) throws IOException {
+    /** Returns the objects that are written once, by their keys, as a directory had them before some undo periods. */
+    Map<String, StoredContent> objectsBefore(List<Long> undoPeriods, String directory) throws IOException {
         Map<String, StoredContent> all = new HashMap<>();
         StoredContent.sizesIn(objects, directory)
                 .forEach((key, size) -> all.put(key, new StoredContent(objects, key, size)));
-        for (long hold : holds.reversed()) {
-            for (ObjectStore.Listed earlier : list(hold, directory)) {
+        for (long undoPeriod : undoPeriods.reversed()) {
+            for (ObjectStore.Listed earlier : list(undoPeriod, directory)) {
                 String key = directory + earlier.name();
-                all.put(key, new StoredContent(objects, keyOf(hold, key), earlier.size()));
+                all.put(key, new StoredContent(objects, keyOf(undoPeriod, key), earlier.size()));
             }
         }
         all.entrySet()
@@ -96,33 +96,33 @@ final class UndoRecords {
         return all;
     }
 
-    /** Passes on the key of each object that was written or replaced during a hold, in a directory or below it. */
-    void forEachWritten(long hold, String directory, Consumer<String> keys) throws IOException {
-        for (ObjectStore.Listed earlier : list(hold, directory)) {
+    /** Passes on the key of each object that was written or replaced during an undo period, in a directory or below it. */
+    void forEachWritten(long undoPeriod, String directory, Consumer<String> keys) throws IOException {
+        for (ObjectStore.Listed earlier : list(undoPeriod, directory)) {
             String key = directory + earlier.name();
             if (key.endsWith("/")) {
-                forEachWritten(hold, key, keys);
+                forEachWritten(undoPeriod, key, keys);
             } else if (earlier.size() == 0 || isReplaceable(key)) {
                 keys.accept(key);
             }
         }
     }
 
-    /** Undoes the writes of some holds. It saves what it changes under the newest hold, so it can be undone in turn. */
-    void undo(List<Long> holds, long newest, Guard guard) throws IOException {
-        for (long hold : holds.reversed()) {
-            undo(hold, "", newest, guard);
+    /** Undoes the writes of some undo periods. It saves what it changes under the newest undo period, so it can be undone in turn. */
+    void undo(List<Long> undoPeriods, long newest, Guard guard) throws IOException {
+        for (long undoPeriod : undoPeriods.reversed()) {
+            undo(undoPeriod, "", newest, guard);
         }
     }
 
-    private void undo(long hold, String directory, long newest, Guard guard) throws IOException {
+    private void undo(long undoPeriod, String directory, long newest, Guard guard) throws IOException {
         Map<String, Long> present = StoredContent.sizesIn(objects, directory);
         Map<String, Long> savedBefore = StoredContent.sizesIn(objects, keyOf(newest, directory));
-        for (ObjectStore.Listed earlier : list(hold, directory)) {
+        for (ObjectStore.Listed earlier : list(undoPeriod, directory)) {
             String key = directory + earlier.name();
             guard.check();
             if (key.endsWith("/")) {
-                undo(hold, key, newest, guard);
+                undo(undoPeriod, key, newest, guard);
                 continue;
             }
             if (isReplaceable(key)) {
@@ -130,7 +130,7 @@ final class UndoRecords {
             } else if (!savedBefore.containsKey(keyOf(newest, key))) {
                 objects.put(keyOf(newest, key), new StoredContent(objects, key, present.getOrDefault(key, 0L)));
             }
-            restore(keyOf(hold, key), earlier.size(), key);
+            restore(keyOf(undoPeriod, key), earlier.size(), key);
         }
     }
 
@@ -145,11 +145,12 @@ final class UndoRecords {
         }
     }
 
-    /** Deletes the records of the holds up to a counter. Later ones belong to a new start. */
+    /** Deletes the records of the undo periods up to a counter. Later ones belong to a new start. */
     void deleteUpTo(long counter) throws IOException {
-        for (ObjectStore.Listed hold : objects.list(DIRECTORY)) {
-            if (hold.name().matches("\\d{1,18}/") && Long.parseLong(hold.name().replace("/", "")) <= counter) {
-                deleteAll(DIRECTORY + hold.name());
+        for (ObjectStore.Listed undoPeriod : objects.list(DIRECTORY)) {
+            if (undoPeriod.name().matches("\\d{1,18}/")
+                    && Long.parseLong(undoPeriod.name().replace("/", "")) <= counter) {
+                deleteAll(DIRECTORY + undoPeriod.name());
             }
         }
     }

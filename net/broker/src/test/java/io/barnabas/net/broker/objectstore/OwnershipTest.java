@@ -161,7 +161,7 @@ class OwnershipTest {
         assertThat(original.tick().store.allowsDeletion()).isTrue();
 
         clone.tick();
-        nowNs += 2 * ClaimRenewal.HOLD.toNanos();
+        nowNs += 2 * ClaimRenewal.UNDO_PERIOD.toNanos();
 
         assertThatThrownBy(() -> clone.upload("b")).hasMessageContaining("another copy");
         assertThatThrownBy(() -> clone.store.delete(List.of(MANIFEST))).hasMessageContaining("another copy");
@@ -183,7 +183,7 @@ class OwnershipTest {
         assertThat(Utils.utf8(original.tick().store.get(MANIFEST).orElseThrow().bytes()))
                 .isEqualTo("a");
         clone = clone.copy().tick().tick();
-        nowNs += 2 * ClaimRenewal.HOLD.toNanos();
+        nowNs += 2 * ClaimRenewal.UNDO_PERIOD.toNanos();
         clone.tick().upload("c");
         Map<String, String> clones = objectsIn("topics/");
 
@@ -275,7 +275,7 @@ class OwnershipTest {
     void deletionsResumeAnHourAfterAStart() throws IOException {
         Cluster restarted = founded().copy().tick().tick();
         restarted.upload("b");
-        nowNs += ClaimRenewal.HOLD.minusMinutes(1).toNanos();
+        nowNs += ClaimRenewal.UNDO_PERIOD.minusMinutes(1).toNanos();
         assertThat(restarted.tick().store.allowsDeletion()).isFalse();
         assertThat(objectsIn("earlier/")).hasSize(2);
 

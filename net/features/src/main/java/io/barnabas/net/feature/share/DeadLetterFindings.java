@@ -1,7 +1,7 @@
 package io.barnabas.net.feature.share;
 
-import io.barnabas.metadata.rules.image.LetterHold;
 import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.metadata.rules.image.StuckLetters;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.admin.health.rules.Finding;
 import io.barnabas.net.admin.health.rules.NodeReport;
@@ -28,7 +28,7 @@ final class DeadLetterFindings {
 
     /** Reports the holds from the metadata, since they also apply while no leader reports their letters. */
     static List<Finding> ofHolds(MetadataImage image) {
-        List<String> topics = LetterHold.all(image).stream()
+        List<String> topics = StuckLetters.all(image).stream()
                 .flatMap(hold -> image.topic(hold.topicId()).stream())
                 .map(TopicInfo::name)
                 .distinct()
@@ -46,7 +46,7 @@ final class DeadLetterFindings {
                         + " errors.deadletterqueue.topic.name. To free space before that, delete the records before the first letter with 'barnabas partition trim'."
                         + " For a mirror topic, act at its source",
                 List.of(),
-                LetterHold.all(image).stream()
+                StuckLetters.all(image).stream()
                         .flatMap(hold ->
                                 image
                                         .topic(hold.topicId())

@@ -47,8 +47,10 @@ record ConverterOrders(BrokerView broker, MetadataQuorum quorum, ClusterStorage 
 
     private Order order(MetadataImage image, TopicInfo topic, int verifiedBuild) throws IOException {
         StorageClaim claim = StorageLayout.claim(image);
-        long hold = claim.last().holds().isEmpty() ? 0 : claim.last().holds().getLast();
-        boolean hasDiscarded = hold != 0
+        long undoPeriod = claim.last().undoPeriods().isEmpty()
+                ? 0
+                : claim.last().undoPeriods().getLast();
+        boolean hasDiscarded = undoPeriod != 0
                 && claim.lastChange().orElse(null) instanceof StorageClaim.TakenOver taken
                 && !taken.keepsUploads();
         return new Order(
@@ -59,7 +61,7 @@ record ConverterOrders(BrokerView broker, MetadataQuorum quorum, ClusterStorage 
                                 .orElseThrow(() -> new IOException("topic '" + topic.name() + "' is not tiered")),
                         topic.partitions().size(),
                         TopicConfigs.TABLE_VALUE_SUBJECT.in(topic.configs())),
-                new ConverterMessages.Ownership(hold, hasDiscarded, claim.allowsDeletion()),
+                new ConverterMessages.Ownership(undoPeriod, hasDiscarded, claim.allowsDeletion()),
                 verifiedBuild,
                 broker.nowMs(),
                 broker.clock().expiryMs());
@@ -124,8 +126,8 @@ record ConverterOrders(BrokerView broker, MetadataQuorum quorum, ClusterStorage 
                 requireOwner(question.deletes());
                 // The records may have been those of another owner.
                 boolean isSameClaim =
-                        order(image, topic.orElseThrow(), 0).ownership().hold()
-                                <= order.ownership().hold();
+                        order(image, topic.orElseThrow(), 0).ownership().undoPeriod()
+                                <= order.ownership().undoPeriod();
                 return isSameClaim
                         ? Answer.GRANTED
                         : Answer.refused("the storage's owner has changed during the round");

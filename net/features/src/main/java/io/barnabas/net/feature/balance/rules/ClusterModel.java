@@ -101,18 +101,18 @@ final class ClusterModel {
     private void addTopic(TopicInfo topic) {
         Placed.Spread spread = topic.partitions().size() > 1 ? new Placed.Spread(hosts.size()) : null;
         Long assignedMs = input.image().balance().assignedTopics().get(topic.id());
-        boolean isHeld = assignedMs != null && isHeld(assignedMs == 0 ? input.nowMs() : assignedMs);
+        boolean isPinned = assignedMs != null && isPinned(assignedMs == 0 ? input.nowMs() : assignedMs);
         for (PartitionInfo info : topic.partitions()) {
             List<Integer> wanted = info.wanted();
             NodeModel[] on = new NodeModel[wanted.size()];
             Arrays.setAll(on, i -> host(wanted.get(i)));
             Placed partition = new Placed(PartitionIds.of(topic.id(), info.partition()), topic, info, spread, on);
-            restrict(partition, isHeld ? Freedom.HELD : Freedom.FREE);
+            restrict(partition, isPinned ? Freedom.PINNED : Freedom.FREE);
             partitions.add(partition);
         }
     }
 
-    private boolean isHeld(long sinceMs) {
+    private boolean isPinned(long sinceMs) {
         return Math.max(0, input.nowMs() - sinceMs) < input.settings().manualHoldMs();
     }
 
@@ -148,7 +148,7 @@ final class ClusterModel {
         if (move.isUnderWay()) {
             restrict(partition, Freedom.BUSY);
         } else if (move.reason() == Move.Reason.MANUAL) {
-            restrict(partition, isHeld(move.endedMs()) ? Freedom.HELD : Freedom.FREE);
+            restrict(partition, isPinned(move.endedMs()) ? Freedom.PINNED : Freedom.FREE);
         } else if (waitsForRetry(move)) {
             restrict(partition, Freedom.BUSY);
         } else if (agoMs < input.settings().trafficWindowMs()) {
@@ -168,7 +168,7 @@ final class ClusterModel {
     private static void restrict(@Nullable Placed partition, Freedom freedom) {
         if (partition != null && partition.allows(freedom)) {
             partition.freedom = freedom;
-            partition.isHeld |= freedom == Freedom.HELD;
+            partition.isPinned |= freedom == Freedom.PINNED;
         }
     }
 
@@ -209,7 +209,7 @@ final class ClusterModel {
     boolean mayLeaveFullDisk(Placed partition, NodeModel host) {
         return partition.allows(Freedom.FITTED)
                 || partition.freedom == Freedom.DEGRADED
-                        && !partition.isHeld
+                        && !partition.isPinned
                         && !partition.info.members().voters().contains(host.id);
     }
 

@@ -17,7 +17,7 @@ final class Placed {
         /** It has lately moved for its size or its traffic, and is not moved back for a count. */
         FITTED,
         /** An operator has placed it; it moves only where it has to. */
-        HELD,
+        PINNED,
         /** A replica is not in sync; it moves only where it has to. */
         DEGRADED,
         /** A move is under way or was just given up, or its size is not known. */
@@ -49,7 +49,7 @@ final class Placed {
 
     Freedom freedom = Freedom.FREE;
     /** Whether an operator has placed it, which a stricter {@link #freedom} hides. */
-    boolean isHeld;
+    boolean isPinned;
 
     long bytes;
     long bytesIn;

@@ -75,7 +75,7 @@ final class Repairs {
                 .filter(host -> host.state != NodeState.DECOMMISSIONED)
                 .count();
         Move last = layout.state().moves().get(partition.id);
-        boolean isChosen = partition.freedom == Freedom.HELD
+        boolean isChosen = partition.freedom == Freedom.PINNED
                 || last != null
                         && last.reason() == Reason.REPLICATION_FACTOR
                         && last.to().size() < last.from().size();

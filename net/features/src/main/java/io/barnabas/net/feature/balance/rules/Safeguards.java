@@ -86,12 +86,12 @@ final class Safeguards {
         } else if (isLastInRack(partition, from)) {
             obstacles.add(
                     Reason.RACKS,
-                    partition.allows(Freedom.HELD) ? Kind.NOTE : Kind.WAITING,
+                    partition.allows(Freedom.PINNED) ? Kind.NOTE : Kind.WAITING,
                     partition,
                     "cannot be spread over more racks: "
                             + (partition.allows(Freedom.FITTED)
                                     ? "no node in those racks has enough disk space"
-                                    : partition.freedom == Freedom.HELD
+                                    : partition.freedom == Freedom.PINNED
                                             ? "the replicas were placed manually (balance.manual.hold.ms)"
                                             : "replicas are moving or out of sync"));
         }

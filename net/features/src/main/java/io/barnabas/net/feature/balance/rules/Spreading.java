@@ -220,7 +220,7 @@ final class Spreading {
                 "node " + to.id + " does not have enough disk space: its disks would be more than "
                         + (layout.input.settings().diskMaxPercent() - NodeModel.MARGIN_PERCENT)
                         + " % full (balance.disk.max.percent)";
-            case HELD -> "partitions of node " + from.id + " were placed manually (balance.manual.hold.ms)";
+            case PINNED -> "partitions of node " + from.id + " were placed manually (balance.manual.hold.ms)";
             case UNSETTLED -> "partitions of node " + from.id + " are moving, or have replicas out of sync";
         };
         return "Node " + host.id + " keeps " + inWords(scale.measure, host.load(scale.measure))

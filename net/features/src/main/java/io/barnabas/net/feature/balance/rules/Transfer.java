@@ -25,7 +25,7 @@ final class Transfer {
         NO_GAIN,
         RESTING,
         NO_ROOM,
-        HELD,
+        PINNED,
         UNSETTLED
     }
 
@@ -196,7 +196,7 @@ final class Transfer {
             return note(
                     partition.allows(Freedom.FITTED)
                             ? Hindrance.RESTING
-                            : partition.freedom == Freedom.HELD ? Hindrance.HELD : Hindrance.UNSETTLED);
+                            : partition.freedom == Freedom.PINNED ? Hindrance.PINNED : Hindrance.UNSETTLED);
         }
         return goal.movesLeaders()
                 || target.fitsBelow(partition.bytes, source == from ? limitOfTo : limitOfFrom)

@@ -6,8 +6,8 @@ import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.group.GroupRecord.ShareProgress;
 import io.barnabas.metadata.rules.image.GivenUpOffsets;
-import io.barnabas.metadata.rules.image.LetterHold;
 import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.metadata.rules.image.StuckLetters;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.admin.message.link.SourcePosition;
@@ -61,7 +61,7 @@ record SourceAnswers(BrokerView broker, MetadataQuorum quorum, MetadataBarrier b
                                 .flatMap(name -> image.topic(name).stream())
                                 .collect(Collectors.toMap(TopicInfo::name, GivenUpOffsets::of)),
                         progress(access, question),
-                        LetterHold.all(image).stream()
+                        StuckLetters.all(image).stream()
                                 .flatMap(hold -> image
                                         .topic(hold.topicId())
                                         .map(topic -> new SourceState.Held(topic.name(), hold.partition()))

@@ -4,8 +4,8 @@ import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.rules.CommandResult;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.group.GroupRecord.ShareProgress;
-import io.barnabas.metadata.rules.image.LetterHold;
 import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.metadata.rules.image.StuckLetters;
 import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.broker.ReplicaAccess;
 import java.util.HashMap;
@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 
 /**
  * Finds the dead letters that former leaders of this node's partitions have left unwritten, and opens those partitions, which
- * otherwise only a member of the group does. Keeps a {@link LetterHold} on the partitions whose letters cannot be written.
+ * otherwise only a member of the group does. Keeps a {@link StuckLetters} on the partitions whose letters cannot be written.
  */
 public final class LetterSearch {
 
@@ -52,38 +52,41 @@ public final class LetterSearch {
             }
         }
         // A new leader has not tried these letters yet. A group that advances only has letters in passing.
-        Set<LetterHold> undecided = new HashSet<>();
+        Set<StuckLetters> undecided = new HashSet<>();
         found.forEach((place, start) -> {
             if (startOffsets.getOrDefault(place, start).equals(start)) {
-                undecided.add(new LetterHold(place.topicId(), place.partition()));
+                undecided.add(new StuckLetters(place.topicId(), place.partition()));
             }
         });
         startOffsets = found;
         updateHolds(image, undecided);
     }
 
-    private void updateHolds(MetadataImage image, Set<LetterHold> undecided) {
-        Set<LetterHold> stored = LetterHold.all(image);
-        Set<LetterHold> needed = sessions.unwrittenDeadLetters().stream()
+    private void updateHolds(MetadataImage image, Set<StuckLetters> undecided) {
+        Set<StuckLetters> stored = StuckLetters.all(image);
+        Set<StuckLetters> needed = sessions.unwrittenDeadLetters().stream()
                 .flatMap(stuck ->
-                        image.topic(stuck.topic()).map(topic -> new LetterHold(topic.id(), stuck.partition())).stream())
+                        image
+                                .topic(stuck.topic())
+                                .map(topic -> new StuckLetters(topic.id(), stuck.partition()))
+                                .stream())
                 .collect(Collectors.toSet());
         // The holds of a mirror topic come from its source.
-        Predicate<LetterHold> isOwn =
+        Predicate<StuckLetters> isOwn =
                 hold -> image.links().owner(hold.topicId()).isEmpty();
         Map<String, String> added = needed.stream()
                 .filter(isOwn)
                 .filter(hold -> !stored.contains(hold))
-                .collect(Collectors.toMap(LetterHold::key, LetterHold::value));
+                .collect(Collectors.toMap(StuckLetters::key, StuckLetters::value));
         List<String> released = stored.stream()
                 .filter(isOwn)
                 .filter(hold -> !needed.contains(hold) && !undecided.contains(hold))
                 .filter(hold -> image.topic(hold.topicId()).isEmpty()
                         || broker.leaderOf(hold.topicId(), hold.partition()).local())
-                .map(LetterHold::key)
+                .map(StuckLetters::key)
                 .toList();
         if (!added.isEmpty() || !released.isEmpty()) {
-            if (quorum.propose(new MetadataCommand.AlterConfigs(LetterHold.RESOURCE, added, released))
+            if (quorum.propose(new MetadataCommand.AlterConfigs(StuckLetters.RESOURCE, added, released))
                             .join()
                     instanceof CommandResult.Refused refused) {
                 throw AdminException.refused(

@@ -40,10 +40,10 @@ public final class ConverterMessages {
     /**
      * The cluster's claim to the remote storage.
      *
-     * @param hold the newest hold, during which another copy of the cluster may turn out to be the owner; 0 without one
+     * @param undoPeriod the newest undo period, during which another copy of the cluster may turn out to be the owner; 0 without one
      * @param hasDiscarded whether this cluster has just taken the storage over, and has discarded the other copy's uploads
      */
-    public record Ownership(long hold, boolean hasDiscarded, boolean allowsDeletion) {}
+    public record Ownership(long undoPeriod, boolean hasDiscarded, boolean allowsDeletion) {}
 
     /** A message of the converter. */
     @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME)

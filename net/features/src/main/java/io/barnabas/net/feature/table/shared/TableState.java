@@ -1,5 +1,6 @@
 package io.barnabas.net.feature.table.shared;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.barnabas.net.admin.field.ReportJson;
 import io.barnabas.net.admin.message.TableMessages.Gap;
 import io.barnabas.net.admin.message.TableMessages.Totals;
@@ -50,8 +51,8 @@ public record TableState(
     /** An offset, the name of the segment from which it was read, and the CRC of its batch. */
     public record Mark(long offset, String segment, int crc) {}
 
-    /** The last version before the first commit during a hold of the remote storage. */
-    public record Checkpoint(long hold, String version) {}
+    /** The last version before the first commit during an undo period of the remote storage. */
+    public record Checkpoint(@JsonProperty("hold") long undoPeriod, String version) {}
 
     /** Reads the state from the properties of a table. */
     public static TableState of(Map<String, String> properties) throws IOException {

@@ -2,8 +2,8 @@ package io.barnabas.net.feature.copy.link.sync;
 
 import io.barnabas.metadata.rules.LinkCommand;
 import io.barnabas.metadata.rules.MetadataCommand;
-import io.barnabas.metadata.rules.image.LetterHold;
 import io.barnabas.metadata.rules.image.Link;
+import io.barnabas.metadata.rules.image.StuckLetters;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.AdminException;
@@ -65,21 +65,21 @@ final class SourceHistory {
     /** Keeps the retention of this cluster from deleting the records whose dead letters the source cannot write. */
     private void mirrorHolds(List<SourceState.Held> held) {
         Map<String, TopicInfo> mirrors = standby.mirrors();
-        Set<LetterHold> wanted = held.stream()
+        Set<StuckLetters> wanted = held.stream()
                 .flatMap(one -> Stream.ofNullable(mirrors.get(one.topic()))
                         .filter(topic -> topic.partition(one.partition()).isPresent())
-                        .map(topic -> new LetterHold(topic.id(), one.partition())))
+                        .map(topic -> new StuckLetters(topic.id(), one.partition())))
                 .collect(Collectors.toSet());
-        Set<LetterHold> stored = LetterHold.all(standby.image()).stream()
+        Set<StuckLetters> stored = StuckLetters.all(standby.image()).stream()
                 .filter(hold -> standby.link().mirror(hold.topicId()).isPresent())
                 .collect(Collectors.toSet());
         if (!wanted.equals(stored)) {
             standby.apply(new MetadataCommand.AlterConfigs(
-                    LetterHold.RESOURCE,
-                    wanted.stream().collect(Collectors.toMap(LetterHold::key, LetterHold::value)),
+                    StuckLetters.RESOURCE,
+                    wanted.stream().collect(Collectors.toMap(StuckLetters::key, StuckLetters::value)),
                     stored.stream()
                             .filter(hold -> !wanted.contains(hold))
-                            .map(LetterHold::key)
+                            .map(StuckLetters::key)
                             .toList()));
         }
     }

@@ -9,14 +9,14 @@ import java.util.stream.Collectors;
  * A partition with records whose dead letters cannot be written, which puts its topic under the {@link DeletionHold}. The
  * metadata stores it as a setting of a node that cannot exist, which earlier releases keep and ignore.
  */
-public record LetterHold(UUID topicId, int partition) {
+public record StuckLetters(UUID topicId, int partition) {
 
     public static final ConfigResource RESOURCE = new ConfigResource.Node(-161);
 
-    public static Set<LetterHold> all(MetadataImage image) {
+    public static Set<StuckLetters> all(MetadataImage image) {
         return image.configs().getOrDefault(RESOURCE, Map.of()).keySet().stream()
                 .map(key -> key.split(":", 2))
-                .map(parts -> new LetterHold(UUID.fromString(parts[0]), Integer.parseInt(parts[1])))
+                .map(parts -> new StuckLetters(UUID.fromString(parts[0]), Integer.parseInt(parts[1])))
                 .collect(Collectors.toSet());
     }
 

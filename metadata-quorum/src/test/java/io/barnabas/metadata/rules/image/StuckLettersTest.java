@@ -6,14 +6,14 @@ import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-class LetterHoldTest {
+class StuckLettersTest {
 
     @Test
     void aHoldCoversOnlyItsTopic() {
-        LetterHold hold = new LetterHold(new UUID(1, 1), 3);
-        MetadataImage held = MetadataImage.EMPTY.withConfigs(LetterHold.RESOURCE, Map.of(hold.key(), hold.value()));
+        StuckLetters hold = new StuckLetters(new UUID(1, 1), 3);
+        MetadataImage held = MetadataImage.EMPTY.withConfigs(StuckLetters.RESOURCE, Map.of(hold.key(), hold.value()));
 
-        assertThat(LetterHold.all(held)).containsExactly(hold);
+        assertThat(StuckLetters.all(held)).containsExactly(hold);
         assertThat(DeletionHold.covers(held, hold.topicId())).isTrue();
         assertThat(DeletionHold.covers(held, new UUID(1, 2))).isFalse();
         assertThat(DeletionHold.differs(held, MetadataImage.EMPTY)).isTrue();
