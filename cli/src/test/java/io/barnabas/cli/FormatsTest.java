@@ -30,7 +30,7 @@ class FormatsTest {
     private static final Pattern CODE = Pattern.compile("(?m)^ +[A-Z_]+\\((\\d+)\\)[,;]$");
 
     /** A record that is one of several kinds where it is stored or sent. */
-    private static final Pattern KIND = Pattern.compile("(?m)^ +@Tag\\((\\d+)\\)\\R +record ");
+    private static final Pattern KIND = Pattern.compile("(?m)^ +@Tag\\((\\d+)\\)\\R +(?:public )?record ");
 
     private static final Pattern MESSAGE = Pattern.compile("(?ms)^message (\\w+) \\{$(.*?)^}$");
     private static final Pattern ONE_OF = Pattern.compile("(?s)oneof \\w+ \\{(.*?)}");

@@ -25,6 +25,7 @@ import io.barnabas.metadata.rules.image.Links;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.Move;
 import io.barnabas.metadata.rules.image.NodeInfo;
+import io.barnabas.metadata.rules.image.SafetyState;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -75,7 +76,8 @@ final class ImageCodec {
             @Tag(22) List<UUID> deletedTopics,
             @Tag(120) Optional<HistoryIds> history,
             @Tag(140) Optional<ClusterDefaults> defaults,
-            @Tag(141) Optional<DiskMarks> diskMarks) {}
+            @Tag(141) Optional<DiskMarks> diskMarks,
+            @Tag(150) Optional<SafetyState> safety) {}
 
     /** The stored form of a {@link BalanceState}. */
     record Balance(
@@ -146,7 +148,10 @@ final class ImageCodec {
                 image.deletedTopics().ids(),
                 Optional.of(image.history()).filter(history -> !history.equals(HistoryIds.FIRST)),
                 Optional.of(image.defaults()).filter(ClusterDefaults::isStored),
-                Optional.of(image.diskMarks()).filter(marks -> !marks.equals(DiskMarks.NONE))));
+                Optional.of(image.diskMarks()).filter(marks -> !marks.equals(DiskMarks.NONE)),
+                Optional.of(image.safety())
+                        .filter(state ->
+                                image.has(FeatureLevels.Feature.TYPED_STATE) && !state.equals(SafetyState.NONE))));
     }
 
     static byte[] encode(Snapshot snapshot) {
@@ -164,7 +169,7 @@ final class ImageCodec {
         }
         Map<ConfigResource, Map<String, String>> configs = new HashMap<>();
         snapshot.configs().forEach(config -> configs.put(config.resource(), config.values()));
-        return new MetadataImage(
+        MetadataImage image = new MetadataImage(
                         snapshot.index(),
                         snapshot.clusterId(),
                         snapshot.featureLevel(),
@@ -183,6 +188,7 @@ final class ImageCodec {
                 .withDiskMarks(snapshot.diskMarks().orElse(DiskMarks.NONE))
                 .withLinks(Links.of(snapshot.links()))
                 .withBalance(snapshot.balance().map(Balance::state).orElse(BalanceState.NONE));
+        return image.withSafety(snapshot.safety().orElse(image.safety()));
     }
 
     private static <K, V> Map<K, V> by(Function<V, K> key, List<V> values) {

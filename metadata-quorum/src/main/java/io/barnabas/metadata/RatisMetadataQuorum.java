@@ -3,6 +3,7 @@ package io.barnabas.metadata;
 import io.barnabas.metadata.rules.CommandReply;
 import io.barnabas.metadata.rules.CommandResult;
 import io.barnabas.metadata.rules.MetadataCommand;
+import io.barnabas.metadata.rules.SafetyRules;
 import io.barnabas.metadata.rules.identity.NodeIdentity.MemberState;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import java.io.IOException;
@@ -298,7 +299,8 @@ public final class RatisMetadataQuorum implements MetadataQuorum {
     }
 
     @Override
-    public CompletableFuture<CommandResult> propose(MetadataCommand command) {
+    public CompletableFuture<CommandResult> propose(MetadataCommand wanted) {
+        MetadataCommand command = SafetyRules.atLevelOf(image(), wanted);
         Message message = CommandCodec.message(command);
         return onThreadOfItsOwn(() -> commit(command, message, proposalDeadline()));
     }

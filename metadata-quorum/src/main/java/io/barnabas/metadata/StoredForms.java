@@ -6,6 +6,7 @@ import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.access.QuotaEntity;
 import io.barnabas.metadata.rules.access.ResourceKind;
 import io.barnabas.metadata.rules.access.ResourcePattern;
+import io.barnabas.metadata.rules.claim.OwnerRecord;
 import io.barnabas.metadata.rules.codec.Surrogate;
 import io.barnabas.metadata.rules.codec.Tag;
 import io.barnabas.metadata.rules.group.GroupRecord;
@@ -37,6 +38,7 @@ final class StoredForms {
     /** All of them. */
     static final List<Surrogate<?, ?>> ALL = List.of(
             new Surrogate<>(TopicInfo.class, Topic.class, Topic::of, Topic::info),
+            new Surrogate<>(OwnerRecord.class, Renewal.class, Renewal::of, Renewal::owner),
             new Surrogate<>(AccessRule.class, Rule.class, Rule::of, Rule::rule),
             new Surrogate<>(QuotaChange.class, Quota.class, Quota::of, Quota::change),
             new Surrogate<>(CommittedOffset.class, Commit.class, Commit::of, Commit::offset),
@@ -95,6 +97,34 @@ final class StoredForms {
         PartitionInfo info(int number) {
             return new PartitionInfo(
                     number, replicas, leader, leaderEpoch, members, reassignment, recovery, tiered, truncations);
+        }
+    }
+
+    record Renewal(
+            @Tag(1) long counter,
+            @Tag(2) String token,
+            @Tag(3) long renewedMs,
+            @Tag(4) long periodMs,
+            @Tag(5) String nodes,
+            @Tag(6) long index,
+            @Tag(7) List<Long> undoPeriods,
+            @Tag(8) Optional<OwnerRecord.Descent> descent) {
+
+        static Renewal of(OwnerRecord owner) {
+            return new Renewal(
+                    owner.counter(),
+                    owner.token(),
+                    owner.renewedMs(),
+                    owner.periodMs(),
+                    owner.nodes(),
+                    owner.index(),
+                    owner.undoPeriods(),
+                    Optional.ofNullable(owner.descent()));
+        }
+
+        OwnerRecord owner() {
+            return new OwnerRecord(
+                    counter, token, renewedMs, periodMs, nodes, index, undoPeriods, descent.orElse(null));
         }
     }
 

@@ -13,6 +13,7 @@ import io.barnabas.metadata.rules.MetadataCommand.MembersChange;
 import io.barnabas.metadata.rules.Outcome;
 import io.barnabas.metadata.rules.PartitionTruncation;
 import io.barnabas.metadata.rules.Refusal;
+import io.barnabas.metadata.rules.SafetyCommand;
 import io.barnabas.metadata.rules.access.AccessRule;
 import io.barnabas.metadata.rules.access.DelegationToken;
 import io.barnabas.metadata.rules.access.Operation;
@@ -21,6 +22,9 @@ import io.barnabas.metadata.rules.access.Quotas;
 import io.barnabas.metadata.rules.access.ResourceKind;
 import io.barnabas.metadata.rules.access.ResourcePattern;
 import io.barnabas.metadata.rules.access.Security;
+import io.barnabas.metadata.rules.claim.OwnerRecord;
+import io.barnabas.metadata.rules.claim.Renewals;
+import io.barnabas.metadata.rules.claim.StorageClaim;
 import io.barnabas.metadata.rules.group.GroupRecord;
 import io.barnabas.metadata.rules.group.GroupRequest;
 import io.barnabas.metadata.rules.group.streams.StreamsClient;
@@ -44,12 +48,17 @@ import io.barnabas.metadata.rules.image.Move;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.PartitionMembers;
+import io.barnabas.metadata.rules.image.RecoveryState;
+import io.barnabas.metadata.rules.image.RedriveIntent;
 import io.barnabas.metadata.rules.image.RemovedRecords;
 import io.barnabas.metadata.rules.image.ReplicaName;
+import io.barnabas.metadata.rules.image.SafetyState;
 import io.barnabas.metadata.rules.image.StoredDefault;
 import io.barnabas.metadata.rules.image.StoredProblem;
+import io.barnabas.metadata.rules.image.StuckLetters;
 import io.barnabas.metadata.rules.image.TieredLogState;
 import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.metadata.rules.image.UnfinishedRecovery;
 import io.barnabas.metadata.rules.transaction.Producer;
 import io.barnabas.metadata.rules.transaction.TransactionPartition;
 import io.barnabas.metadata.rules.transaction.TransactionPhase;
@@ -93,6 +102,21 @@ class GoldenMetadataTest {
             new LinkCommand.CreateLink(LINK.id(), LINK.name(), LINK.definition(), 9);
     private static final DelegationToken TOKEN =
             new DelegationToken("id", "hash", "User:anna", "User:ben", List.of("User:cleo"), 1, 2, 3, Optional.empty());
+    private static final RedriveIntent INTENT = new RedriveIntent(
+            7,
+            ID,
+            new UUID(3, 4),
+            5,
+            new RedriveIntent.Letters("g", "dlq.g", 1, List.of(new RedriveIntent.Range(2, 3)), "jobs", 4));
+    private static final StorageClaim CLAIM = new StorageClaim(
+            "id",
+            new Renewals(
+                    new OwnerRecord(
+                            1, "t", 2, 3, "h:2", 4, List.of(1L), new OwnerRecord.Descent("r", "p", Map.of(1L, "b"))),
+                    Optional.of(OwnerRecord.NONE),
+                    List.of(new Renewals.Run("q", 6))),
+            new StorageClaim.Owner(List.of()),
+            Optional.of(new StorageClaim.TakenOver(9, true)));
     private static final QuotaEntity PAYER = new QuotaEntity(Map.of("user", Optional.of("anna")));
 
     private static final GroupRecord.CommittedOffset OFFSET =
@@ -350,6 +374,36 @@ class GoldenMetadataTest {
         }
         commands.put("ReportDefaults", new MetadataCommand.ReportDefaults(1, 7, nodeFile(), List.of(1, 2)));
         commands.put("ReportDiskMarks", new MetadataCommand.ReportDiskMarks(1, 7, Map.of(ID, 9L)));
+        for (SafetyCommand command : List.of(
+                new SafetyCommand.StoreDifference(ID, "why"),
+                new SafetyCommand.ResolveDifference(ID),
+                new SafetyCommand.BeginRedrive(INTENT),
+                new SafetyCommand.EndRedrive(INTENT),
+                new SafetyCommand.ChangeStuckLetters(
+                        List.of(new StuckLetters(ID, 1)), List.of(new StuckLetters(ID, 2))),
+                new SafetyCommand.DoubtSettings(),
+                new SafetyCommand.ConfirmSettings(),
+                new SafetyCommand.EndChoiceOfReplicas(),
+                new SafetyCommand.FinishRecovery(),
+                new SafetyCommand.ReportRefusedNode(1, true, 9),
+                new SafetyCommand.ReportRejoin(Optional.of(1), 9, Optional.of("history")))) {
+            commands.put(command.getClass().getSimpleName(), command);
+        }
+        StorageClaim.Conflict conflict = new StorageClaim.Conflict("c", "h:1", true);
+        for (StorageClaim.Phase phase : List.of(
+                new StorageClaim.Owner(List.of("h:1")),
+                new StorageClaim.Overtaken(conflict, List.of(5L)),
+                new StorageClaim.Taking(List.of(5L), true),
+                new StorageClaim.Settling(List.of(5L), true),
+                new StorageClaim.Forking("f", Optional.of(conflict), List.of(5L)))) {
+            commands.put(
+                    "ReplaceClaim." + phase.getClass().getSimpleName(),
+                    new SafetyCommand.ReplaceClaim(
+                            Optional.of(CLAIM),
+                            new StorageClaim(
+                                    "id", CLAIM.renewals(), phase, Optional.of(new StorageClaim.Forked(9, "f"))),
+                            Optional.of(-7L)));
+        }
         commands.put("InitCluster.AtLevel", new MetadataCommand.InitClusterAtLevel("cluster", 2));
         commands.put(
                 "RecoverPartition.CanHaveFailed", new MetadataCommand.RecoverPartition(ID, 1, 2, Map.of(3, 7L), true));
@@ -501,6 +555,31 @@ class GoldenMetadataTest {
         samples.add(new GoldenBytes.Sample("Image.Defaults", agreed, ImageCodec.encode(agreed), ImageCodec::decode));
         MetadataImage marked = image().withFeatureLevel(11).withDiskMarks(DiskMarks.NONE.with(1, Map.of(ID, 9L)));
         samples.add(new GoldenBytes.Sample("Image.DiskMarks", marked, ImageCodec.encode(marked), ImageCodec::decode));
+        Map<UUID, Set<Integer>> partitions = Map.of(ID, Set.of(1));
+        MetadataImage guarded = image().withFeatureLevel(11)
+                .withSafety(new SafetyState(
+                        Map.of(ID, "why"),
+                        Map.of(7L, INTENT),
+                        List.of(new StuckLetters(ID, 1)),
+                        Optional.of(CLAIM),
+                        new RecoveryState(
+                                Optional.of(new UnfinishedRecovery(
+                                        1,
+                                        Optional.of(9L),
+                                        true,
+                                        Map.of(1, "a"),
+                                        Map.of(ID, 3),
+                                        partitions,
+                                        Map.of(ID, Set.of(2)),
+                                        Map.of(ID, Set.of(3)),
+                                        Optional.of("g"))),
+                                Map.of(2, "b"),
+                                Map.of(2, 4L),
+                                Map.of(3, 5L),
+                                6,
+                                Optional.of("h"),
+                                true)));
+        samples.add(new GoldenBytes.Sample("Image.Safety", guarded, ImageCodec.encode(guarded), ImageCodec::decode));
         MetadataImage linked = image().withFeatureLevel(8).withLink(LINK);
         samples.add(new GoldenBytes.Sample("Image.Link", linked, ImageCodec.encode(linked), ImageCodec::decode));
         MetadataImage truncated = image().withFeatureLevel(8)

@@ -10,6 +10,7 @@ import io.barnabas.cli.ClusterFixture;
 import io.barnabas.cli.Run;
 import io.barnabas.cli.shared.AdminApiClient;
 import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.metadata.rules.image.RedriveIntent;
 import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.message.share.GivenUp;
 import io.barnabas.net.admin.message.share.LetterNotes;
@@ -118,7 +119,7 @@ class RedriveTest {
         done("topic create " + name + " --partitions 1 --config max.message.bytes=" + (16 << 20));
         done("topic create dlq." + name + " --partitions 1");
         return new RedriveBatch(
-                new RedriveBatch.Letters(name, "dlq." + name, 0, List.of(new RedriveBatch.Range(0, 0)), name, 0),
+                new RedriveBatch.Letters(name, "dlq." + name, 0, List.of(new RedriveIntent.Range(0, 0)), name, 0),
                 MemoryRecords.withRecords(
                                 Compression.NONE, new SimpleRecord(System.currentTimeMillis(), new byte[bytes]))
                         .buffer());

@@ -27,12 +27,11 @@ final class ContinuationRules {
         if (!RecoveryState.of(image).isUnfinished()) {
             return new Outcome.Refused(Refusal.INVALID_REQUEST, "no recovery of the metadata quorum is in progress");
         }
-        MetadataImage next = image.withConfigs(
-                RecoveryState.RESOURCE,
-                RecoveryState.of(image)
-                        .withIncomplete(partitions(command, kind -> kind != Kind.MAJORITY))
-                        .withSalvaged(partitions(command, kind -> kind == Kind.SALVAGE))
-                        .values());
+        RecoveryState recovery = RecoveryState.of(image);
+        MetadataImage next = image.withRecovery(recovery.withUnfinished(Optional.of(recovery.progress()
+                .withContinued(
+                        partitions(command, kind -> kind != Kind.MAJORITY),
+                        partitions(command, kind -> kind == Kind.SALVAGE)))));
         for (Continuation choice : command.partitions()) {
             Optional<PartitionInfo> partition = next.partition(choice.topicId(), choice.partition());
             if (partition.isPresent() && image.node(choice.chosen().node()).isPresent()) {

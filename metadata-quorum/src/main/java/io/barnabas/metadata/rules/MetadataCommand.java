@@ -213,9 +213,7 @@ public sealed interface MetadataCommand {
             @Tag(3) List<String> unset) implements MetadataCommand {}
 
     /**
-     * Replaces the claim to the remote storage, if it is still the expected one.
-     *
-     * @param historySeed random, if the cluster is an old copy. It then begins a history that continues after the uploads
+     * The form of {@link SafetyCommand.ReplaceClaim} at level 10.
      */
     @Tag(130)
     record ReplaceStorageClaim(
@@ -468,6 +466,9 @@ public sealed interface MetadataCommand {
 
     /** A command that needs {@link FeatureLevels.Feature#LINKS}; they have a file of their own. */
     sealed interface Linking extends MetadataCommand permits LinkCommand {}
+
+    /** A command that needs {@link FeatureLevels.Feature#TYPED_STATE}; they have a file of their own. */
+    sealed interface Guarding extends MetadataCommand permits SafetyCommand {}
 
     /** Adds and removes access rules in one step; a rule that is there already, or not there, stays so. */
     @Tag(16)

@@ -70,7 +70,8 @@ public final class MetadataRules {
                 TieredLogRules.afterRecovery(ReassignmentRules.recover(image, recover, index), recover);
             case MetadataCommand.ContinuePartitions chosen -> ContinuationRules.apply(image, chosen, index);
             case MetadataCommand.ReportTieredLog report -> TieredLogRules.report(image, report);
-            case MetadataCommand.ReplaceStorageClaim replace -> TieredLogRules.replaceClaim(image, replace, index);
+            case MetadataCommand.ReplaceStorageClaim replace -> SafetyRules.apply(image, replace, index);
+            case SafetyCommand safety -> SafetyRules.apply(image, safety, index);
             case MetadataCommand.ChangeMembers change -> MembershipRules.change(image, change, index);
             case MetadataCommand.RenewReplica renew -> MembershipRules.renew(image, renew, index);
             case MetadataCommand.RenewCoordinators renew -> renewCoordinators(image, renew, index);
@@ -446,7 +447,7 @@ public final class MetadataRules {
     }
 
     private static MetadataImage alterOtherConfigs(MetadataImage image, MetadataCommand.AlterConfigs alter) {
-        Map<String, String> present = image.configs().getOrDefault(alter.resource(), Map.of());
+        Map<String, String> present = image.settingsOf(alter.resource());
         return image.withConfigs(alter.resource(), altered(present, alter));
     }
 

@@ -7,8 +7,10 @@ import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.PartitionMembers;
 import io.barnabas.metadata.rules.image.RecoveryState;
 import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.metadata.rules.image.UnfinishedRecovery;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -65,8 +67,8 @@ public final class QuorumRecoveryRules {
             Map<Integer, String> shutOut,
             long index,
             long seed) {
-        RecoveryState earlier = RecoveryState.of(image);
-        Map<Integer, String> allShutOut = new HashMap<>(earlier.shutOut());
+        UnfinishedRecovery earlier = RecoveryState.of(image).progress();
+        Map<Integer, String> allShutOut = new HashMap<>(RecoveryState.of(image).shutOut());
         allShutOut.keySet().removeAll(survivors.keySet());
         allShutOut.putAll(shutOut);
         Map<UUID, Integer> factors = replicationFactors(image);
@@ -76,19 +78,18 @@ public final class QuorumRecoveryRules {
                 survivors.keySet().containsAll(earlier.survivors().keySet());
 
         MetadataImage next = image.withFeatureLevel(Math.max(image.featureLevel(), FeatureLevels.PREVIOUS))
-                .withConfigs(
-                        RecoveryState.RESOURCE,
-                        RecoveryState.begun(
-                                        self,
-                                        earlier.survivingIndex().orElse(image.index()),
-                                        survivors,
-                                        allShutOut,
-                                        factors)
-                                .withIncomplete(earlier.incomplete())
-                                .withSalvaged(earlier.salvaged())
-                                .withCovered(hasSameSurvivors ? earlier.covered() : Map.of())
-                                .withNotRewound(earlier.notRewound().stream().toList())
-                                .values());
+                .withRecovery(RecoveryState.begun(
+                        new UnfinishedRecovery(
+                                self,
+                                Optional.of(earlier.survivingIndex().orElse(image.index())),
+                                true,
+                                survivors,
+                                factors,
+                                earlier.incomplete(),
+                                earlier.salvaged(),
+                                hasSameSurvivors ? earlier.covered() : Map.of(),
+                                earlier.notRewound()),
+                        allShutOut));
         return imageOf(MetadataRules.apply(
                 next, new MetadataCommand.BeginHistory(seed, new HistoryCause.QuorumRecovery(self)), index));
     }
@@ -112,12 +113,9 @@ public final class QuorumRecoveryRules {
                 .collect(Collectors.groupingBy(
                         id -> recovered.topicOf(id).orElseThrow().id(),
                         Collectors.mapping(PartitionIds::partition, Collectors.toSet())));
-        return recovered.withConfigs(
-                RecoveryState.RESOURCE,
-                RecoveryState.of(recovered)
-                        .withCovered(covered)
-                        .withNotRewound(rewind.unknownGroups())
-                        .values());
+        RecoveryState recovery = RecoveryState.of(recovered);
+        return recovered.withRecovery(recovery.withUnfinished(
+                recovery.unfinished().map(progress -> progress.withRewind(covered, rewind.unknownGroups()))));
     }
 
     /** Returns the replication factor of each topic, or the one that it was about to get. */

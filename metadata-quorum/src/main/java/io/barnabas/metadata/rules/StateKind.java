@@ -68,6 +68,11 @@ public enum StateKind {
         }
     },
 
+    SAFETY(
+            "Differing replicas, unsettled redrives, unwritten dead letters, and the claim to the bucket",
+            "safety",
+            "Earlier entries are back. The nodes find differences and unwritten letters again. A redrive may repeat a batch.",
+            "A standby keeps the records of unwritten dead letters. The rest is not copied."),
     ACCESS(
             "Users and ACLs",
             "users rules",

@@ -3,7 +3,6 @@ package io.barnabas.metadata.rules;
 import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.PartitionInfo;
-import io.barnabas.metadata.rules.image.StoredClaim;
 import io.barnabas.metadata.rules.image.TieredLogState;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.metadata.rules.image.TopicNames;
@@ -82,23 +81,5 @@ final class TieredLogRules {
                 || Boolean.parseBoolean(topic.configs()
                         .getOrDefault("remote.storage.enable", "")
                         .strip());
-    }
-
-    /** A repeated command succeeds. */
-    static Outcome replaceClaim(MetadataImage image, MetadataCommand.ReplaceStorageClaim replace, long index) {
-        String present = StoredClaim.of(image);
-        if (present.equals(replace.claim())) {
-            return new Outcome.Changed(image, new CommandReply.Done());
-        } else if (!present.equals(replace.expected())) {
-            return new Outcome.Refused(Refusal.INVALID_REQUEST, StoredClaim.CHANGED);
-        }
-        MetadataImage next = StoredClaim.with(image, replace.claim());
-        if (replace.historySeed().isEmpty()) {
-            return new Outcome.Changed(next, new CommandReply.Done());
-        }
-        return HistoryRules.apply(
-                QuorumRecoveryRules.withRepairs(next),
-                new MetadataCommand.BeginHistory(replace.historySeed().get(), new HistoryCause.Restore()),
-                index);
     }
 }

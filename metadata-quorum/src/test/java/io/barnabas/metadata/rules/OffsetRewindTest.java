@@ -221,9 +221,11 @@ class OffsetRewindTest {
                 QuorumRecoveryRules.recover(history.image, 1, both, Map.of(), index, 1), history.rewind());
 
         assertThat(RecoveryState.of(QuorumRecoveryRules.recover(first, 1, both, Map.of(), 2 * index, 1))
+                        .progress()
                         .covered())
                 .isEqualTo(Map.of(OUTPUT, Set.of(0)));
         assertThat(RecoveryState.of(QuorumRecoveryRules.recover(first, 1, Map.of(1, "a"), Map.of(), 2 * index, 1))
+                        .progress()
                         .covered())
                 .isEmpty();
     }
@@ -238,7 +240,7 @@ class OffsetRewindTest {
 
         MetadataImage second = QuorumRecoveryRules.withRewind(
                 QuorumRecoveryRules.recover(first, 1, survivor, Map.of(), 2 * index, 1), OffsetRewind.NONE);
-        assertThat(RecoveryState.of(second).notRewound()).contains("queue");
+        assertThat(RecoveryState.of(second).progress().notRewound()).contains("queue");
     }
 
     @Test

@@ -91,7 +91,7 @@ class QuorumRecoveryRulesTest {
         create(1, 2, 3, 4, 5);
         ReplicaName name = nameOn(2);
         assertThat(recover().members().current()).hasSize(5);
-        assertThat(RecoveryState.of(image).isChoosing()).isTrue();
+        assertThat(RecoveryState.of(image).progress().isChoosing()).isTrue();
         PartitionInfo partition = choose(Kind.MINORITY, name, 1, 2);
         assertThat(partition.replicas()).containsExactly(2);
         assertThat(partition.members().current()).containsExactly(name);
@@ -162,9 +162,9 @@ class QuorumRecoveryRulesTest {
         image = QuorumRecoveryRules.recover(image, 1, Map.of(1, "a"), Map.of(), 2 * INDEX, 2);
 
         RecoveryState state = RecoveryState.of(image);
-        assertThat(state.salvaged()).containsOnly(Map.entry(TOPIC, Set.of(0)));
-        apply(new MetadataCommand.AlterConfigs(RecoveryState.RESOURCE, Map.of(), state.keysOfUnfinished()));
-        assertThat(RecoveryState.of(image).salvaged()).isEmpty();
+        assertThat(state.progress().salvaged()).containsOnly(Map.entry(TOPIC, Set.of(0)));
+        apply(new SafetyCommand.FinishRecovery());
+        assertThat(RecoveryState.of(image).progress().salvaged()).isEmpty();
     }
 
     @Test
@@ -176,10 +176,10 @@ class QuorumRecoveryRulesTest {
         image = QuorumRecoveryRules.recover(image, 1, Map.of(1, "a", 3, "new"), Map.of(2, "b"), 2 * INDEX, 2);
 
         RecoveryState state = RecoveryState.of(image);
-        assertThat(state.replicationFactors()).containsOnly(Map.entry(TOPIC, 3));
+        assertThat(state.progress().replicationFactors()).containsOnly(Map.entry(TOPIC, 3));
         assertThat(state.shutOut()).containsOnlyKeys(2, 4, 5);
-        assertThat(state.incomplete()).containsOnly(Map.entry(TOPIC, Set.of(0)));
-        apply(new MetadataCommand.AlterConfigs(RecoveryState.RESOURCE, Map.of(), state.keysOfUnfinished()));
+        assertThat(state.progress().incomplete()).containsOnly(Map.entry(TOPIC, Set.of(0)));
+        apply(new SafetyCommand.FinishRecovery());
         assertThat(RecoveryState.of(image).isUnfinished()).isFalse();
         assertThat(RecoveryState.of(image).shutOut()).isEqualTo(state.shutOut());
     }

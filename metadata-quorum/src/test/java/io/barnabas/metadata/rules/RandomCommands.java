@@ -17,7 +17,7 @@ import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.PartitionIds;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.ReplicaName;
-import io.barnabas.metadata.rules.image.StoredClaim;
+import io.barnabas.metadata.rules.image.SafetySettings;
 import io.barnabas.metadata.rules.image.StoredDefault;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import java.util.ArrayList;
@@ -45,7 +45,7 @@ public final class RandomCommands {
 
     /** The next command; {@code image} lends it ids, names and epochs that exist. */
     public MetadataCommand next(MetadataImage image) {
-        return switch (random.nextInt(44)) {
+        return switch (random.nextInt(46)) {
             case 0 ->
                 new MetadataCommand.InitClusterAtLevel(
                         random.nextInt(4) == 0 ? text() : CLUSTER, random.nextInt(1, FeatureLevels.NEWEST + 1));
@@ -137,6 +137,7 @@ public final class RandomCommands {
                         new ClusterDefaults.NodeFile(
                                 Map.of(StoredDefault.MIN_INSYNC_REPLICAS, Integer.toString(node())), Set.of()),
                         List.of(node()));
+            case 44, 45 -> new RandomSafetyCommands(random).next(image);
             case 43 ->
                 new MetadataCommand.ReportDiskMarks(
                         node(), epoch(image), Map.of(new UUID(0, node()), random.nextLong(1, 9)));
@@ -152,7 +153,11 @@ public final class RandomCommands {
                         new MetadataCommand.PrepareOffsetsTopic(new UUID(1, random.nextLong()), random.nextInt(4));
                     case 2 ->
                         new MetadataCommand.ReplaceStorageClaim(
-                                random.nextBoolean() ? StoredClaim.of(image) : text(), text());
+                                random.nextBoolean()
+                                        ? image.settingsOf(SafetySettings.CLAIM.resource())
+                                                .getOrDefault(SafetySettings.CLAIM_KEY, "")
+                                        : text(),
+                                text());
                     default -> new MetadataCommand.AllocateProducerIds(node(), random.nextInt(1000));
                 };
         };

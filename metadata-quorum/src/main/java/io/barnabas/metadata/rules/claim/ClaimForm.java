@@ -69,8 +69,8 @@ record ClaimForm(
         };
     }
 
-    static StorageClaim read(String text) {
-        return OwnershipJson.read(text, ClaimForm.class).orElseThrow().claim();
+    static Optional<StorageClaim> read(String text) {
+        return StoredJson.read(text, ClaimForm.class).map(ClaimForm::claim);
     }
 
     private StorageClaim claim() {

@@ -2,6 +2,7 @@ package io.barnabas.metadata.rules.claim;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.barnabas.metadata.rules.codec.Tag;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +50,10 @@ public record OwnerRecord(
      * @param previous the token of the record that this one replaces
      * @param replaced by undo period, the token of the record that its first renewal has replaced
      */
-    public record Descent(String run, String previous, Map<Long, String> replaced) {
+    public record Descent(
+            @Tag(1) String run,
+            @Tag(2) String previous,
+            @Tag(3) Map<Long, String> replaced) {
 
         public Descent {
             Objects.requireNonNull(run);

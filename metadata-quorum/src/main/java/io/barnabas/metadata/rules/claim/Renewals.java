@@ -1,5 +1,6 @@
 package io.barnabas.metadata.rules.claim;
 
+import io.barnabas.metadata.rules.codec.Tag;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -10,7 +11,10 @@ import java.util.stream.Stream;
  * @param pending stays until the store shows its outcome, because a write without a response may still take effect
  * @param earlierRuns the runs before that of {@code last}, oldest first
  */
-public record Renewals(OwnerRecord last, Optional<OwnerRecord> pending, List<Run> earlierRuns) {
+public record Renewals(
+        @Tag(1) OwnerRecord last,
+        @Tag(2) Optional<OwnerRecord> pending,
+        @Tag(3) List<Run> earlierRuns) {
 
     static final Renewals NONE = new Renewals(OwnerRecord.NONE, Optional.empty(), List.of());
 
@@ -18,7 +22,7 @@ public record Renewals(OwnerRecord last, Optional<OwnerRecord> pending, List<Run
     static final int MAX_RUNS = 16;
 
     /** The part of a run that belongs to this cluster's history. The copy that has continued the run has later counters. */
-    public record Run(String id, long lastCounter) {}
+    public record Run(@Tag(1) String id, @Tag(2) long lastCounter) {}
 
     /** The meaning of the record that is in the store. */
     public enum Standing {

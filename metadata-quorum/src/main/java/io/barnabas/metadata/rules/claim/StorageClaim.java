@@ -1,5 +1,6 @@
 package io.barnabas.metadata.rules.claim;
 
+import io.barnabas.metadata.rules.codec.Tag;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,7 +23,11 @@ import java.util.Optional;
  *
  * @param lastChange the last take-over or fork, if it is finished
  */
-public record StorageClaim(String storageId, Renewals renewals, Phase phase, Optional<Change> lastChange) {
+public record StorageClaim(
+        @Tag(1) String storageId,
+        @Tag(2) Renewals renewals,
+        @Tag(3) Phase phase,
+        @Tag(4) Optional<Change> lastChange) {
 
     /** The kind of {@link Phase}, as commands see it. */
     public enum State {
@@ -37,7 +42,8 @@ public record StorageClaim(String storageId, Renewals renewals, Phase phase, Opt
     public sealed interface Phase {}
 
     /** @param objectors the nodes of the clusters that object to this owner */
-    public record Owner(List<String> objectors) implements Phase {}
+    @Tag(1)
+    public record Owner(@Tag(1) List<String> objectors) implements Phase {}
 
     /** A phase in which the store may have the writes of another copy. */
     public sealed interface Disputed extends Phase {
@@ -47,20 +53,29 @@ public record StorageClaim(String storageId, Renewals renewals, Phase phase, Opt
     }
 
     /** The cluster has found another copy's record, and changes nothing until an operator decides. */
-    public record Overtaken(Conflict conflict, List<Long> undone) implements Disputed {}
+    @Tag(2)
+    public record Overtaken(
+            @Tag(1) Conflict conflict, @Tag(2) List<Long> undone) implements Disputed {}
 
     /**
      * The next renewal replaces the record of any owner.
      *
      * @param keepsUploads whether the other cluster was this one's lost future, whose uploads and deletions count as its own
      */
-    public record Taking(List<Long> undone, boolean keepsUploads) implements Disputed {}
+    @Tag(3)
+    public record Taking(@Tag(1) List<Long> undone, @Tag(2) boolean keepsUploads) implements Disputed {}
 
     /** The former owner's last writes are awaited, and then the undo periods are undone. */
-    public record Settling(List<Long> undone, boolean keepsUploads) implements Disputed {}
+    @Tag(4)
+    public record Settling(
+            @Tag(1) List<Long> undone, @Tag(2) boolean keepsUploads) implements Disputed {}
 
     /** The objects are being copied to the directory {@code forkId}. */
-    public record Forking(String forkId, Optional<Conflict> conflict, List<Long> undone) implements Disputed {
+    @Tag(5)
+    public record Forking(
+            @Tag(1) String forkId,
+            @Tag(2) Optional<Conflict> conflict,
+            @Tag(3) List<Long> undone) implements Disputed {
 
         /** Whether the cluster was overtaken before its start, and has no view of its own manifests. */
         public boolean seesNewerUploads() {
@@ -75,21 +90,24 @@ public record StorageClaim(String storageId, Renewals renewals, Phase phase, Opt
      * @param id the name of this cluster's objection
      * @param wasRunning whether this cluster had renewed since its start, so that it is not an old copy
      */
-    public record Conflict(String id, String ownerNodes, boolean wasRunning) {}
+    public record Conflict(
+            @Tag(1) String id,
+            @Tag(2) String ownerNodes,
+            @Tag(3) boolean wasRunning) {}
 
     /** A finished change of the ownership. */
     public sealed interface Change {
         long doneMs();
     }
 
-    public record TakenOver(long doneMs, boolean keepsUploads) implements Change {}
+    @Tag(6)
+    public record TakenOver(@Tag(1) long doneMs, @Tag(2) boolean keepsUploads) implements Change {}
 
-    public record Forked(long doneMs, String forkId) implements Change {}
+    @Tag(7)
+    public record Forked(@Tag(1) long doneMs, @Tag(2) String forkId) implements Change {}
 
-    /** Returns the claim to a directory, given the text that the metadata has. */
-    public static StorageClaim of(String storageId, String stored) {
-        Optional<StorageClaim> known =
-                Optional.of(stored).filter(text -> !text.isEmpty()).map(ClaimForm::read);
+    /** Returns the claim to a directory, given the one that the metadata has. */
+    public static StorageClaim of(String storageId, Optional<StorageClaim> known) {
         return known.filter(claim -> claim.storageId.equals(storageId))
                 .orElseGet(() -> new StorageClaim(
                         storageId,
@@ -100,9 +118,14 @@ public record StorageClaim(String storageId, Renewals renewals, Phase phase, Opt
                                         && fork.forkId().equals(storageId))));
     }
 
-    /** Returns the text for the metadata. */
+    /** Reads a {@link #text}. Without a claim, a cluster takes the directory's owner for another cluster. */
+    public static Optional<StorageClaim> parse(String text) {
+        return text.isEmpty() ? Optional.empty() : ClaimForm.read(text);
+    }
+
+    /** Returns the form in which level 10 stores the claim. */
     public String text() {
-        return OwnershipJson.text(ClaimForm.of(this));
+        return StoredJson.text(ClaimForm.of(this));
     }
 
     public State state() {

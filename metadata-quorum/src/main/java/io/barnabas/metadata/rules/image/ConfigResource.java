@@ -25,11 +25,11 @@ public sealed interface ConfigResource {
     @Tag(5)
     record ClientMetrics(String name) implements ConfigResource {}
 
-    /** The last recovery of the metadata quorum; see {@link RecoveryState}. */
+    /** The last recovery of the metadata quorum; see {@link SafetySettings}. */
     @Tag(6)
     record Recovery() implements ConfigResource {}
 
-    /** See {@link StoredClaim}. */
+    /** The claim to the remote storage; see {@link SafetySettings}. */
     @Tag(7)
     record Storage() implements ConfigResource {}
 }

@@ -1,8 +1,6 @@
 package io.barnabas.metadata.rules.image;
 
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 
@@ -10,20 +8,15 @@ import java.util.UUID;
  * Decides when nothing may be deleted automatically. After a recovery the settings may be older than the operator's last
  * changes, so the whole cluster waits for a confirmation. It also waits for the nodes that the {@link
  * ClusterDefaults} await, since they may keep more. During a reverse, the link's topics have records that are not saved
- * yet. So has a topic with a {@link StuckLetters}. Deletions that a client requests are never held.
+ * yet. So has a topic with {@link StuckLetters}. Deletions that a client requests are never held.
  */
 public final class DeletionHold {
-
-    /** The key of {@link RecoveryState#RESOURCE} that the confirmation unsets. */
-    public static final String UNCONFIRMED = "settings.unconfirmed";
 
     private DeletionHold() {}
 
     /** Returns an image in which deletions wait until the operator has confirmed the settings. */
     public static MetadataImage untilConfirmed(MetadataImage image) {
-        Map<String, String> values = new HashMap<>(RecoveryState.of(image).values());
-        values.put(UNCONFIRMED, "true");
-        return image.withConfigs(RecoveryState.RESOURCE, Map.copyOf(values));
+        return image.withRecovery(RecoveryState.of(image).withSettingsUnconfirmed(true));
     }
 
     /** Whether the hold covers all topics, the committed offsets and the backups. */
@@ -33,7 +26,7 @@ public final class DeletionHold {
 
     /** Whether the operator has yet to confirm the settings after a recovery. */
     public static boolean isUnconfirmed(MetadataImage image) {
-        return RecoveryState.of(image).values().containsKey(UNCONFIRMED);
+        return RecoveryState.of(image).areSettingsUnconfirmed();
     }
 
     /** Whether a topic keeps its records, whatever its settings are. */

@@ -122,6 +122,8 @@ public final class FeatureLevels {
         /** Earlier releases take a metadata backup of more than 64 MB for damaged. */
         LARGE_BACKUPS(11, "metadata backups of more than 64 MB"),
 
+        /** The {@link SafetyState} has commands and a stored form of its own, instead of settings. */
+        TYPED_STATE(11, "commands for the state that protects records"),
         /** A follower may refuse to trim a tiered log. A leader of an earlier release would wait for that before it serves. */
         WITHHELD_TRIMS(11, "replicas that erase only the uploads that their own node has seen");
 

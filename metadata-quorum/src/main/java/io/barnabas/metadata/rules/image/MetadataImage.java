@@ -39,6 +39,7 @@ import org.pcollections.TreePMap;
  * @param history the ids of the present history
  * @param defaults the defaults that delete or weaken, on which the nodes have agreed
  * @param diskMarks the evidence by which a node recognizes an old copy of its disk
+ * @param safety what keeps the nodes from deleting, repeating or overwriting records
  */
 public record MetadataImage(
         long index,
@@ -58,7 +59,8 @@ public record MetadataImage(
         DeletedTopics deletedTopics,
         HistoryIds history,
         ClusterDefaults defaults,
-        DiskMarks diskMarks) {
+        DiskMarks diskMarks,
+        SafetyState safety) {
 
     /** Creates an image without users, access rules and quotas, and with the metric names that follow from its topics. */
     public MetadataImage(
@@ -89,7 +91,8 @@ public record MetadataImage(
                 DeletedTopics.NONE,
                 HistoryIds.FIRST,
                 ClusterDefaults.NONE,
-                DiskMarks.NONE);
+                DiskMarks.NONE,
+                SafetySettings.in(configs));
     }
 
     private static PSortedMap<String, String> inMetrics(Collection<String> topics) {
@@ -216,8 +219,10 @@ public record MetadataImage(
         return with(copy -> copy.clusterId = id);
     }
 
+    /** Raising the level to 11 migrates the {@link SafetySettings}. */
     public MetadataImage withFeatureLevel(int level) {
-        return with(copy -> copy.featureLevel = level);
+        MetadataImage stored = has(FeatureLevels.Feature.TYPED_STATE) ? withSafety(SafetyState.NONE) : this;
+        return stored.with(copy -> copy.featureLevel = level).withSafety(safety);
     }
 
     public MetadataImage withNode(NodeInfo node) {
@@ -266,8 +271,35 @@ public record MetadataImage(
         return with(copy -> copy.deletedTopics = next);
     }
 
+    /** Returns the settings of a resource that is no topic, as commands find them. */
+    public Map<String, String> settingsOf(ConfigResource resource) {
+        return SafetySettings.at(resource)
+                .filter(_ -> has(FeatureLevels.Feature.TYPED_STATE))
+                .map(part -> part.of(safety))
+                .orElseGet(() -> configs.getOrDefault(resource, Map.of()));
+    }
+
     public MetadataImage withConfigs(ConfigResource resource, Map<String, String> values) {
-        return with(copy -> copy.configs = values.isEmpty() ? configs.minus(resource) : configs.plus(resource, values));
+        Optional<SafetySettings> part = SafetySettings.at(resource);
+        return with(copy -> {
+            copy.safety = part.map(one -> one.read(safety, values)).orElse(safety);
+            if (part.isEmpty() || !has(FeatureLevels.Feature.TYPED_STATE)) {
+                copy.configs = values.isEmpty() ? configs.minus(resource) : configs.plus(resource, values);
+            }
+        });
+    }
+
+    public MetadataImage withSafety(SafetyState next) {
+        return with(copy -> {
+            copy.safety = next;
+            copy.configs = has(FeatureLevels.Feature.TYPED_STATE)
+                    ? SafetySettings.removedFrom(configs)
+                    : SafetySettings.changed(configs, safety, next);
+        });
+    }
+
+    public MetadataImage withRecovery(RecoveryState next) {
+        return withSafety(safety.withRecovery(next));
     }
 
     public MetadataImage withNextProducerId(long next) {
@@ -337,6 +369,7 @@ public record MetadataImage(
         HistoryIds history = history();
         ClusterDefaults defaults = defaults();
         DiskMarks diskMarks = diskMarks();
+        SafetyState safety = safety();
 
         MetadataImage toImage() {
             return new MetadataImage(
@@ -357,7 +390,8 @@ public record MetadataImage(
                     deletedTopics,
                     history,
                     defaults,
-                    diskMarks);
+                    diskMarks,
+                    safety);
         }
     }
 }

@@ -1,249 +1,75 @@
 package io.barnabas.metadata.rules.image;
 
-import java.util.Collection;
-import java.util.HashMap;
-import java.util.List;
+import io.barnabas.metadata.rules.codec.Tag;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.UUID;
-import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import org.pcollections.TreePMap;
 
 /**
- * The metadata's record of the last recovery of the quorum. It is stored as the settings of {@link #RESOURCE}, which
- * clients can neither see nor change.
+ * The metadata's record of the last recovery of the quorum.
+ *
+ * @param shutOut the last known Raft addresses of the nodes that were shut out
+ * @param returned when nodes with data from before the recovery were last refused, in milliseconds since 1970
+ * @param rivals when nodes of a rival history were last met
+ * @param rejoinedMs when a node last left another history for this one; 0 if none has
+ * @param givenUp the text of the later history that a node has last left for this one
+ * @param areSettingsUnconfirmed see {@link DeletionHold}
  */
-public record RecoveryState(Map<String, String> values) {
+public record RecoveryState(
+        @Tag(1) Optional<UnfinishedRecovery> unfinished,
+        @Tag(2) Map<Integer, String> shutOut,
+        @Tag(3) Map<Integer, Long> returned,
+        @Tag(4) Map<Integer, Long> rivals,
+        @Tag(5) long rejoinedMs,
+        @Tag(6) Optional<String> givenUp,
+        @Tag(7) boolean areSettingsUnconfirmed) {
 
-    public static final ConfigResource RESOURCE = new ConfigResource.Recovery();
-
-    /** The key to unset when each partition has the replica with which it continues. */
-    public static final String CHOOSING = "choosing.replicas";
-
-    private static final String FINISHING_NODE = "finishing.node";
-    private static final String SURVIVOR = "survivor.";
-    private static final String FACTOR = "replication.factor.";
-    private static final String SHUT_OUT = "shut.out.";
-    private static final String RETURNED = "returned.";
-    private static final String RIVAL = "rival.";
-    private static final String REJOINED = "rejoined.ms";
-    private static final String GIVEN_UP = "given.up";
-    private static final String INCOMPLETE = "incomplete.";
-    private static final String SALVAGED = "salvaged.";
-    private static final String COVERED = "covered.";
-    private static final String NOT_REWOUND = "not.rewound";
-    private static final int MOST_NAMED = 1_000;
-    private static final String SURVIVING_INDEX = "surviving.index";
+    public static final RecoveryState NONE =
+            new RecoveryState(Optional.empty(), Map.of(), Map.of(), Map.of(), 0, Optional.empty(), false);
 
     public RecoveryState {
-        values = Map.copyOf(values);
+        shutOut = TreePMap.from(shutOut);
+        returned = TreePMap.from(returned);
+        rivals = TreePMap.from(rivals);
     }
 
     public static RecoveryState of(MetadataImage image) {
-        return new RecoveryState(image.configs().getOrDefault(RESOURCE, Map.of()));
+        return image.safety().recovery();
     }
 
-    /**
-     * Returns the state at the beginning of a recovery.
-     *
-     * @param survivors the Raft addresses of the nodes that go on
-     * @param shutOut the Raft addresses of the nodes that do not
-     */
-    public static RecoveryState begun(
-            int finishingNode,
-            long survivingIndex,
-            Map<Integer, String> survivors,
-            Map<Integer, String> shutOut,
-            Map<UUID, Integer> replicationFactors) {
-        Map<String, String> values = new HashMap<>();
-        values.put(FINISHING_NODE, Integer.toString(finishingNode));
-        values.put(SURVIVING_INDEX, Long.toString(survivingIndex));
-        values.put(CHOOSING, "true");
-        survivors.forEach((node, address) -> values.put(SURVIVOR + node, address));
-        shutOut.forEach((node, address) -> values.put(SHUT_OUT + node, address));
-        replicationFactors.forEach((topic, factor) -> values.put(FACTOR + topic, factor.toString()));
-        return new RecoveryState(values);
+    /** Returns the state at the beginning of a recovery. */
+    public static RecoveryState begun(UnfinishedRecovery recovery, Map<Integer, String> shutOut) {
+        return new RecoveryState(Optional.of(recovery), shutOut, Map.of(), Map.of(), 0, Optional.empty(), false);
     }
 
     /** Whether partitions are still being brought back. Until then no node serves clients. */
     public boolean isUnfinished() {
-        return finishingNode().isPresent();
+        return unfinished.isPresent();
     }
 
-    /** Whether the survivors' replicas are still being compared. Until then none is created, removed or elected. */
-    public boolean isChoosing() {
-        return values.containsKey(CHOOSING);
+    /** Returns what the unfinished recovery has done, which is nothing if there is none. */
+    public UnfinishedRecovery progress() {
+        return unfinished.orElse(UnfinishedRecovery.NONE);
     }
 
-    /** The index of the image from which an unfinished recovery began; empty if an earlier release began it. */
-    public Optional<Long> survivingIndex() {
-        return Optional.ofNullable(values.get(SURVIVING_INDEX)).map(Long::valueOf);
+    public RecoveryState withUnfinished(Optional<UnfinishedRecovery> next) {
+        return new RecoveryState(next, shutOut, returned, rivals, rejoinedMs, givenUp, areSettingsUnconfirmed);
     }
 
-    /** The node that finishes the recovery; empty when that is done. */
-    public Optional<Integer> finishingNode() {
-        return Optional.ofNullable(values.get(FINISHING_NODE)).map(Integer::valueOf);
+    public RecoveryState withReports(Map<Integer, Long> nextReturned, Map<Integer, Long> nextRivals) {
+        return new RecoveryState(
+                unfinished, shutOut, nextReturned, nextRivals, rejoinedMs, givenUp, areSettingsUnconfirmed);
     }
 
-    /** The Raft addresses of the nodes that an unfinished recovery waits for. */
-    public SortedMap<Integer, String> survivors() {
-        return section(SURVIVOR, Integer::valueOf, Function.identity());
+    /** @param left the history that the node has left, if it is a later one */
+    public RecoveryState withRejoin(long timeMs, Optional<String> left) {
+        return timeMs <= rejoinedMs
+                ? this
+                : new RecoveryState(
+                        unfinished, shutOut, returned, rivals, timeMs, left.or(() -> givenUp), areSettingsUnconfirmed);
     }
 
-    /** The last known Raft addresses of the nodes that were shut out. */
-    public SortedMap<Integer, String> shutOut() {
-        return section(SHUT_OUT, Integer::valueOf, Function.identity());
-    }
-
-    /** The replication factors that topics had before an unfinished recovery, by topic id. */
-    public SortedMap<UUID, Integer> replicationFactors() {
-        return section(FACTOR, UUID::fromString, Integer::valueOf);
-    }
-
-    /**
-     * The partitions that an unfinished recovery has continued without a majority, by topic id. Their new members would look
-     * complete to a repeated recovery.
-     */
-    public SortedMap<UUID, Set<Integer>> incomplete() {
-        return partitions(INCOMPLETE);
-    }
-
-    /** Those of the {@link #incomplete} partitions that had no intact replica. */
-    public SortedMap<UUID, Set<Integer>> salvaged() {
-        return partitions(SALVAGED);
-    }
-
-    /** The partitions for whose lost records an unfinished recovery has rewound the groups. */
-    public SortedMap<UUID, Set<Integer>> covered() {
-        return partitions(COVERED);
-    }
-
-    private SortedMap<UUID, Set<Integer>> partitions(String prefix) {
-        return section(
-                prefix,
-                UUID::fromString,
-                numbers -> Stream.of(numbers.split(",")).map(Integer::valueOf).collect(Collectors.toSet()));
-    }
-
-    /** Returns this state with more {@link #incomplete} partitions. */
-    public RecoveryState withIncomplete(Map<UUID, Set<Integer>> more) {
-        return with(INCOMPLETE, more);
-    }
-
-    /** Returns this state with more {@link #salvaged} partitions. */
-    public RecoveryState withSalvaged(Map<UUID, Set<Integer>> more) {
-        return with(SALVAGED, more);
-    }
-
-    /** Returns this state with more {@link #covered} partitions. */
-    public RecoveryState withCovered(Map<UUID, Set<Integer>> more) {
-        return with(COVERED, more);
-    }
-
-    /** A list in words of the groups that an unfinished recovery could not rewind; empty if there are none. */
-    public Optional<String> notRewound() {
-        return Optional.ofNullable(values.get(NOT_REWOUND));
-    }
-
-    /** Returns this state with the groups that are {@link #notRewound}. */
-    public RecoveryState withNotRewound(Collection<String> groups) {
-        if (groups.isEmpty()) {
-            return this;
-        }
-        String rest = groups.size() > MOST_NAMED ? " and " + (groups.size() - MOST_NAMED) + " more" : "";
-        Map<String, String> next = new HashMap<>(values);
-        next.put(NOT_REWOUND, groups.stream().limit(MOST_NAMED).collect(Collectors.joining(", ", "", rest)));
-        return new RecoveryState(next);
-    }
-
-    private RecoveryState with(String prefix, Map<UUID, Set<Integer>> more) {
-        Map<UUID, Set<Integer>> known = partitions(prefix);
-        Map<String, String> next = new HashMap<>(values);
-        more.forEach((topic, numbers) -> next.put(
-                prefix + topic,
-                Stream.concat(known.getOrDefault(topic, Set.of()).stream(), numbers.stream())
-                        .distinct()
-                        .sorted()
-                        .map(String::valueOf)
-                        .collect(Collectors.joining(","))));
-        return new RecoveryState(next);
-    }
-
-    /** When nodes with data from before the recovery were last refused, in milliseconds since 1970. */
-    public SortedMap<Integer, Long> returned() {
-        return section(RETURNED, Integer::valueOf, Long::valueOf);
-    }
-
-    /** Returns the value to set when a node with data from before the recovery was refused. */
-    public static Map<String, String> ofReturn(int node, long nowMs) {
-        return Map.of(RETURNED + node, Long.toString(nowMs));
-    }
-
-    /** When nodes of a rival history were last met, in milliseconds since 1970. */
-    public SortedMap<Integer, Long> rivals() {
-        return section(RIVAL, Integer::valueOf, Long::valueOf);
-    }
-
-    /** Returns the value to set when a node of a rival history was met. */
-    public static Map<String, String> ofRival(int node, long nowMs) {
-        return Map.of(RIVAL + node, Long.toString(nowMs));
-    }
-
-    /** When a node last left another history for this one, in milliseconds since 1970; 0 if none has. */
-    public long rejoinedMs() {
-        return Long.parseLong(values.getOrDefault(REJOINED, "0"));
-    }
-
-    /** Returns the value to set for a node that rejoined at a time; empty unless that raises {@link #rejoinedMs}. */
-    public Map<String, String> ofRejoin(long timeMs) {
-        return timeMs > rejoinedMs() ? Map.of(REJOINED, Long.toString(timeMs)) : Map.of();
-    }
-
-    /** The text of the later history that a node has last left for this one. */
-    public Optional<String> givenUp() {
-        return Optional.ofNullable(values.get(GIVEN_UP));
-    }
-
-    /** Returns the value to set for {@link #givenUp}. */
-    public static Map<String, String> ofGivenUp(String history) {
-        return Map.of(GIVEN_UP, history);
-    }
-
-    /** Returns the keys to unset when a rival or excluded node has rejoined. */
-    public List<String> keysOfReports(int node) {
-        return Stream.of(RIVAL + node, RETURNED + node)
-                .filter(values::containsKey)
-                .toList();
-    }
-
-    /** Returns the keys to unset when the recovery is finished. */
-    public List<String> keysOfUnfinished() {
-        return values.keySet().stream()
-                .filter(key -> Stream.of(
-                                FINISHING_NODE,
-                                SURVIVING_INDEX,
-                                SURVIVOR,
-                                FACTOR,
-                                INCOMPLETE,
-                                SALVAGED,
-                                COVERED,
-                                NOT_REWOUND)
-                        .anyMatch(key::startsWith))
-                .sorted()
-                .toList();
-    }
-
-    private <K, V> SortedMap<K, V> section(String prefix, Function<String, K> keyOf, Function<String, V> valueOf) {
-        SortedMap<K, V> section = new TreeMap<>();
-        values.forEach((key, value) -> {
-            if (key.startsWith(prefix)) {
-                section.put(keyOf.apply(key.substring(prefix.length())), valueOf.apply(value));
-            }
-        });
-        return section;
+    public RecoveryState withSettingsUnconfirmed(boolean next) {
+        return new RecoveryState(unfinished, shutOut, returned, rivals, rejoinedMs, givenUp, next);
     }
 }

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
@@ -60,7 +61,7 @@ final class OwnershipWorld {
     private record Disks(StorageClaim claim, Set<String> history) {}
 
     private final class Cluster {
-        StorageClaim claim = StorageClaim.of("id", "");
+        StorageClaim claim = StorageClaim.of("id", Optional.empty());
         Set<String> history = new HashSet<>();
         Directory directory = buckets.getFirst();
         boolean isRunning = true;
@@ -82,7 +83,9 @@ final class OwnershipWorld {
         }
 
         void commit(StorageClaim next) {
-            assertThat(StorageClaim.of("id", next.text())).as("the stored form").isEqualTo(next);
+            assertThat(StorageClaim.parse(next.text()))
+                    .as("the form of level 10")
+                    .contains(next);
             claim = next;
         }
 
@@ -283,7 +286,9 @@ final class OwnershipWorld {
     private void fork(Cluster cluster) {
         if (cluster.claim.phase() instanceof StorageClaim.Forking) {
             cluster.commit(cluster.claim.forked(1));
-            assertThat(StorageClaim.of("fork", cluster.claim.text()).last().exists())
+            assertThat(StorageClaim.of("fork", Optional.of(cluster.claim))
+                            .last()
+                            .exists())
                     .isFalse();
         } else if (cluster.isRunning && cluster.claim.phase() instanceof StorageClaim.Overtaken) {
             cluster.commit(cluster.claim.forking(cluster.claim.undoable(cluster.directory.owner), "fork"));

@@ -2,8 +2,8 @@ package io.barnabas.metadata.rules.image;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class StuckLettersTest {
@@ -11,7 +11,7 @@ class StuckLettersTest {
     @Test
     void aHoldCoversOnlyItsTopic() {
         StuckLetters hold = new StuckLetters(new UUID(1, 1), 3);
-        MetadataImage held = MetadataImage.EMPTY.withConfigs(StuckLetters.RESOURCE, Map.of(hold.key(), hold.value()));
+        MetadataImage held = MetadataImage.EMPTY.withSafety(SafetyState.NONE.withStuckLetters(Stream.of(hold)));
 
         assertThat(StuckLetters.all(held)).containsExactly(hold);
         assertThat(DeletionHold.covers(held, hold.topicId())).isTrue();

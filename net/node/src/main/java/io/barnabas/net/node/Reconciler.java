@@ -112,6 +112,7 @@ final class Reconciler implements AutoCloseable {
         if (last.topics() != next.topics()
                 || last.nodes() != next.nodes()
                 || last.configs() != next.configs()
+                || last.safety() != next.safety()
                 || last.links() != next.links()) {
             planSoon();
         }

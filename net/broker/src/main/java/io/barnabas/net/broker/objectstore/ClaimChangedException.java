@@ -1,6 +1,6 @@
 package io.barnabas.net.broker.objectstore;
 
-import io.barnabas.metadata.rules.image.StoredClaim;
+import io.barnabas.metadata.rules.SafetyRules;
 import java.io.IOException;
 
 /** Another node has changed the claim first, for example a new leader of the quorum. */
@@ -8,6 +8,6 @@ final class ClaimChangedException extends IOException {
     private static final long serialVersionUID = 1L;
 
     ClaimChangedException() {
-        super(StoredClaim.CHANGED);
+        super(SafetyRules.CLAIM_CHANGED);
     }
 }

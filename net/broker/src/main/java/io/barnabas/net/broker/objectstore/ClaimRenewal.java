@@ -4,10 +4,10 @@ import io.barnabas.log.store.ObjectStore;
 import io.barnabas.metadata.rules.claim.ClaimRules;
 import io.barnabas.metadata.rules.claim.OwnerObjection;
 import io.barnabas.metadata.rules.claim.OwnerRecord;
-import io.barnabas.metadata.rules.claim.OwnershipJson;
 import io.barnabas.metadata.rules.claim.Renewals.Standing;
 import io.barnabas.metadata.rules.claim.StorageClaim;
 import io.barnabas.metadata.rules.claim.StorageClaim.State;
+import io.barnabas.metadata.rules.claim.StoredJson;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.NodeOverrides;
 import io.barnabas.net.common.config.DynamicKeys;
@@ -133,8 +133,7 @@ final class ClaimRenewal {
                 && objects.replace(
                                 OwnerRecord.KEY,
                                 found.version(),
-                                OwnershipJson.bytes(
-                                        renewing.renewals().pending().orElseThrow()))
+                                StoredJson.bytes(renewing.renewals().pending().orElseThrow()))
                         .isEmpty()) {
             throw new IOException("another writer has changed the object " + OwnerRecord.KEY);
         }
@@ -162,7 +161,7 @@ final class ClaimRenewal {
                 .limit(MOST_NAMED)
                 .toList()) {
             objectors.add(objects.get(key)
-                    .flatMap(stored -> OwnershipJson.read(stored.bytes(), OwnerObjection.class))
+                    .flatMap(stored -> StoredJson.read(stored.bytes(), OwnerObjection.class))
                     .map(OwnerObjection::nodes)
                     .orElse(UNKNOWN_ADDRESS));
         }
@@ -186,8 +185,7 @@ final class ClaimRenewal {
             objects.replace(
                     key,
                     Optional.empty(),
-                    OwnershipJson.bytes(
-                            new OwnerObjection(address(), claim.last().renewedMs(), conflict.wasRunning())));
+                    StoredJson.bytes(new OwnerObjection(address(), claim.last().renewedMs(), conflict.wasRunning())));
         }
     }
 

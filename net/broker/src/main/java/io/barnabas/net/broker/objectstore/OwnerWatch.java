@@ -5,7 +5,6 @@ import io.barnabas.metadata.rules.QuorumRecoveryRules;
 import io.barnabas.metadata.rules.claim.OwnerRecord;
 import io.barnabas.metadata.rules.claim.StorageClaim;
 import io.barnabas.metadata.rules.image.MetadataImage;
-import io.barnabas.metadata.rules.image.StoredClaim;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -59,6 +58,8 @@ public record OwnerWatch(OwnerRecord owner, boolean isRunning) {
         StorageClaim claim = StorageLayout.claim(recovered);
         boolean succeeds = !isRunning && isOwnHistory && claim.maySucceed(owner);
 
-        return succeeds ? StoredClaim.with(recovered, claim.succeeding(owner).text()) : recovered;
+        return succeeds
+                ? recovered.withSafety(recovered.safety().withClaim(Optional.of(claim.succeeding(owner))))
+                : recovered;
     }
 }

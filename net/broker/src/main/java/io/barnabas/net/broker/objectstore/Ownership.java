@@ -4,14 +4,14 @@ import io.barnabas.log.store.ObjectStore;
 import io.barnabas.metadata.rules.CommandResult;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.Refusal;
+import io.barnabas.metadata.rules.SafetyCommand;
 import io.barnabas.metadata.rules.claim.OwnerRecord;
-import io.barnabas.metadata.rules.claim.OwnershipJson;
 import io.barnabas.metadata.rules.claim.Renewals.Standing;
 import io.barnabas.metadata.rules.claim.StorageClaim;
 import io.barnabas.metadata.rules.claim.StorageClaim.State;
+import io.barnabas.metadata.rules.claim.StoredJson;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
-import io.barnabas.metadata.rules.image.StoredClaim;
 import io.barnabas.net.common.text.Causes;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -49,7 +49,7 @@ final class Ownership {
                 ObjectStore.requireMarker(objects);
             }
             return new Found(
-                    stored.flatMap(object -> OwnershipJson.read(object.bytes(), OwnerRecord.class))
+                    stored.flatMap(object -> StoredJson.read(object.bytes(), OwnerRecord.class))
                             .orElse(OwnerRecord.NONE),
                     stored.map(ObjectStore.Versioned::version));
         }
@@ -175,15 +175,14 @@ final class Ownership {
         if (!StorageLayout.claim(image).equals(before)) {
             throw new ClaimChangedException();
         } else if (!after.equals(before)) {
-            propose(new MetadataCommand.ReplaceStorageClaim(StoredClaim.of(image), after.text(), seed));
+            propose(new SafetyCommand.ReplaceClaim(image.safety().claim(), after, seed));
         }
     }
 
     void propose(MetadataCommand command) throws IOException {
         try {
             if (member.quorum().propose(command).join() instanceof CommandResult.Refused refused) {
-                throw command instanceof MetadataCommand.ReplaceStorageClaim
-                                && refused.reason() == Refusal.INVALID_REQUEST
+                throw command instanceof SafetyCommand.ReplaceClaim && refused.reason() == Refusal.INVALID_REQUEST
                         ? new ClaimChangedException()
                         : new IOException(refused.message());
             }

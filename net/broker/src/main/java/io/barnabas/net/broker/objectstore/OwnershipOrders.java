@@ -1,13 +1,12 @@
 package io.barnabas.net.broker.objectstore;
 
 import io.barnabas.metadata.rules.MetadataCommand;
+import io.barnabas.metadata.rules.SafetyCommand;
 import io.barnabas.metadata.rules.claim.OwnerObjection;
 import io.barnabas.metadata.rules.claim.OwnerRecord;
 import io.barnabas.metadata.rules.claim.Renewals.Standing;
 import io.barnabas.metadata.rules.claim.StorageClaim;
 import io.barnabas.metadata.rules.claim.StorageClaim.State;
-import io.barnabas.metadata.rules.image.DeletionHold;
-import io.barnabas.metadata.rules.image.RecoveryState;
 import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.admin.message.OwnershipMessages;
 import io.barnabas.net.admin.message.OwnershipMessages.Action;
@@ -15,7 +14,6 @@ import io.barnabas.net.common.text.Causes;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** Checks and stores an operator's decision about the cluster's directory. {@link ClaimTasks} carry it out. Every call blocks. */
@@ -131,8 +129,7 @@ public record OwnershipOrders(ClusterStorage storage) {
         if (!order.dryRun()) {
             if (isForeign && undone.isEmpty()) {
                 // This cluster's settings may be older than the uploads that it takes.
-                ownership.propose(new MetadataCommand.AlterConfigs(
-                        RecoveryState.RESOURCE, Map.of(DeletionHold.UNCONFIRMED, "true"), List.of()));
+                ownership.propose(new SafetyCommand.DoubtSettings());
             }
             ownership.commit(claim, claim.taking(undone, keeps), keeps);
         }

@@ -6,7 +6,6 @@ import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeOverrides;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.StorageGenerations;
-import io.barnabas.metadata.rules.image.StoredClaim;
 import io.barnabas.metadata.rules.image.TieredLogState;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.metadata.rules.image.TopicNames;
@@ -60,14 +59,13 @@ public final class StorageLayout {
 
     /** Returns the claim to the present directory. */
     public static StorageClaim claim(MetadataImage image) {
-        return StorageClaim.of(id(image).orElse(""), StoredClaim.of(image));
+        return StorageClaim.of(id(image).orElse(""), image.safety().claim());
     }
 
-    /** Whether leaders have to read their manifests again. Most changes of the metadata are decided without parsing the claim. */
+    /** Whether leaders have to read their manifests again. */
     public static boolean changesView(MetadataImage before, MetadataImage after) {
         return !id(before).equals(id(after))
-                || (!StoredClaim.of(before).equals(StoredClaim.of(after))
-                        && !claim(before).view().equals(claim(after).view()));
+                || !claim(before).view().equals(claim(after).view());
     }
 
     /** Returns a topic's directory within the cluster's objects; empty when the topic is not uploaded. */

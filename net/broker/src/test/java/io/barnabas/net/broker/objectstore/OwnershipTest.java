@@ -10,15 +10,14 @@ import io.barnabas.metadata.rules.QuorumRecoveryRules;
 import io.barnabas.metadata.rules.claim.ClaimRules;
 import io.barnabas.metadata.rules.claim.OwnerObjection;
 import io.barnabas.metadata.rules.claim.OwnerRecord;
-import io.barnabas.metadata.rules.claim.OwnershipJson;
 import io.barnabas.metadata.rules.claim.Renewals;
 import io.barnabas.metadata.rules.claim.StorageClaim;
 import io.barnabas.metadata.rules.claim.StorageClaim.State;
+import io.barnabas.metadata.rules.claim.StoredJson;
 import io.barnabas.metadata.rules.image.ConfigResource;
 import io.barnabas.metadata.rules.image.Endpoint;
 import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
-import io.barnabas.metadata.rules.image.StoredClaim;
 import io.barnabas.net.broker.connection.testing.FakeQuorum;
 import io.barnabas.seeds.Seeds;
 import java.io.IOException;
@@ -85,7 +84,7 @@ class OwnershipTest {
         }
 
         Cluster copyAt(String address) {
-            return new Cluster(StoredClaim.of(quorum.image()), quorum.image().index(), address);
+            return new Cluster(textOf(quorum.image()), quorum.image().index(), address);
         }
 
         Cluster tick() throws IOException {
@@ -334,7 +333,7 @@ class OwnershipTest {
         MetadataImage stale = lost.quorum.image();
         lost.tick().tick();
         for (boolean isRunning : List.of(true, false)) {
-            String claim = StoredClaim.of(new OwnerWatch(owner(), isRunning).appliedTo(stale, stale.index()));
+            String claim = textOf(new OwnerWatch(owner(), isRunning).appliedTo(stale, stale.index()));
             assertThat(new Cluster(claim, stale.index()).tick().owns()).isEqualTo(!isRunning);
         }
     }
@@ -394,8 +393,8 @@ class OwnershipTest {
                 new OwnerRecord(1, "t", 2, 3, "n", 4, List.of(1L), new OwnerRecord.Descent("r", "p", Map.of(1L, "b"))),
                 owner.replace("}", ",'descent':{'run':'r','previous':'p','replaced':{'1':'b'}}}"));
         forms.forEach((value, text) -> {
-            assertThat(OwnershipJson.text(value)).isEqualTo(text.replace('\'', '"'));
-            assertThat(OwnershipJson.read(text.replace('\'', '"'), value.getClass())
+            assertThat(StoredJson.text(value)).isEqualTo(text.replace('\'', '"'));
+            assertThat(StoredJson.read(text.replace('\'', '"'), value.getClass())
                             .orElseThrow())
                     .isEqualTo(value);
         });
@@ -411,12 +410,18 @@ class OwnershipTest {
                 new StorageClaim.Forking("f", Optional.of(new StorageClaim.Conflict("c", "n", true)), List.of(2L)),
                 Optional.of(new StorageClaim.Forked(5, "f")));
         assertThat(claim.text()).isEqualTo(released);
-        assertThat(StorageClaim.of("id", released)).isEqualTo(claim);
-        assertThat(StorageClaim.of("id", released.replace(",\"keepsUploads\":false", "")))
+        assertThat(StorageClaim.parse(released).orElseThrow()).isEqualTo(claim);
+        assertThat(StorageClaim.parse(released.replace(",\"keepsUploads\":false", ""))
+                        .orElseThrow())
                 .isEqualTo(claim);
-        assertThat(StorageClaim.of("id", released.replaceFirst("}$", ",\"runs\":[{\"id\":\"r\",\"lastCounter\":7}]}"))
+        assertThat(StorageClaim.parse(released.replaceFirst("}$", ",\"runs\":[{\"id\":\"r\",\"lastCounter\":7}]}"))
+                        .orElseThrow()
                         .renewals()
                         .earlierRuns())
                 .containsExactly(new Renewals.Run("r", 7));
+    }
+
+    private static String textOf(MetadataImage image) {
+        return image.safety().claim().map(StorageClaim::text).orElse("");
     }
 }

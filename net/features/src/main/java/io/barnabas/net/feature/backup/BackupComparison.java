@@ -77,7 +77,7 @@ public record BackupComparison(List<String> notes, List<String> differences) {
                 + Instant.ofEpochMilli(backup.name().timeMs()).truncatedTo(ChronoUnit.SECONDS);
         // An unfinished recovery has skipped terms and indexes, but has learned nothing.
         RecoveryState recovery = RecoveryState.of(image);
-        long ownIndex = recovery.survivingIndex().orElse(image.index());
+        long ownIndex = recovery.progress().survivingIndex().orElse(image.index());
         int termOrder = recovery.isUnfinished() ? 0 : Long.compare(backup.name().term(), lastTerm);
         List<BackupEntry.Origin> origin = backup.all(BackupEntry.Origin.class);
         if (termOrder < 0 || (termOrder == 0 && origin.stream().anyMatch(saved -> saved.index() <= ownIndex))) {

@@ -4,6 +4,7 @@ import io.barnabas.log.rules.DigestPage;
 import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.rules.CommandResult;
 import io.barnabas.metadata.rules.MetadataCommand;
+import io.barnabas.metadata.rules.SafetyCommand;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.PartitionIds;
@@ -75,9 +76,9 @@ final class PartitionVerifier {
         }
         if (differs) {
             LOG.warn(Verification.DIFFERENCE_LOG, name(image, partitionId), result.summary());
-            propose(DifferingReplicas.store(image, partitionId, String.join("; ", result.differences())));
+            propose(new SafetyCommand.StoreDifference(partitionId, String.join("; ", result.differences())));
         } else if (known.equals(DifferingReplicas.of(image, partitionId))) {
-            propose(DifferingReplicas.resolve(partitionId));
+            propose(new SafetyCommand.ResolveDifference(partitionId));
             LOG.info("the replicas of {} no longer differ", name(image, partitionId));
         }
         return result;

@@ -3,6 +3,7 @@ package io.barnabas.net.feature.verify;
 import io.barnabas.log.replication.PartitionHost;
 import io.barnabas.log.replication.rules.LedPartition;
 import io.barnabas.metadata.rules.MetadataCommand;
+import io.barnabas.metadata.rules.SafetyCommand;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.PartitionMembers;
@@ -38,7 +39,7 @@ record ReplicaReplacement(BrokerView broker, PartitionHost host, PartitionVerifi
             requireSourceLeads(id, request.source());
             if (DifferingReplicas.of(image, id).isEmpty()) {
                 // The entry keeps the replaced files from being erased.
-                verifier.propose(DifferingReplicas.store(image, id, "a repair has not been verified"));
+                verifier.propose(new SafetyCommand.StoreDifference(id, "a repair has not been verified"));
             }
             verifier.propose(new MetadataCommand.RenewReplica(
                     image.topicOf(id).orElseThrow().id(), request.partition(), request.node()));

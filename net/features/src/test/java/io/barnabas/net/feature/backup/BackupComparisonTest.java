@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -106,8 +107,7 @@ class BackupComparisonTest {
     void theBackupsOfAHistoryThatWasGivenUpDoNotHideThoseOfThisOne() throws IOException {
         backup(4, QuorumRecoveryRules.SKIPPED_TERMS, 11);
         backup(6_000, 3, 11);
-        image = image.withConfigs(
-                RecoveryState.RESOURCE, RecoveryState.of(image).ofRejoin(5));
+        image = image.withRecovery(RecoveryState.of(image).withRejoin(5, Optional.empty()));
 
         assertThat(BackupComparison.of(image, 2).notes().getFirst()).contains("1970-01-01T00:00:06Z is newer");
     }

@@ -64,7 +64,7 @@ public final class AbsentNodes {
         RecoveryState state = RecoveryState.of(image);
         RaftProperties raft = RaftSettings.metadata(config.raft());
         try {
-            NodePoll.ask(absent(state.survivors(), image), raft, ofQuorum);
+            NodePoll.ask(absent(state.progress().survivors(), image), raft, ofQuorum);
             // The transport of the quorum would dial the new nodes that have taken over their ids.
             NodePoll.ask(
                     absent(state.shutOut(), image), raft, SurvivorSearch.transport(config, image.clusterId(), gate));

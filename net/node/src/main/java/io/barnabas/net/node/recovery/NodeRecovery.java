@@ -3,6 +3,7 @@ package io.barnabas.net.node.recovery;
 import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.StoredMetadata;
 import io.barnabas.metadata.rules.MetadataCommand;
+import io.barnabas.metadata.rules.SafetyCommand;
 import io.barnabas.metadata.rules.identity.IdentityRule;
 import io.barnabas.metadata.rules.identity.NodeIdentity;
 import io.barnabas.metadata.rules.identity.RecoveryEpoch;
@@ -15,8 +16,6 @@ import io.barnabas.net.raft.RecoveryGate;
 import io.barnabas.tasks.Callbacks;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -178,10 +177,7 @@ public final class NodeRecovery implements RecoveryGate {
                     other);
         }
         long nowMs = System.currentTimeMillis();
-        MetadataCommand note = new MetadataCommand.AlterConfigs(
-                RecoveryState.RESOURCE,
-                isRival ? RecoveryState.ofRival(node, nowMs) : RecoveryState.ofReturn(node, nowMs),
-                List.of());
+        MetadataCommand note = new SafetyCommand.ReportRefusedNode(node, isRival, nowMs);
         Callbacks.watch(quorum.thenAccept(opened -> {
             if (own.isRecovered() || opened.image().featureLevel() >= FeatureLevels.PREVIOUS) {
                 // If this fails, a later refusal tries again.
@@ -203,15 +199,14 @@ public final class NodeRecovery implements RecoveryGate {
         }
         Callbacks.watch(quorum.thenAccept(opened -> {
             RecoveryState state = RecoveryState.of(opened.image());
-            List<String> reports = isRejoining ? state.keysOfReports(nodeId) : List.of();
-            Map<String, String> rejoin = new HashMap<>(state.ofRejoin(rejoinedMs));
-            if (!rejoin.isEmpty() && left.number() > Math.max(own.number(), 0)) {
-
-                rejoin.putAll(RecoveryState.ofGivenUp(left.text()));
-            }
-            if (!reports.isEmpty() || !rejoin.isEmpty()) {
+            boolean wasRefused = isRejoining
+                    && (state.rivals().containsKey(nodeId) || state.returned().containsKey(nodeId));
+            if (wasRefused || rejoinedMs > state.rejoinedMs()) {
                 // If this fails, the findings expire, and the next start reports the rejoin.
-                opened.propose(new MetadataCommand.AlterConfigs(RecoveryState.RESOURCE, rejoin, reports));
+                opened.propose(new SafetyCommand.ReportRejoin(
+                        Optional.of(nodeId).filter(_ -> wasRefused),
+                        rejoinedMs,
+                        left.number() > Math.max(own.number(), 0) ? Optional.of(left.text()) : Optional.empty()));
             }
         }));
     }

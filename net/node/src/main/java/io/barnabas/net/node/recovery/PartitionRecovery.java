@@ -78,7 +78,7 @@ final class PartitionRecovery {
     }
 
     private Set<Integer> survivors() {
-        return RecoveryState.of(image()).survivors().keySet();
+        return RecoveryState.of(image()).progress().survivors().keySet();
     }
 
     /** Chooses a replica for every partition that existed before the recovery. */
@@ -173,7 +173,7 @@ final class PartitionRecovery {
 
     private List<Loss> lossesOfEarlierAttempts() {
         Set<String> known = losses.stream().map(Loss::partition).collect(Collectors.toSet());
-        return names(image(), RecoveryState.of(image()).incomplete()).stream()
+        return names(image(), RecoveryState.of(image()).progress().incomplete()).stream()
                 .filter(name -> !known.contains(name))
                 .map(name ->
                         new Loss(name, Loss.Extent.NEWEST, name + " was continued without a majority of its replicas"))
@@ -246,7 +246,8 @@ final class PartitionRecovery {
                         image().topic(partition.topic()).orElseThrow().id(), partition.partition()))
                 .filter(id -> !chosenTwice.contains(id))
                 .toList();
-        if (!stopped.isEmpty() && RecoveryState.of(image()).survivingIndex().isPresent()) {
+        if (!stopped.isEmpty()
+                && RecoveryState.of(image()).progress().survivingIndex().isPresent()) {
             chosenTwice.addAll(stopped);
             choose(stopped, election.survey(survivors()));
         }

@@ -211,7 +211,7 @@ public final class QuorumRecovery implements AutoCloseable {
 
     /** Until its recovery is finished this node is the only voter, and no other log can be ahead of its own. */
     private boolean isRepeated() {
-        return RecoveryState.of(metadata.image()).finishingNode().equals(Optional.of(config.nodeId()))
+        return RecoveryState.of(metadata.image()).progress().finishingNode() == config.nodeId()
                 && metadata.voters().equals(Set.of(config.nodeId()));
     }
 
@@ -254,8 +254,8 @@ public final class QuorumRecovery implements AutoCloseable {
         Set<UUID> unreachable = WrittenReplica.unreachableIn(directories);
         Set<Integer> others = new TreeSet<>(survivors);
         others.remove(config.nodeId());
-        Map<UUID, Set<Integer>> incomplete = RecoveryState.of(image).incomplete();
-        Map<UUID, Set<Integer>> salvaged = RecoveryState.of(image).salvaged();
+        Map<UUID, Set<Integer>> incomplete = RecoveryState.of(image).progress().incomplete();
+        Map<UUID, Set<Integer>> salvaged = RecoveryState.of(image).progress().salvaged();
         int complete = 0;
         List<String> minority = new ArrayList<>();
         List<String> withoutReplica = new ArrayList<>();

@@ -5,9 +5,9 @@ import io.barnabas.metadata.GroupRecords;
 import io.barnabas.metadata.rules.image.GroupShards;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.PartitionInfo;
-import io.barnabas.metadata.rules.image.RecoveryState;
 import io.barnabas.metadata.rules.image.ReplicaName;
 import io.barnabas.metadata.rules.image.TopicNames;
+import io.barnabas.metadata.rules.image.UnfinishedRecovery;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.PartitionEnds;
 import io.barnabas.net.broker.offsets.OffsetLimits;
@@ -118,7 +118,7 @@ public record RecoveredOffsets(Broker broker) {
     }
 
     /** Names the groups whose offsets may still be newer than their output, which only the operator can rewind. */
-    Optional<String> warning(List<Loss> all, RecoveryState state) {
+    Optional<String> warning(List<Loss> all, UnfinishedRecovery state) {
         // An earlier release did not store the losses.
         boolean areComplete = state.survivingIndex().isPresent();
         Set<String> covered = PartitionRecovery.names(broker.image(), state.covered());

@@ -2,10 +2,12 @@ package io.barnabas.net.node.recovery;
 
 import io.barnabas.metadata.rules.CommandResult;
 import io.barnabas.metadata.rules.MetadataCommand;
+import io.barnabas.metadata.rules.SafetyCommand;
 import io.barnabas.metadata.rules.image.ConfigResource;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeOverrides;
 import io.barnabas.metadata.rules.image.RecoveryState;
+import io.barnabas.metadata.rules.image.UnfinishedRecovery;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.node.recovery.rules.Loss;
@@ -13,7 +15,6 @@ import io.barnabas.tasks.NotAvailableException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import org.slf4j.Logger;
@@ -82,15 +83,18 @@ public final class RecoveryFinisher implements AutoCloseable {
     }
 
     private void attempt() throws InterruptedException {
-        RecoveryState state = RecoveryState.of(image());
+        UnfinishedRecovery state = RecoveryState.of(image()).unfinished().orElse(null);
+        if (state == null) {
+            return;
+        }
         if (!state.isChoosing()) {
             chosen.complete(null);
         }
         List<Integer> absent = state.survivors().keySet().stream()
                 .filter(node -> !image().isLive(node))
                 .toList();
-        if (!state.finishingNode().equals(Optional.of(broker.nodeId()))) {
-            state.finishingNode().ifPresent(node -> waitFor("node " + node + " to finish it"));
+        if (state.finishingNode() != broker.nodeId()) {
+            waitFor("node " + state.finishingNode() + " to finish it");
         } else if (!absent.isEmpty()) {
             waitFor("the surviving nodes " + absent
                     + ". They restart automatically if they run this release; if a node has stopped, start"
@@ -101,8 +105,7 @@ public final class RecoveryFinisher implements AutoCloseable {
                 if (state.isChoosing()) {
                     partitions.choose();
 
-                    propose(new MetadataCommand.AlterConfigs(
-                            RecoveryState.RESOURCE, Map.of(), List.of(RecoveryState.CHOOSING)));
+                    propose(new SafetyCommand.EndChoiceOfReplicas());
                 } else {
                     finish(state);
                 }
@@ -112,7 +115,7 @@ public final class RecoveryFinisher implements AutoCloseable {
         }
     }
 
-    private void finish(RecoveryState state) throws InterruptedException, ExecutionException {
+    private void finish(UnfinishedRecovery state) throws InterruptedException, ExecutionException {
         PartitionRecovery.Result result = partitions.await();
         for (String change : new RecoveredOffsets(broker).limitToLogs(result.ends())) {
             tell(change);
@@ -120,7 +123,7 @@ public final class RecoveryFinisher implements AutoCloseable {
         new RecoveredOffsets(broker).warning(result.losses(), state).ifPresent(this::tell);
         state.notRewound().map(RecoveredOffsets::notRewound).ifPresent(this::tell);
         propose(new MetadataCommand.SetReplicationFactors(state.replicationFactors()));
-        for (int node : lostNodes(state)) {
+        for (int node : lostNodes()) {
             if (propose(new MetadataCommand.UnregisterNode(node)) instanceof CommandResult.Refused) {
                 // A partition that is not back still names it.
                 propose(new MetadataCommand.AlterConfigs(
@@ -132,14 +135,14 @@ public final class RecoveryFinisher implements AutoCloseable {
                 .filter(loss -> loss.extent() == Loss.Extent.HELD)
                 .forEach(loss -> LOG.error(loss.sentence()));
         progress.finished(result.ends().size() + result.failures().size(), result.failures(), result.losses());
-        propose(new MetadataCommand.AlterConfigs(RecoveryState.RESOURCE, Map.of(), state.keysOfUnfinished()));
+        propose(new SafetyCommand.FinishRecovery());
         LOG.info("the recovery of the metadata quorum is finished");
     }
 
     /** Returns the nodes that are still registered, although they were shut out and no new node has taken their ids. */
-    private List<Integer> lostNodes(RecoveryState state) {
+    private List<Integer> lostNodes() {
         MetadataImage image = image();
-        return state.shutOut().keySet().stream()
+        return RecoveryState.of(image).shutOut().keySet().stream()
                 .filter(node -> image.node(node).isPresent() && !image.isLive(node))
                 .toList();
     }

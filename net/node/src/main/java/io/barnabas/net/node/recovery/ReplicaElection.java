@@ -77,7 +77,8 @@ record ReplicaElection(Broker broker) {
     Map<TopicPartition, PartitionChoice> choose(Collection<UUID> partitionIds, Map<UUID, List<HeldReplica>> held)
             throws InterruptedException, ExecutionException {
         MetadataImage image = broker.image();
-        long survivingIndex = RecoveryState.of(image).survivingIndex().orElseThrow();
+        long survivingIndex =
+                RecoveryState.of(image).progress().survivingIndex().orElseThrow();
         Map<TopicPartition, PartitionChoice> choices = new LinkedHashMap<>();
         for (UUID id : partitionIds) {
             TopicInfo topic = image.topicOf(id).orElseThrow();

@@ -10,12 +10,12 @@ import io.barnabas.metadata.rules.MetadataCommand.MembersChange;
 import io.barnabas.metadata.rules.MetadataRules;
 import io.barnabas.metadata.rules.Outcome;
 import io.barnabas.metadata.rules.QuorumRecoveryRules;
+import io.barnabas.metadata.rules.SafetyCommand;
 import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.PartitionIds;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.RemovedRecords;
-import io.barnabas.net.common.rules.DifferingReplicas;
 import io.barnabas.net.node.rules.ErasureRule.LeaderReport;
 import io.barnabas.seeds.Seeds;
 import java.nio.file.Path;
@@ -61,9 +61,9 @@ class ErasureRuleTest {
     @Test
     void aReplicaIsKeptWhileThePartitionsReplicasDiffer() {
         SetAsideLog log = moveTo(List.of(1, 2, 4));
-        apply(DifferingReplicas.store(image, PARTITION, "a key differs"));
+        apply(new SafetyCommand.StoreDifference(PARTITION, "a key differs"));
         assertThat(reason(log, NODES)).contains(Reason.DIVERGED);
-        apply(DifferingReplicas.resolve(PARTITION));
+        apply(new SafetyCommand.ResolveDifference(PARTITION));
         assertThat(reason(log, NODES)).isEmpty();
     }
 

@@ -1,6 +1,7 @@
 package io.barnabas.net.broker.api.config;
 
 import io.barnabas.metadata.rules.MetadataCommand;
+import io.barnabas.metadata.rules.SafetyCommand;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.group.GroupOverrides;
 import io.barnabas.metadata.rules.image.ConfigResource;
@@ -10,7 +11,6 @@ import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.NodeOverrides;
 import io.barnabas.metadata.rules.image.OffsetsTopic;
-import io.barnabas.metadata.rules.image.RecoveryState;
 import io.barnabas.metadata.rules.image.ScheduleTopics;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.admin.AdminException;
@@ -328,10 +328,7 @@ final class ConfigChanges {
     /** Ends the {@link DeletionHold}. No node serves with an image from before the recovery, so none can miss a hold. */
     private CompletableFuture<Result> confirmSettings(boolean validateOnly) {
         return DeletionHold.isUnconfirmed(broker.image())
-                ? propose(
-                        new MetadataCommand.AlterConfigs(
-                                RecoveryState.RESOURCE, Map.of(), List.of(DeletionHold.UNCONFIRMED)),
-                        validateOnly)
+                ? propose(new SafetyCommand.ConfirmSettings(), validateOnly)
                 : done(Errors.RESOURCE_NOT_FOUND, "the settings need no confirmation");
     }
 

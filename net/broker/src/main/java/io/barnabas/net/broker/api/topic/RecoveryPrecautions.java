@@ -3,9 +3,8 @@ package io.barnabas.net.broker.api.topic;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.MetadataRules;
 import io.barnabas.metadata.rules.Outcome;
-import io.barnabas.metadata.rules.image.DeletionHold;
+import io.barnabas.metadata.rules.SafetyCommand;
 import io.barnabas.metadata.rules.image.MetadataImage;
-import io.barnabas.metadata.rules.image.RecoveryState;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.metadata.rules.image.TopicNames;
 import io.barnabas.net.admin.report.ReplicaRemains;
@@ -62,10 +61,7 @@ record RecoveryPrecautions(Broker broker) {
                             replica.end().offset());
         } else if (isOnlyVoter(recovery.node()) && !topic.name().equals(TopicNames.SCHEMAS)) {
             // If the disk is an old copy, so are the settings, and their retention would delete the uploaded records.
-            broker.quorum()
-                    .propose(new MetadataCommand.AlterConfigs(
-                            RecoveryState.RESOURCE, Map.of(DeletionHold.UNCONFIRMED, "true"), List.of()))
-                    .join();
+            broker.quorum().propose(new SafetyCommand.DoubtSettings()).join();
         }
     }
 

@@ -7,7 +7,6 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.stream.Stream;
 
 /** Reports nodes that have this cluster's id, but data from another history. */
@@ -28,14 +27,14 @@ public final class RecoveryFindings {
      * @param returned when each excluded node was last refused
      * @param rivals when each node of a rival history was last met
      */
-    public static List<Finding> of(SortedMap<Integer, Long> returned, SortedMap<Integer, Long> rivals, long nowMs) {
+    public static List<Finding> of(Map<Integer, Long> returned, Map<Integer, Long> rivals, long nowMs) {
         return Stream.concat(
                         recent(rivals, nowMs).map(node -> rival(node.getKey(), node.getValue(), nowMs)),
                         recent(returned, nowMs).map(node -> returned(node.getKey(), node.getValue())))
                 .toList();
     }
 
-    private static Stream<Map.Entry<Integer, Long>> recent(SortedMap<Integer, Long> times, long nowMs) {
+    private static Stream<Map.Entry<Integer, Long>> recent(Map<Integer, Long> times, long nowMs) {
         return times.entrySet().stream().filter(node -> nowMs - node.getValue() < SHOWN_FOR.toMillis());
     }
 

@@ -5,7 +5,7 @@ import io.barnabas.log.store.ObjectStore;
 import io.barnabas.log.tier.StoredPartition;
 import io.barnabas.metadata.rules.claim.OwnerObjection;
 import io.barnabas.metadata.rules.claim.OwnerRecord;
-import io.barnabas.metadata.rules.claim.OwnershipJson;
+import io.barnabas.metadata.rules.claim.StoredJson;
 import io.barnabas.metadata.rules.image.TopicNames;
 import io.barnabas.net.broker.objectstore.StorageLayout;
 import io.barnabas.net.common.config.TopicConfigs;
@@ -76,7 +76,7 @@ public final class StoredCluster {
     /** Returns the addresses of the last owner's nodes, which tell a fork from its original. Empty below feature level 10. */
     public Optional<String> ownerNodes() throws IOException {
         return objects.get(OwnerRecord.KEY)
-                .flatMap(stored -> OwnershipJson.read(stored.bytes(), OwnerRecord.class))
+                .flatMap(stored -> StoredJson.read(stored.bytes(), OwnerRecord.class))
                 .map(OwnerRecord::nodes);
     }
 
@@ -121,7 +121,7 @@ public final class StoredCluster {
             String key = OwnerObjection.DIRECTORY + listed.name();
             objects.get(key)
                     .ifPresent(
-                            object -> OwnershipJson.read(object.bytes(), OwnerObjection.class)
+                            object -> StoredJson.read(object.bytes(), OwnerObjection.class)
                                     .ifPresentOrElse(
                                             objections::add,
                                             () -> damaged.accept(

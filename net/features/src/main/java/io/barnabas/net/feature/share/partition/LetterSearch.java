@@ -2,7 +2,7 @@ package io.barnabas.net.feature.share.partition;
 
 import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.rules.CommandResult;
-import io.barnabas.metadata.rules.MetadataCommand;
+import io.barnabas.metadata.rules.SafetyCommand;
 import io.barnabas.metadata.rules.group.GroupRecord.ShareProgress;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.StuckLetters;
@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 
 /**
  * Finds the dead letters that former leaders of this node's partitions have left unwritten, and opens those partitions, which
- * otherwise only a member of the group does. Keeps a {@link StuckLetters} on the partitions whose letters cannot be written.
+ * otherwise only a member of the group does. Reports the partitions with {@link StuckLetters}.
  */
 public final class LetterSearch {
 
@@ -74,19 +74,18 @@ public final class LetterSearch {
         // The holds of a mirror topic come from its source.
         Predicate<StuckLetters> isOwn =
                 hold -> image.links().owner(hold.topicId()).isEmpty();
-        Map<String, String> added = needed.stream()
+        List<StuckLetters> added = needed.stream()
                 .filter(isOwn)
                 .filter(hold -> !stored.contains(hold))
-                .collect(Collectors.toMap(StuckLetters::key, StuckLetters::value));
-        List<String> released = stored.stream()
+                .toList();
+        List<StuckLetters> released = stored.stream()
                 .filter(isOwn)
                 .filter(hold -> !needed.contains(hold) && !undecided.contains(hold))
                 .filter(hold -> image.topic(hold.topicId()).isEmpty()
                         || broker.leaderOf(hold.topicId(), hold.partition()).local())
-                .map(StuckLetters::key)
                 .toList();
         if (!added.isEmpty() || !released.isEmpty()) {
-            if (quorum.propose(new MetadataCommand.AlterConfigs(StuckLetters.RESOURCE, added, released))
+            if (quorum.propose(new SafetyCommand.ChangeStuckLetters(added, released))
                             .join()
                     instanceof CommandResult.Refused refused) {
                 throw AdminException.refused(

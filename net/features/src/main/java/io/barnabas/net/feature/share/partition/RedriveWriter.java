@@ -5,11 +5,13 @@ import io.barnabas.metadata.ProducerIds;
 import io.barnabas.metadata.group.GroupCoordinator;
 import io.barnabas.metadata.rules.CommandResult;
 import io.barnabas.metadata.rules.MetadataCommand;
+import io.barnabas.metadata.rules.SafetyCommand;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.group.GroupRequest;
 import io.barnabas.metadata.rules.group.GroupResponse;
 import io.barnabas.metadata.rules.image.Coordinator;
 import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.metadata.rules.image.RedriveIntent;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.admin.message.share.RedriveBatch;
@@ -88,7 +90,7 @@ public final class RedriveWriter implements AdminHandler<RedriveBatch, RedriveBa
 
     /** Settles the intents that failures have left, while their destinations still have the records. */
     public void settleAll() throws IOException {
-        for (RedriveIntent intent : RedriveIntent.all(broker.image())) {
+        for (RedriveIntent intent : broker.image().safety().redrives().values()) {
             try {
                 inTurn(intent.letters().group(), turn -> turn);
             } catch (AdminException e) {
@@ -114,7 +116,7 @@ public final class RedriveWriter implements AdminHandler<RedriveBatch, RedriveBa
             try {
                 Turn turn = new Turn(RedriveProgress.groupOf(shareGroup));
                 turn.requireCoordinator();
-                for (RedriveIntent intent : RedriveIntent.all(broker.image())) {
+                for (RedriveIntent intent : broker.image().safety().redrives().values()) {
                     if (intent.letters().group().equals(shareGroup)) {
                         turn.settle(intent);
                     }
@@ -163,7 +165,7 @@ public final class RedriveWriter implements AdminHandler<RedriveBatch, RedriveBa
         }
 
         RedriveBatch.Outcome write(ForwardedUser user, RedriveBatch batch) throws IOException {
-            RedriveBatch.Letters letters = batch.letters();
+            RedriveIntent.Letters letters = batch.letters().stored();
             UUID topicId = topic(letters.topic(), letters.partition()).id();
             int partition = letters.destinationPartition();
             TopicInfo destination = topic(letters.destination(), partition);
@@ -183,7 +185,7 @@ public final class RedriveWriter implements AdminHandler<RedriveBatch, RedriveBa
                     destination.id(),
                     PartitionReader.atLeader(broker, destination, partition).end(),
                     letters);
-            propose(intent.store());
+            propose(new SafetyCommand.BeginRedrive(intent));
             // Every later coordinator sees the intent only if it was stored in this epoch.
             requireCoordinator();
             try (MemoryLease lease = new MemoryLease(broker.recordMemory().writing())) {
@@ -199,7 +201,7 @@ public final class RedriveWriter implements AdminHandler<RedriveBatch, RedriveBa
                     throw e;
                 }
                 // The leader has not appended the batch.
-                propose(intent.remove());
+                propose(new SafetyCommand.EndRedrive(intent));
                 if (RecordWriter.isRefusal(e)) {
                     return outcome(false, Causes.message(e), before);
                 }
@@ -207,12 +209,12 @@ public final class RedriveWriter implements AdminHandler<RedriveBatch, RedriveBa
                         "a dead letter could not be written to topic " + destination.name() + ": " + Causes.message(e));
             }
             commit(intent, after);
-            propose(intent.remove());
+            propose(new SafetyCommand.EndRedrive(intent));
             return outcome(true, "", after);
         }
 
         void settle(RedriveIntent intent) throws IOException {
-            RedriveBatch.Letters letters = intent.letters();
+            RedriveIntent.Letters letters = intent.letters();
             MetadataImage image = broker.image();
             Optional<TopicInfo> destination = image.topic(intent.destinationId());
             if (destination.isPresent() && image.topic(intent.topicId()).isPresent()) {
@@ -224,10 +226,10 @@ public final class RedriveWriter implements AdminHandler<RedriveBatch, RedriveBa
                     commit(intent, before.with(letters.ranges()));
                 }
             }
-            propose(intent.remove());
+            propose(new SafetyCommand.EndRedrive(intent));
         }
 
-        private RedriveProgress progress(RedriveBatch.Letters letters) {
+        private RedriveProgress progress(RedriveIntent.Letters letters) {
             var read = (GroupResponse.OffsetsRead) ask(new GroupRequest.ReadOffsets(
                     group, Optional.empty(), -1, Optional.of(Map.of(letters.topic(), List.of(letters.partition())))));
             return read.offsets().stream()

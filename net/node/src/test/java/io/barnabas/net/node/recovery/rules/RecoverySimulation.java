@@ -7,6 +7,7 @@ import io.barnabas.metadata.rules.MetadataCommand.MembersChange;
 import io.barnabas.metadata.rules.MetadataRules;
 import io.barnabas.metadata.rules.Outcome;
 import io.barnabas.metadata.rules.QuorumRecoveryRules;
+import io.barnabas.metadata.rules.SafetyCommand;
 import io.barnabas.metadata.rules.identity.RecoveryEpoch;
 import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
@@ -217,9 +218,8 @@ final class RecoverySimulation {
         History history = self.history;
         history.log = elect(history.partition(), survivors);
         assertThat(history.log).as("the records that the survivors held").isEqualTo(held);
-        RecoveryState state = RecoveryState.of(history.image);
-        history.apply(new MetadataCommand.AlterConfigs(RecoveryState.RESOURCE, Map.of(), state.keysOfUnfinished()));
-        state.shutOut().keySet().stream()
+        history.apply(new SafetyCommand.FinishRecovery());
+        RecoveryState.of(history.image).shutOut().keySet().stream()
                 .filter(id -> history.image.node(id).isPresent()
                         && !history.partition().replicas().contains(id))
                 .forEach(id -> history.apply(new MetadataCommand.UnregisterNode(id)));
@@ -260,7 +260,7 @@ final class RecoverySimulation {
                 survivors.stream()
                         .flatMap(node -> node.replica.map(replica -> held(node.id, replica)).stream())
                         .toList(),
-                RecoveryState.of(history.image).survivingIndex().orElseThrow(),
+                RecoveryState.of(history.image).progress().survivingIndex().orElseThrow(),
                 self.id);
         history.apply(new MetadataCommand.ContinuePartitions(List.of(choice.continuation())));
         self.image = history.image;

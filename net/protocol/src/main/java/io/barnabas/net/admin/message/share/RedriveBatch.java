@@ -1,5 +1,7 @@
 package io.barnabas.net.admin.message.share;
 
+import io.barnabas.metadata.rules.image.RedriveIntent;
+import io.barnabas.metadata.rules.image.RedriveIntent.Range;
 import java.nio.ByteBuffer;
 import java.util.List;
 
@@ -32,6 +34,10 @@ public record RedriveBatch(Letters letters, ByteBuffer records) {
             ranges = List.copyOf(ranges);
         }
 
+        public RedriveIntent.Letters stored() {
+            return new RedriveIntent.Letters(group, topic, partition, ranges, destination, destinationPartition);
+        }
+
         /** Describes letters that have the same partition and destination. */
         public static Letters of(String group, String topic, List<Redrive.Letter> letters) {
             Redrive.Letter first = letters.getFirst();
@@ -44,16 +50,6 @@ public record RedriveBatch(Letters letters, ByteBuffer records) {
                             .toList(),
                     first.destination().topic(),
                     first.destination().partition());
-        }
-    }
-
-    /** The offset of a letter, and the first offset that is marked along with it. */
-    public record Range(long from, long offset) {
-
-        public Range {
-            if (from < 0 || from > offset || offset == Long.MAX_VALUE) {
-                throw new IllegalArgumentException(from + "-" + offset + " is not a range of offsets");
-            }
         }
     }
 

@@ -1,5 +1,6 @@
 package io.barnabas.net.admin.message.share;
 
+import io.barnabas.metadata.rules.image.RedriveIntent;
 import io.barnabas.net.common.text.RedriveRanges;
 import java.util.List;
 import java.util.Map;
@@ -66,7 +67,7 @@ public final class RedriveProgress {
     boolean hasRoomForAnyOf(List<Redrive.Letter> letters) {
         if (letters.size() == 1) {
             Redrive.Letter only = letters.getFirst();
-            return with(List.of(new RedriveBatch.Range(only.from(), only.offset())))
+            return with(List.of(new RedriveIntent.Range(only.from(), only.offset())))
                     .text()
                     .isPresent();
         }
@@ -84,7 +85,7 @@ public final class RedriveProgress {
     }
 
     /** Returns a copy in which more letters are marked. */
-    public RedriveProgress with(List<RedriveBatch.Range> letters) {
+    public RedriveProgress with(List<RedriveIntent.Range> letters) {
         RedriveProgress after = new RedriveProgress(position, "");
         after.ranges.putAll(ranges);
         letters.forEach(letter -> after.add(letter.from(), letter.offset()));

@@ -2,6 +2,7 @@ package io.barnabas.net.admin.message.share;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.metadata.rules.image.RedriveIntent;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -43,7 +44,7 @@ class RedriveBatchesTest {
         public RedriveBatch.Outcome writeOnce(List<Redrive.Letter> letters) {
             batches.add(letters.size());
             RedriveProgress after = progress.with(letters.stream()
-                    .map(letter -> new RedriveBatch.Range(letter.from(), letter.offset()))
+                    .map(letter -> new RedriveIntent.Range(letter.from(), letter.offset()))
                     .toList());
             boolean isRejected =
                     letters.stream().anyMatch(letter -> letter.record().value().remaining() == REJECTED_BYTES);

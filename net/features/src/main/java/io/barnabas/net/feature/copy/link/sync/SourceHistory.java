@@ -1,7 +1,7 @@
 package io.barnabas.net.feature.copy.link.sync;
 
 import io.barnabas.metadata.rules.LinkCommand;
-import io.barnabas.metadata.rules.MetadataCommand;
+import io.barnabas.metadata.rules.SafetyCommand;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.StuckLetters;
 import io.barnabas.metadata.rules.image.TopicInfo;
@@ -74,13 +74,9 @@ final class SourceHistory {
                 .filter(hold -> standby.link().mirror(hold.topicId()).isPresent())
                 .collect(Collectors.toSet());
         if (!wanted.equals(stored)) {
-            standby.apply(new MetadataCommand.AlterConfigs(
-                    StuckLetters.RESOURCE,
-                    wanted.stream().collect(Collectors.toMap(StuckLetters::key, StuckLetters::value)),
-                    stored.stream()
-                            .filter(hold -> !wanted.contains(hold))
-                            .map(StuckLetters::key)
-                            .toList()));
+            standby.apply(new SafetyCommand.ChangeStuckLetters(
+                    List.copyOf(wanted),
+                    stored.stream().filter(hold -> !wanted.contains(hold)).toList()));
         }
     }
 

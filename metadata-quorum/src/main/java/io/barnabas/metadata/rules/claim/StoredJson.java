@@ -7,13 +7,13 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/** The stored form of the records of this package: JSON with the names of their components. */
-public final class OwnershipJson {
+/** Records that are stored as JSON, with the names of their components. */
+public final class StoredJson {
 
     private static final ObjectMapper JSON =
             new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
-    private OwnershipJson() {}
+    private StoredJson() {}
 
     public static String text(Record value) {
         try {
