@@ -49,7 +49,7 @@ import java.util.regex.Pattern;
  */
 final class MessageFlow {
     private static final Pattern MESSAGES = Pattern.compile(
-            ".*\\.(get\\w*Message|errorMessage|message|failure|error|problem|reason|advice)|.*/Finding\\.(text|fault)|.*(Exception|Throwable)\\.toString");
+            ".*\\.(get\\w*Message|errorMessage|message|failure|error|problem|reason|advice)|.*/Finding\\.(text|fault)|.*/Event\\.(text|cause|sentence)|.*(Exception|Throwable)\\.toString");
     private static final Pattern SEARCHES = Pattern.compile(
             "java/lang/String\\.(contains|startsWith|endsWith|equals.*|contentEquals|matches|regionMatches|indexOf|hashCode)"
                     + "|java/util/regex/(Pattern|Matcher)\\.(matches|find|lookingAt)|java/util/Objects\\.equals");

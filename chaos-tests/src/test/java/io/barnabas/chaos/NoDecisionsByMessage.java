@@ -17,9 +17,6 @@ final class NoDecisionsByMessage extends ArchCondition<JavaClass> {
             "log.rules.SpaceLimits.isLackOfSpace",
             "metadata.LeaderRequests.isStuck",
             "cli.shared.Failures.isBareLimit",
-            // Released nodes send only a text.
-            "net.admin.health.rules.Disk.explains",
-            "net.node.recovery.ReplicaElection.overwritten",
             // These only choose how a message is printed.
             "cli.follow.Following.say",
             "cli.shared.Advice.complete",

@@ -4,6 +4,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import io.barnabas.net.admin.message.Event;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -12,6 +13,8 @@ import org.junit.jupiter.api.Test;
 class NoDecisionsByMessageTest {
 
     record Silent(String why) {}
+
+    record Refused(String reason) {}
 
     static final class Planted {
         private Planted() {}
@@ -50,6 +53,14 @@ class NoDecisionsByMessageTest {
                     .isPresent();
         }
 
+        static boolean event(Event event) {
+            return Pattern.compile("settings of").matcher(event.text()).find();
+        }
+
+        static boolean refusal(Refused refused) {
+            return refused.reason().startsWith("another process");
+        }
+
         static boolean harmless(Exception e, Exception last, String name) {
             return e.getMessage().endsWith(".") || e.getMessage().equals(last.getMessage()) || name.contains("gone");
         }
@@ -65,6 +76,6 @@ class NoDecisionsByMessageTest {
 
         assertThat(found)
                 .map(line -> line.replaceAll(".*\\.| .*", ""))
-                .containsExactlyInAnyOrder("variable", "callee", "component", "lambda");
+                .containsExactlyInAnyOrder("variable", "callee", "component", "lambda", "event", "refusal");
     }
 }

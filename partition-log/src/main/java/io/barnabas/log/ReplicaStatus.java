@@ -11,6 +11,7 @@ import java.util.Optional;
  * @param scrub how far the background check of the data has come
  * @param filters the key filters; empty unless the topic has them
  * @param failure why the replica stopped; empty when it has not failed
+ * @param failureKind how a stopped replica comes back
  */
 public record ReplicaStatus(
         long sizeInBytes,
@@ -18,7 +19,8 @@ public record ReplicaStatus(
         Optional<CatchUpProgress> catchUp,
         ScrubStatus scrub,
         Optional<FilterStatus> filters,
-        Optional<String> failure) {
+        Optional<String> failure,
+        FailureKind failureKind) {
 
     /** Creates the status of a replica without key filters. */
     public ReplicaStatus(
@@ -27,7 +29,7 @@ public record ReplicaStatus(
             Optional<CatchUpProgress> catchUp,
             ScrubStatus scrub,
             Optional<String> failure) {
-        this(sizeInBytes, segments, catchUp, scrub, Optional.empty(), failure);
+        this(sizeInBytes, segments, catchUp, scrub, Optional.empty(), failure, FailureKind.OTHER);
     }
 
     /** Bytes in segment files alone. */

@@ -37,7 +37,6 @@ public record SetAsideLog(
         UNCONFIRMED("the replica was moved or replaced, and too few other replicas are known to hold its records"),
         RECOVERED("the partition was recovered without this replica"),
         DIVERGED("the replicas differed, or a later leader lacked these committed records"),
-        /** A recovery finds these logs on other nodes by the description, so it must not change. */
         OVERWRITTEN("the partition was recovered, and the remote storage had other records at these offsets"),
         DELETED("the topic was deleted after the files had been set aside"),
         UNLISTED("the metadata knows neither this replica nor a deletion of its topic"),

@@ -1,6 +1,7 @@
 package io.barnabas.log.replication;
 
 import io.barnabas.log.AppendRefusal;
+import io.barnabas.log.FailureKind;
 import io.barnabas.log.FlushMode;
 import io.barnabas.log.PartitionSpec;
 import io.barnabas.log.TrimOutcome;
@@ -188,6 +189,10 @@ final class LocalReplica implements DelegatingReplica, KeptReplica {
     @Override
     public ReplicaReads reads() {
         return reads;
+    }
+
+    FailureKind failureKind() {
+        return failures.failure().map(ReplicaFailure::kind).orElse(FailureKind.OTHER);
     }
 
     /** Why the replica has stopped; empty unless it has failed. */

@@ -1,5 +1,6 @@
 package io.barnabas.log.replication;
 
+import io.barnabas.log.FailureKind;
 import io.barnabas.log.directory.LogDirectories;
 import io.barnabas.log.directory.LogDirectory;
 import io.barnabas.tasks.Callbacks;
@@ -62,7 +63,7 @@ final class OutOfSpaceReplicas {
         directories.of(replica.partitionId()).ifPresent(directory -> {
             long usable = directory.volume().usableBytes();
             boolean isEmpty = usable >= 0 && usable < NO_SPACE_BYTES;
-            if (isEmpty || failure.kind() == ReplicaFailure.Kind.OUT_OF_SPACE) {
+            if (isEmpty || failure.kind() == FailureKind.OUT_OF_SPACE) {
                 directory.room().writeFailed();
                 stopped.put(
                         replica.partitionId(),

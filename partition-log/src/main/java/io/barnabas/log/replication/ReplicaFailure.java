@@ -1,5 +1,6 @@
 package io.barnabas.log.replication;
 
+import io.barnabas.log.FailureKind;
 import io.barnabas.log.ReplicaStatus;
 import io.barnabas.log.rules.SpaceLimits;
 import io.barnabas.log.segment.DiskFault;
@@ -12,31 +13,21 @@ import org.jspecify.annotations.Nullable;
  *
  * @param reason a phrase that follows the replica's name, such as "cannot write: ..."
  */
-record ReplicaFailure(Kind kind, String reason) {
-
-    /** The kinds of failure, which decide how the replica comes back. */
-    enum Kind {
-        /** Acknowledged records may be lost, as after a failed sync. Neither free space nor a restart helps. */
-        NEEDS_REPAIR,
-        /** A write found no space, and lost nothing. The replica is opened again when there is some. */
-        OUT_OF_SPACE,
-        /** The replica is opened again when the node restarts. */
-        OTHER
-    }
+record ReplicaFailure(FailureKind kind, String reason) {
 
     /** Classifies a failure by the exceptions that have caused it. */
     static ReplicaFailure of(String reason, @Nullable Throwable cause) {
         if (RepairMark.isDue(cause)) {
-            return new ReplicaFailure(Kind.NEEDS_REPAIR, reason);
+            return new ReplicaFailure(FailureKind.NEEDS_REPAIR, reason);
         }
         // Java has no error code for ENOSPC, so only the system's own message names it.
         boolean lacksSpace = Stream.iterate(cause, Objects::nonNull, Throwable::getCause)
                 .anyMatch(e -> SpaceLimits.isLackOfSpace(DiskFault.reasonOf(e)));
-        return new ReplicaFailure(lacksSpace ? Kind.OUT_OF_SPACE : Kind.OTHER, reason);
+        return new ReplicaFailure(lacksSpace ? FailureKind.OUT_OF_SPACE : FailureKind.OTHER, reason);
     }
 
-    /** Returns the text for logs and for other nodes, which learn only from it that a repair is needed. */
+    /** Returns the text for people. */
     String text() {
-        return kind == Kind.NEEDS_REPAIR ? reason + "; " + ReplicaStatus.NEEDS_REPAIR : reason;
+        return kind == FailureKind.NEEDS_REPAIR ? reason + "; " + ReplicaStatus.NEEDS_REPAIR : reason;
     }
 }

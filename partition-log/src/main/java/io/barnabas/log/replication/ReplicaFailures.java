@@ -1,5 +1,6 @@
 package io.barnabas.log.replication;
 
+import io.barnabas.log.FailureKind;
 import io.barnabas.log.segment.CorruptLogException;
 import io.barnabas.log.segment.DiskFault;
 import io.barnabas.tasks.ExpectedFailure;
@@ -38,7 +39,7 @@ final class ReplicaFailures {
     /** Stops the replica since it could not write, or could not be opened. If it only lacked space, it is opened again later. */
     void failToWrite(String reason, Throwable cause) {
         ReplicaFailure failure = ReplicaFailure.of(reason, cause);
-        if (stop(failure, cause) && failure.kind() != ReplicaFailure.Kind.NEEDS_REPAIR) {
+        if (stop(failure, cause) && failure.kind() != FailureKind.NEEDS_REPAIR) {
             replica.blocking().execute(() -> environment.outOfSpace().failed(replica, failure));
         }
     }
@@ -74,7 +75,7 @@ final class ReplicaFailures {
                 cause);
         replica.stopAfter(failure);
         replica.blocking().execute(() -> environment.directories().suspect(replica.partitionId()));
-        if (failure.kind() == ReplicaFailure.Kind.NEEDS_REPAIR) {
+        if (failure.kind() == FailureKind.NEEDS_REPAIR) {
             replica.blocking().execute(this::settleMark);
         }
         return true;
@@ -88,7 +89,7 @@ final class ReplicaFailures {
         if (!isMarkSettled) {
             isMarkSettled = true;
             failure()
-                    .filter(failure -> failure.kind() == ReplicaFailure.Kind.NEEDS_REPAIR)
+                    .filter(failure -> failure.kind() == FailureKind.NEEDS_REPAIR)
                     .ifPresent(failure -> markForRepair(failure.reason()));
         }
     }

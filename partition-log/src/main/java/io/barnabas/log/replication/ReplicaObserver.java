@@ -73,7 +73,8 @@ record ReplicaObserver(LocalReplica replica, ReplicaEnvironment environment) imp
                 catchUp(),
                 replica.scrub().status(),
                 filterFiles,
-                replica.failure());
+                replica.failure(),
+                replica.failureKind());
     }
 
     long sizeInBytes() {

@@ -2,6 +2,7 @@ package io.barnabas.log.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.log.FailureKind;
 import io.barnabas.log.LostDataException;
 import io.barnabas.log.ReplicaStatus;
 import java.io.IOException;
@@ -19,17 +20,17 @@ class ReplicaFailureTest {
 
         assertThat(ReplicaFailure.of("cannot write", new UncheckedIOException(NO_SPACE))
                         .kind())
-                .isEqualTo(ReplicaFailure.Kind.OUT_OF_SPACE);
+                .isEqualTo(FailureKind.OUT_OF_SPACE);
         assertThat(ReplicaFailure.of("cannot write", new IOException(NO_SPACE.getMessage(), lost))
                         .kind())
-                .isEqualTo(ReplicaFailure.Kind.NEEDS_REPAIR);
+                .isEqualTo(FailureKind.NEEDS_REPAIR);
     }
 
     @Test
     void theWordsOfTheReasonDecideNothing() {
         assertThat(ReplicaFailure.of("/No space left on device/log is damaged", new IOException("Input/output error"))
                         .kind())
-                .isEqualTo(ReplicaFailure.Kind.OTHER);
+                .isEqualTo(FailureKind.OTHER);
     }
 
     /** Otherwise the status takes a damaged replica on a full disk for one that returns by itself. */

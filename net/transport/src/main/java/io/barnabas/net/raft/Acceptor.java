@@ -174,19 +174,24 @@ final class Acceptor {
                             : Optional.empty();
             if (otherEpoch.isPresent()) {
                 // The gate logs those that matter: every new node is refused once.
-                close(ctx, transport.recovery().withEpoch(otherEpoch.get()));
+                close(
+                        ctx,
+                        transport
+                                .recovery()
+                                .withEpoch(
+                                        HelloRefusal.mismatch(otherEpoch.get()).textFor(hello)));
                 return;
             }
             Optional<String> refusal = hello.refusal(transport.config());
             if (refusal.isPresent()) {
                 transport.peers().misdirected(hello);
-                refuse(ctx, hello, refusal.get());
+                refuse(ctx, hello, HelloRefusal.mismatch(refusal.get()));
                 return;
             }
             Optional<String> tooOld = transport.releases().refusal(hello);
             if (tooOld.isPresent()) {
-                // By this wording, its 'quorum recover' does not take this node for lost.
-                refuse(ctx, hello, UnansweredException.PREFIX + tooOld.get());
+                // Its 'quorum recover' must not take this node for lost.
+                refuse(ctx, hello, HelloRefusal.unavailable(tooOld.get()));
                 return;
             }
             // A probe completes on the event loop that it is given.
@@ -201,9 +206,9 @@ final class Acceptor {
                     });
         }
 
-        private void refuse(ChannelHandlerContext ctx, Hello hello, String reason) {
-            turnedAway(ctx.channel().remoteAddress(), "node " + hello.from(), reason);
-            close(ctx, reason);
+        private void refuse(ChannelHandlerContext ctx, Hello hello, HelloRefusal refusal) {
+            turnedAway(ctx.channel().remoteAddress(), "node " + hello.from(), refusal.reason());
+            close(ctx, refusal.textFor(hello));
         }
 
         private void close(ChannelHandlerContext ctx, String reason) {

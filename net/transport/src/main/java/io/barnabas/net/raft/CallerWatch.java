@@ -60,16 +60,16 @@ public final class CallerWatch implements AutoCloseable {
     private final class Refusing extends PeerPolicy {
 
         @Override
-        CompletableFuture<Optional<String>> greeted(Hello hello, Channel channel, Probe probe) {
+        CompletableFuture<Optional<HelloRefusal>> greeted(Hello hello, Channel channel, Probe probe) {
             if (hello.from().matches("\\d{1,9}") && !hello.from().equals(hello.to())) {
                 callers.merge(
                         Integer.valueOf(hello.from()),
                         Optional.ofNullable(hello.fields().get(Hello.ADDRESS)),
                         (earlier, now) -> now.or(() -> earlier));
             }
-            // By this wording, the same command on another machine does not take this node for lost.
+            // The same command on another machine must not take this node for lost.
             return CompletableFuture.completedFuture(
-                    Optional.of(UnansweredException.PREFIX + "'barnabas quorum recover' is running there"));
+                    Optional.of(HelloRefusal.unavailable("'barnabas quorum recover' is running there")));
         }
     }
 

@@ -40,7 +40,7 @@ final class Greeting extends ChannelInboundHandlerAdapter {
         void welcomed(ChannelHandlerContext greeting, Welcome welcome);
 
         /** The other node has refused the hello; the connection will be closed. */
-        void refused(String reason);
+        void refused(HelloRefusal refusal);
 
         /** An error occurred that {@link #failed} will not name. The connection will be closed. */
         void broke(Throwable cause);
@@ -67,9 +67,9 @@ final class Greeting extends ChannelInboundHandlerAdapter {
         Frame frame = new Frame((ArrivedFrame) msg);
         frame.handled();
         if (frame.type() == FrameType.REFUSED) {
-            String reason = recovery.refused(hello.to(), Frame.text(frame.rest()));
-            failure = UnansweredException.orRefusal(reason);
-            outcome.refused(reason);
+            HelloRefusal refusal = HelloRefusal.read(recovery.refused(hello.to(), Frame.text(frame.rest())));
+            failure = refusal.failure();
+            outcome.refused(refusal);
             ctx.close();
             return;
         }

@@ -204,7 +204,7 @@ final class LinkOpener {
                     .peers()
                     .welcomed(hello, address, welcome, greeting.channel(), ProcessProbe.on(loop, transport, loops))
                     .thenAccept(refusal -> {
-                        rejected = refusal.orElse(null);
+                        rejected = refusal.map(HelloRefusal::reason).orElse(null);
                         if (refusal.isEmpty() && greeting.channel().isActive()) {
                             use(greeting);
                         } else {
@@ -219,8 +219,8 @@ final class LinkOpener {
         }
 
         @Override
-        public void refused(String reason) {
-            transport.peers().refusedBy(peer, reason);
+        public void refused(HelloRefusal refusal) {
+            transport.peers().refusedBy(peer, refusal);
         }
 
         private void use(ChannelHandlerContext greeting) {

@@ -32,7 +32,7 @@ public final class PeerDirectory extends PeerPolicy {
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerDirectory.class);
 
-    /** The beginning of the refusal by which a duplicate learns what it is; never changes. */
+    /** By these words, a duplicate of release 0.4.0 learns what it is. */
     private static final String DUPLICATE = "another process runs as node ";
 
     /** Far more members than the largest cluster has. */
@@ -144,7 +144,7 @@ public final class PeerDirectory extends PeerPolicy {
     }
 
     @Override
-    CompletableFuture<Optional<String>> greeted(Hello hello, Channel channel, Probe probe) {
+    CompletableFuture<Optional<HelloRefusal>> greeted(Hello hello, Channel channel, Probe probe) {
         if (!sharesFounding(hello, channel)) {
             return refuse("the two nodes have the same cluster id, but their clusters were created separately; see"
                     + " docs/operate/recover/nodes.md#the-nodes-have-created-a-second-cluster");
@@ -188,7 +188,7 @@ public final class PeerDirectory extends PeerPolicy {
     }
 
     @Override
-    CompletableFuture<Optional<String>> welcomed(
+    CompletableFuture<Optional<HelloRefusal>> welcomed(
             Hello sent, String address, Welcome welcome, Channel channel, Probe probe) {
         Claim claim =
                 new Claim(sent.to(), welcome.address().isEmpty() ? address : welcome.address(), welcome.process());
@@ -200,12 +200,13 @@ public final class PeerDirectory extends PeerPolicy {
         });
     }
 
-    private CompletableFuture<Optional<String>> judge(Claim claim, ChannelKind kind, Channel channel, Probe probe) {
+    private CompletableFuture<Optional<HelloRefusal>> judge(
+            Claim claim, ChannelKind kind, Channel channel, Probe probe) {
         if (!AddressBook.isNodeId(claim.node()) || !AddressBook.isAddress(claim.address())) {
             return refuse("it does not announce a valid node id and address");
         }
         if (claim.node().equals(self)) {
-            return refuse(DUPLICATE + self + " at " + ownAddress);
+            return CompletableFuture.completedFuture(duplicate(self, ownAddress));
         }
         String known;
         synchronized (this) {
@@ -214,7 +215,7 @@ public final class PeerDirectory extends PeerPolicy {
                     ? book.members().getOrDefault(claim.node(), claim.address())
                     : contact.claim().address();
             if (claim.process().equals(duplicates.get(claim.node()))) {
-                return refuse(DUPLICATE + claim.node() + " at " + known);
+                return CompletableFuture.completedFuture(duplicate(claim.node(), known));
             }
             boolean undisputed = contact == null
                     ? known.equals(claim.address())
@@ -227,15 +228,19 @@ public final class PeerDirectory extends PeerPolicy {
         return probe.process(claim.node(), known).thenApply(answer -> {
             if (answer.isPresent() && !answer.get().equals(claim.process())) {
                 noteDuplicate(claim);
-                return Optional.of(DUPLICATE + claim.node() + " at " + known);
+                return duplicate(claim.node(), known);
             }
             accept(claim, kind, channel);
             return Optional.empty();
         });
     }
 
-    private static CompletableFuture<Optional<String>> refuse(String reason) {
-        return CompletableFuture.completedFuture(Optional.of(reason));
+    private static CompletableFuture<Optional<HelloRefusal>> refuse(String reason) {
+        return CompletableFuture.completedFuture(Optional.of(HelloRefusal.mismatch(reason)));
+    }
+
+    private static Optional<HelloRefusal> duplicate(String node, String address) {
+        return Optional.of(new HelloRefusal(HelloRefusal.Code.DUPLICATE, DUPLICATE + node + " at " + address));
     }
 
     private synchronized void noteDuplicate(Claim claim) {
@@ -305,9 +310,9 @@ public final class PeerDirectory extends PeerPolicy {
     }
 
     @Override
-    void refusedBy(String node, String reason) {
-        if (reason.startsWith(DUPLICATE + self + " ")) {
-            events.duplicate("node " + node + " reports that " + reason);
+    void refusedBy(String node, HelloRefusal refusal) {
+        if (refusal.code() == HelloRefusal.Code.DUPLICATE) {
+            events.duplicate("node " + node + " reports that " + refusal.reason());
         }
     }
 

@@ -12,7 +12,8 @@ import java.util.concurrent.CompletableFuture;
  */
 class PeerPolicy {
 
-    static final CompletableFuture<Optional<String>> ACCEPTED = CompletableFuture.completedFuture(Optional.empty());
+    static final CompletableFuture<Optional<HelloRefusal>> ACCEPTED =
+            CompletableFuture.completedFuture(Optional.empty());
 
     /** Asks which process answers as a node at an address. */
     @FunctionalInterface
@@ -47,12 +48,12 @@ class PeerPolicy {
     }
 
     /** Judges a valid hello of a node of this cluster; completes with the reason if the connection is refused. */
-    CompletableFuture<Optional<String>> greeted(Hello hello, Channel channel, Probe probe) {
+    CompletableFuture<Optional<HelloRefusal>> greeted(Hello hello, Channel channel, Probe probe) {
         return ACCEPTED;
     }
 
     /** Judges the answer to this node's hello at an address; completes with the reason if the connection is not used. */
-    CompletableFuture<Optional<String>> welcomed(
+    CompletableFuture<Optional<HelloRefusal>> welcomed(
             Hello sent, String address, Welcome welcome, Channel channel, Probe probe) {
         return ACCEPTED;
     }
@@ -61,7 +62,7 @@ class PeerPolicy {
     void misdirected(Hello hello) {}
 
     /** Notes that another node has refused this one. */
-    void refusedBy(String node, String reason) {}
+    void refusedBy(String node, HelloRefusal refusal) {}
 
     /** Whether a node has left the cluster, so that it is no longer dialed. */
     boolean hasLeft(String node) {

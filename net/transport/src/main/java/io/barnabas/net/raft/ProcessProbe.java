@@ -49,7 +49,7 @@ final class ProcessProbe implements PeerDialer.Outcome, Greeting.Outcome {
     }
 
     @Override
-    public void refused(String reason) {
+    public void refused(HelloRefusal refusal) {
         // Another node has the address now. The connection closes next.
     }
 

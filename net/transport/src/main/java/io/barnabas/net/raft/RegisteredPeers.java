@@ -39,12 +39,13 @@ public final class RegisteredPeers extends PeerPolicy {
     }
 
     @Override
-    CompletableFuture<Optional<String>> greeted(Hello hello, Channel channel, Probe probe) {
+    CompletableFuture<Optional<HelloRefusal>> greeted(Hello hello, Channel channel, Probe probe) {
         String announced = hello.fields().get(Hello.ADDRESS);
         return CompletableFuture.completedFuture(addressOf(hello.from())
                 .filter(address -> announced != null && !announced.equals(address))
                 .map(address -> "it is at " + announced + ", but node " + hello.from() + " is registered at " + address
-                        + "; either it has just moved, or it belongs to a clone of this cluster"));
+                        + "; either it has just moved, or it belongs to a clone of this cluster")
+                .map(HelloRefusal::mismatch));
     }
 
     @Override

@@ -25,10 +25,14 @@ record ReleaseCheck(IntSupplier required) {
         return all;
     }
 
-    /** Returns why a hello is refused; empty when its release is new enough. */
+    /** Returns why a hello is refused; empty when it is not. */
     Optional<String> refusal(Hello hello) {
+        return refusal(hello.from(), newestLevel(hello));
+    }
+
+    static int newestLevel(Hello hello) {
         String level = hello.fields().getOrDefault(Hello.LEVEL, "");
-        return refusal(hello.from(), level.matches("\\d{1,9}") ? Integer.parseInt(level) : UNANNOUNCED);
+        return level.matches("\\d{1,9}") ? Integer.parseInt(level) : UNANNOUNCED;
     }
 
     /** Returns why a node that supports a level is not accepted; empty when it is. */

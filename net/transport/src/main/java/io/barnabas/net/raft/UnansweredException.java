@@ -6,20 +6,14 @@ import java.io.IOException;
 final class UnansweredException extends IOException {
     private static final long serialVersionUID = 1L;
 
-    /** Released versions send and search for these words in the refusal of a hello, which has no other field. */
+    /** Release 0.4.0 searches a refusal for these words. */
     static final String PREFIX = "it accepts the connection, but ";
 
-    private UnansweredException(String message) {
+    UnansweredException(String message) {
         super(message);
     }
 
     static IOException of(String reason) {
         return new UnansweredException(PREFIX + reason);
-    }
-
-    /** Returns the failure for a refused hello. A {@link CallerWatch} refuses in place of a node, which is not lost. */
-    static IOException orRefusal(String reason) {
-        String message = "it rejects this node: " + reason;
-        return reason.contains(PREFIX) ? new UnansweredException(message) : new IOException(message);
     }
 }

@@ -66,7 +66,7 @@ class PeerDirectoryTest {
 
     private Optional<String> greet(String node, String address, String process, EmbeddedChannel channel) {
         Hello hello = hello(node, "1", ChannelKind.CONTROL, Map.of(Hello.ADDRESS, address, Hello.PROCESS, process));
-        return directory.greeted(hello, channel, probe).join();
+        return directory.greeted(hello, channel, probe).join().map(HelloRefusal::reason);
     }
 
     private Optional<String> greet(String node, String address, String process) {
@@ -77,7 +77,8 @@ class PeerDirectoryTest {
         return directory
                 .welcomed(
                         hello("1", node, ChannelKind.CONTROL, Map.of()), address, welcome, new EmbeddedChannel(), probe)
-                .join();
+                .join()
+                .map(HelloRefusal::reason);
     }
 
     @Test
@@ -131,10 +132,21 @@ class PeerDirectoryTest {
 
     @Test
     void aNodeLearnsOnlyFromTheRightRefusalThatItIsADuplicate() {
-        directory.refusedBy("2", "it expects node 3, but this is node 2");
-        directory.refusedBy("2", "another process runs as node 12 at twelve:1");
+        directory.refusedBy("2", HelloRefusal.mismatch("another process runs as node 1 at one:1"));
         assertThat(events).isEmpty();
-        directory.refusedBy("2", greet("1", "copy:1", "copy").orElseThrow());
+        directory.refusedBy(
+                "2",
+                directory
+                        .greeted(
+                                hello(
+                                        "1",
+                                        "1",
+                                        ChannelKind.CONTROL,
+                                        Map.of(Hello.ADDRESS, "copy:1", Hello.PROCESS, "copy")),
+                                new EmbeddedChannel(),
+                                probe)
+                        .join()
+                        .orElseThrow());
         assertThat(events).containsExactly("node 2 reports that another process runs as node 1 at one:1");
     }
 
@@ -205,7 +217,8 @@ class PeerDirectoryTest {
     private Optional<String> greetFrom(String founding, ChannelKind kind, EmbeddedChannel channel) {
         return directory
                 .greeted(hello("2", "1", kind, Map.of(Hello.FOUNDING, founding)), channel, probe)
-                .join();
+                .join()
+                .map(HelloRefusal::reason);
     }
 
     @Test
@@ -251,7 +264,8 @@ class PeerDirectoryTest {
                 new RegisteredPeers("one:2", node -> Optional.of("two:2").filter(any -> node == 2), () -> 1);
         EmbeddedChannel channel = new EmbeddedChannel();
         assertThat(peers.greeted(hello("2", "1", ChannelKind.DATA, Map.of(Hello.ADDRESS, "copy:2")), channel, probe)
-                        .join())
+                        .join()
+                        .map(HelloRefusal::reason))
                 .hasValueSatisfying(reason -> assertThat(reason).contains("copy:2", "two:2"));
         for (Hello accepted : List.of(
                 hello("2", "1", ChannelKind.DATA, Map.of(Hello.ADDRESS, "two:2")),

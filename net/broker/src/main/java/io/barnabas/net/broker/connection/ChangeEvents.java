@@ -1,8 +1,8 @@
 package io.barnabas.net.broker.connection;
 
+import io.barnabas.metadata.rules.access.ResourceKind;
 import io.barnabas.net.admin.message.Event;
 import io.barnabas.net.admin.message.Event.Kind;
-import io.barnabas.net.broker.events.EventAccess;
 import io.barnabas.net.common.security.AclBindings;
 import io.barnabas.net.common.text.PropertiesText;
 import java.math.BigDecimal;
@@ -64,9 +64,13 @@ final class ChangeEvents {
     }
 
     private void add(Kind kind, String text, Stream<String> names) {
+        add(kind, text, List.of(), names);
+    }
+
+    private void add(Kind kind, String text, List<Event.Resource> resources, Stream<String> names) {
         List<String> all = names.toList();
         if (!all.isEmpty()) {
-            events.add(Event.of(kind, text, all, cause));
+            events.add(Event.of(kind, text, all, cause).about(resources));
         }
     }
 
@@ -106,15 +110,18 @@ final class ChangeEvents {
                             .filter(one -> one.offset() != 0)
                             .map(one -> topic.name() + ":" + one.partitionIndex()))
                     .collect(Collectors.toSet());
-            add(
-                    Kind.TOPIC,
-                    EventAccess.TRIMMED,
-                    done.topics().stream()
-                            .flatMap(topic -> topic.partitions().stream()
-                                    .filter(one -> one.errorCode() == 0
-                                            && wanted.contains(topic.name() + ":" + one.partitionIndex()))
-                                    .map(one -> topic.name() + ":" + one.partitionIndex() + " before offset "
-                                            + one.lowWatermark())));
+            List<String> names = new ArrayList<>();
+            List<Event.Resource> topics = new ArrayList<>();
+            for (var topic : done.topics()) {
+                for (var one : topic.partitions()) {
+                    String partition = topic.name() + ":" + one.partitionIndex();
+                    if (one.errorCode() == 0 && wanted.contains(partition)) {
+                        names.add(partition + " before offset " + one.lowWatermark());
+                        topics.add(new Event.Resource(ResourceKind.TOPIC, topic.name()));
+                    }
+                }
+            }
+            add(Kind.TOPIC, "Trimmed partitions", topics, names.stream());
         }
     }
 
@@ -130,7 +137,8 @@ final class ChangeEvents {
                 String target = target(resource.resourceType(), resource.resourceName());
                 add(
                         Kind.SETTING,
-                        "Changed" + EventAccess.SETTINGS_OF + target,
+                        "Changed settings of " + target,
+                        resources(resource.resourceType(), resource.resourceName()),
                         resource.configs().stream()
                                 .filter(_ -> changed.contains(target))
                                 .map(config -> setting(config.name(), config.configOperation(), config.value())));
@@ -150,7 +158,8 @@ final class ChangeEvents {
                                 .map(config -> setting(config.name(), OpType.SET.id(), config.value()));
                 add(
                         Kind.SETTING,
-                        "Replaced all" + EventAccess.SETTINGS_OF + target,
+                        "Replaced all settings of " + target,
+                        resources(resource.resourceType(), resource.resourceName()),
                         values.filter(_ -> changed.contains(target)));
             }
         } else if (request instanceof AlterClientQuotasRequestData asked
@@ -177,6 +186,15 @@ final class ChangeEvents {
                                                                 .toPlainString())));
             }
         }
+    }
+
+    /** The other settings need only rights on the cluster. */
+    private static List<Event.Resource> resources(byte type, String name) {
+        return switch (ConfigResource.Type.forId(type)) {
+            case TOPIC -> List.of(new Event.Resource(ResourceKind.TOPIC, name));
+            case GROUP -> List.of(new Event.Resource(ResourceKind.GROUP, name));
+            default -> List.of();
+        };
     }
 
     /** Names a resource as {@code barnabas config} does. */
@@ -243,7 +261,12 @@ final class ChangeEvents {
                     "Removed passwords of users",
                     asked.deletions().stream().map(one -> one.name()).distinct().filter(changed::contains));
         } else if (response instanceof CreateDelegationTokenResponseData done && done.errorCode() == 0) {
-            add(Kind.ACCESS, EventAccess.TOKENS_CREATED, Stream.of(done.principalType() + ":" + done.principalName()));
+            String owner = done.principalType() + ":" + done.principalName();
+            add(
+                    Kind.ACCESS,
+                    "Created delegation tokens for",
+                    List.of(new Event.Resource(ResourceKind.USER, owner)),
+                    Stream.of(owner));
         }
     }
 

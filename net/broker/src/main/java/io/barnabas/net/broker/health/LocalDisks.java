@@ -7,6 +7,7 @@ import io.barnabas.net.admin.health.rules.Disk;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /** Applies the rule for full disks to the log directories of this node, without asking other nodes. */
 public final class LocalDisks {
@@ -38,11 +39,11 @@ public final class LocalDisks {
     /** Returns the number of replicas that have stopped for lack of space. */
     public long outOfSpaceReplicas() {
         return host.replicas().stream()
-                .filter(replica -> replica.status()
-                        .failure()
-                        .flatMap(failure -> host.directoryOf(replica.partitionId())
+                .filter(replica -> Optional.of(replica.status())
+                        .filter(status -> status.failure().isPresent())
+                        .flatMap(status -> host.directoryOf(replica.partitionId())
                                 .map(disks::get)
-                                .filter(disk -> disk.explains(failure)))
+                                .filter(disk -> disk.explains(status.failureKind())))
                         .isPresent())
                 .count();
     }

@@ -69,7 +69,7 @@ record ReplicaElection(Broker broker) {
                     .get()
                     .logs());
         }
-        logs.removeIf(log -> !log.reason().equals(SetAsideLog.Reason.OVERWRITTEN.description()));
+        logs.removeIf(log -> !SetAsideLog.Reason.OVERWRITTEN.name().equals(log.code()));
         return logs;
     }
 

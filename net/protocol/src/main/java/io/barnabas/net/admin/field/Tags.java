@@ -30,6 +30,9 @@ public final class Tags {
     /** Why the replica stopped. */
     public static final Tag<DescribeLogDirsPartition> REPLICA_FAILURE = new Tag<>(10_000);
 
+    /** The name of the kind of that failure, unless it is {@code OTHER}. */
+    public static final Tag<DescribeLogDirsPartition> REPLICA_FAILURE_KIND = new Tag<>(10_009);
+
     /** Numbers: the first, next and last offset of a bulk copy, and its bytes so far. */
     public static final Tag<DescribeLogDirsPartition> REPLICA_COPY = new Tag<>(10_001);
 

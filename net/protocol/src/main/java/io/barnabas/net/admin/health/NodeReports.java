@@ -1,5 +1,6 @@
 package io.barnabas.net.admin.health;
 
+import io.barnabas.log.FailureKind;
 import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.compact.CompactionBacklog;
 import io.barnabas.log.directory.LogDirectoryStatus;
@@ -31,6 +32,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.DescribeLogDirsResponseData;
 import org.apache.kafka.common.message.DescribeLogDirsResponseData.DescribeLogDirsPartition;
@@ -75,6 +77,21 @@ public final class NodeReports {
                         .isPresent())
                 .withLackOfFiles(space.filter(numbers -> numbers.limit() > 3 && numbers.get(3) != 0)
                         .isPresent());
+    }
+
+    public static void addFailureKind(DescribeLogDirsPartition described, FailureKind kind, int version) {
+        if (version >= ReplicaCondition.FIRST_VERSION && kind != FailureKind.OTHER) {
+            Tags.REPLICA_FAILURE_KIND.put(described, kind.name());
+        }
+    }
+
+    private static FailureKind failureKind(DescribeLogDirsPartition described) {
+        return Tags.REPLICA_FAILURE_KIND
+                .text(described)
+                .flatMap(name -> Stream.of(FailureKind.values())
+                        .filter(kind -> kind.name().equals(name))
+                        .findAny())
+                .orElse(FailureKind.OTHER);
     }
 
     /** Marks a replica as the leader if it is. */
@@ -174,6 +191,7 @@ public final class NodeReports {
                                         directory.logDir(),
                                         described.partitionSize(),
                                         ReplicaCondition.of(described).failure(),
+                                        failureKind(described),
                                         leadership(described),
                                         remote.containsKey(id)
                                                 && remote.get(id).status().refusesProducers()));
@@ -185,7 +203,7 @@ public final class NodeReports {
             String[] words = line.split(" ", 3);
             replicas.put(
                     new TopicPartition(words[0], Integer.parseInt(words[1])),
-                    new NodeReport.Replica("", 0, Optional.of(words[2]), Optional.empty(), false));
+                    new NodeReport.Replica("", 0, Optional.of(words[2]), FailureKind.OTHER, Optional.empty(), false));
         });
         return new NodeReport(
                 disks,

@@ -3,6 +3,7 @@ package io.barnabas.net.admin.message;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
+import io.barnabas.metadata.rules.access.ResourceKind;
 import io.barnabas.net.common.text.Words;
 import java.util.List;
 import java.util.Locale;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param count the number of all these things; without names, how often it happened
  * @param cause empty when it is not known
  * @param user the principal that has asked for it; null when the cluster has acted by itself
+ * @param resources those whose details it shows; null if release 0.4.0 has recorded or passed on the event
  */
 public record Event(
         String id,
@@ -30,7 +32,8 @@ public record Event(
         List<String> names,
         long count,
         String cause,
-        @Nullable String user)
+        @Nullable String user,
+        @Nullable List<Resource> resources)
         implements Shared {
 
     private static final int MOST_NAMES = 5;
@@ -57,6 +60,19 @@ public record Event(
         }
     }
 
+    /**
+     * A topic, a group or a user that a reader needs rights for.
+     *
+     * @param name null if it is too long to be stored
+     */
+    public record Resource(ResourceKind kind, @Nullable String name) {
+
+        public Resource {
+            requireNonNull(kind);
+            name = name == null || name.length() > LONGEST_TEXT ? null : name;
+        }
+    }
+
     /** Clients choose parts of these texts, so they are bounded here. */
     public Event {
         requireNonNull(id);
@@ -72,26 +88,61 @@ public record Event(
 
     /** Returns an event without an id and a time, which it gets when it is recorded. */
     public static Event of(Kind kind, String text, List<String> names, String cause) {
-        return new Event("", 0, 0, kind, text, names, Math.max(1, names.size()), cause, null);
+        return new Event("", 0, 0, kind, text, names, Math.max(1, names.size()), cause, null, List.of());
     }
 
     public Event by(String principal) {
-        return new Event(id, timeMs, lastMs, kind, text, names, count, cause, principal);
+        return new Event(id, timeMs, lastMs, kind, text, names, count, cause, principal, resources);
+    }
+
+    /** @param all the resources of the names in their order, or the one that all names belong to */
+    public Event about(List<Resource> all) {
+        return new Event(
+                id,
+                timeMs,
+                lastMs,
+                kind,
+                text,
+                names,
+                count,
+                cause,
+                user,
+                all.stream().limit(MOST_NAMES).distinct().toList());
     }
 
     public Event withCount(long all) {
-        return new Event(id, timeMs, lastMs, kind, text, names, all, cause, user);
+        return new Event(id, timeMs, lastMs, kind, text, names, all, cause, user, resources);
     }
 
     public Event recorded(String newId, long nowMs) {
-        return new Event(newId, nowMs, nowMs, kind, text, names, count, cause, user);
+        return new Event(newId, nowMs, nowMs, kind, text, names, count, cause, user, resources);
     }
 
     /** Returns this event together with a later one that differs only in its names. */
     public Event plus(Event later) {
         List<String> both = Stream.concat(names.stream(), later.names.stream()).toList();
         return new Event(
-                id, timeMs, Math.max(lastMs, later.lastMs), kind, text, both, count + later.count, cause, user);
+                id,
+                timeMs,
+                Math.max(lastMs, later.lastMs),
+                kind,
+                text,
+                both,
+                count + later.count,
+                cause,
+                user,
+                resourcesWith(later));
+    }
+
+    private @Nullable List<Resource> resourcesWith(Event later) {
+        if (names.size() == MOST_NAMES) {
+            return resources;
+        }
+        return resources == null || later.resources == null
+                ? null
+                : Stream.concat(resources.stream(), later.resources.stream())
+                        .distinct()
+                        .toList();
     }
 
     /** Returns the text with the names or the number. */

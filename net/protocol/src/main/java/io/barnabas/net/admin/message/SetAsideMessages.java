@@ -32,6 +32,7 @@ public final class SetAsideMessages {
      *
      * @param id unique on its node
      * @param topicId the start of the topic's id, which distinguishes topics that have had the same name
+     * @param code the name of the reason; null from release 0.4.0
      */
     public record Log(
             int node,
@@ -42,6 +43,7 @@ public final class SetAsideMessages {
             long bytes,
             long timeMs,
             String reason,
+            @Nullable String code,
             String path) {}
 
     /**

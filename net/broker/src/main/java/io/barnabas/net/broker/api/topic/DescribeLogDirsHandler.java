@@ -175,6 +175,7 @@ public final class DescribeLogDirsHandler
                         end(replica),
                         status.scrub().scrubbedAtMs())
                 .addTo(described, version);
+        NodeReports.addFailureKind(described, status.failureKind(), version);
         RemoteCondition.of(replica).ifPresent(remote -> remote.addTo(described, version));
         NodeReports.addLeadership(described, replica, broker.traffic().failing().of(replica), version);
 

@@ -117,6 +117,7 @@ public final class SetAsideRequests {
                                 log.sizeInBytes(),
                                 log.timeMs(),
                                 log.reason().description(),
+                                log.reason().name(),
                                 log.path().toString()))
                         .toList(),
                 broker.partitions().directories().stream()

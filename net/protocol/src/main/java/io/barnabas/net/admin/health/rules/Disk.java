@@ -1,7 +1,6 @@
 package io.barnabas.net.admin.health.rules;
 
-import io.barnabas.log.ReplicaStatus;
-import io.barnabas.log.rules.SpaceLimits;
+import io.barnabas.log.FailureKind;
 import io.barnabas.log.rules.SpaceStage;
 
 /**
@@ -71,8 +70,8 @@ public record Disk(
     }
 
     /** Whether a replica in this directory that has failed did so for lack of space, and needs nothing but room. */
-    public boolean explains(String failure) {
-        return (hasNoSpace(totalBytes, usableBytes) || SpaceLimits.isLackOfSpace(failure))
-                && !failure.contains(ReplicaStatus.NEEDS_REPAIR);
+    public boolean explains(FailureKind failure) {
+        return failure == FailureKind.OUT_OF_SPACE
+                || (failure == FailureKind.OTHER && hasNoSpace(totalBytes, usableBytes));
     }
 }

@@ -1,5 +1,6 @@
 package io.barnabas.net.admin.health.rules;
 
+import io.barnabas.log.FailureKind;
 import io.barnabas.log.compact.CompactionBacklog;
 import io.barnabas.metadata.rules.limit.StateUsage;
 import io.barnabas.net.admin.report.DeadLetterCondition;
@@ -63,6 +64,7 @@ public record NodeReport(
             String directory,
             long sizeInBytes,
             Optional<String> failure,
+            FailureKind failureKind,
             Optional<Leadership> leadership,
             boolean refusesProducers) {}
 
@@ -98,9 +100,9 @@ public record NodeReport(
 
     /** Whether a replica has stopped for lack of disk space. */
     boolean isOutOfSpace(Replica replica) {
-        return replica.failure()
-                .filter(failure -> disks.stream()
-                        .anyMatch(disk -> disk.path().equals(replica.directory()) && disk.explains(failure)))
-                .isPresent();
+        return replica.failure().isPresent()
+                && disks.stream()
+                        .anyMatch(disk ->
+                                disk.path().equals(replica.directory()) && disk.explains(replica.failureKind()));
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.barnabas.log.ReplicaStatus;
+import io.barnabas.log.FailureKind;
 import io.barnabas.log.rules.SpaceStage;
 import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.AdminException;
@@ -128,7 +128,7 @@ class HealthRuleTest {
 
     @Test
     void aReplicaWhoseSyncFoundNoSpaceNeedsARepairAndNotOnlyRoom() {
-        scene.topic("clicks", 1, 2, 3).stopped(3, Scene.NO_SPACE + "; " + ReplicaStatus.NEEDS_REPAIR);
+        scene.topic("clicks", 1, 2, 3).stopped(3, Scene.NO_SPACE, FailureKind.NEEDS_REPAIR);
 
         assertThat(scene.text()).contains("partition repair").doesNotContain("was full");
     }

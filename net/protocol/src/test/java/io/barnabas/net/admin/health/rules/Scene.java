@@ -1,5 +1,6 @@
 package io.barnabas.net.admin.health.rules;
 
+import io.barnabas.log.FailureKind;
 import io.barnabas.log.rules.SpaceStage;
 import io.barnabas.net.admin.health.rules.NodeReport.Leadership;
 import io.barnabas.net.admin.report.StorageReport;
@@ -41,6 +42,7 @@ final class Scene {
         private final Set<Integer> voters;
         private final Set<Integer> absent = new HashSet<>();
         private final Map<Integer, String> failures = new HashMap<>();
+        private final Map<Integer, FailureKind> failureKinds = new HashMap<>();
         private final Map<String, String> settings = new HashMap<>();
         private final Map<Integer, Leadership> leaders = new HashMap<>();
         private long size = MB;
@@ -68,6 +70,11 @@ final class Scene {
         }
 
         Topic stopped(int node, String reason) {
+            return stopped(node, reason, reason.equals(NO_SPACE) ? FailureKind.OUT_OF_SPACE : FailureKind.OTHER);
+        }
+
+        Topic stopped(int node, String reason, FailureKind kind) {
+            failureKinds.put(node, kind);
             failures.put(node, reason);
             return this;
         }
@@ -135,6 +142,7 @@ final class Scene {
                     DIRECTORY,
                     size,
                     Optional.ofNullable(failures.get(node)),
+                    failureKinds.getOrDefault(node, FailureKind.OTHER),
                     Optional.ofNullable(failures.containsKey(node) ? null : leaders.get(node)),
                     refusesProducers);
         }
