@@ -6,9 +6,9 @@ import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Confirmation;
 import io.barnabas.cli.shared.Pause;
-import io.barnabas.metadata.rules.claim.StorageClaim;
 import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.message.Nothing;
+import io.barnabas.net.admin.message.OwnershipMessages;
 import io.barnabas.net.admin.message.OwnershipMessages.Action;
 import io.barnabas.net.admin.message.OwnershipMessages.Order;
 import io.barnabas.net.admin.message.OwnershipMessages.Status;
@@ -67,7 +67,7 @@ record OwnershipChange(ClusterClient cluster, Confirmation confirmation, ChangeR
             Status status = status(client);
             if (status.owns()) {
                 return status.storageId();
-            } else if (status.state() == StorageClaim.State.OVERTAKEN) {
+            } else if (status.state() == OwnershipMessages.State.OVERTAKEN) {
                 throw new CommandFailedException(
                         "another copy of this cluster has taken the directory; run 'barnabas status'");
             } else if (status.failure().isEmpty()) {

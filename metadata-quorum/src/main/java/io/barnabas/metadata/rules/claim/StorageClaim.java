@@ -29,7 +29,7 @@ public record StorageClaim(
         @Tag(3) Phase phase,
         @Tag(4) Optional<Change> lastChange) {
 
-    /** The kind of {@link Phase}, as commands see it. */
+    /** The kind of {@link Phase}. */
     public enum State {
         OWNER,
         OVERTAKEN,

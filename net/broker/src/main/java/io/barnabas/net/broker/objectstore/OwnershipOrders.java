@@ -37,13 +37,17 @@ public record OwnershipOrders(ClusterStorage storage) {
                             Ownership.Found.in(ownership.objects()).owner());
             return new OwnershipMessages.Status(
                     claim.storageId(),
-                    claim.state(),
+                    reported(claim),
                     owns,
                     storage.tasks().failure().orElse(""));
         } catch (IOException e) {
             StorageClaim claim = StorageLayout.claim(ownership.image());
-            return new OwnershipMessages.Status(claim.storageId(), claim.state(), false, Causes.message(e));
+            return new OwnershipMessages.Status(claim.storageId(), reported(claim), false, Causes.message(e));
         }
+    }
+
+    private static OwnershipMessages.State reported(StorageClaim claim) {
+        return OwnershipMessages.State.valueOf(claim.state().name());
     }
 
     public OwnershipMessages.Effects order(OwnershipMessages.Order order) {

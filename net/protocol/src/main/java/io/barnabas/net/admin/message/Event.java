@@ -3,6 +3,7 @@ package io.barnabas.net.admin.message;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.barnabas.metadata.rules.access.ResourceKind;
 import io.barnabas.net.common.text.Words;
 import java.util.List;
@@ -33,7 +34,7 @@ public record Event(
         long count,
         String cause,
         @Nullable String user,
-        @Nullable List<Resource> resources)
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<Resource> resources)
         implements Shared {
 
     private static final int MOST_NAMES = 5;

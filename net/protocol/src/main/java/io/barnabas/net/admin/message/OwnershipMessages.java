@@ -1,12 +1,20 @@
 package io.barnabas.net.admin.message;
 
-import io.barnabas.metadata.rules.claim.StorageClaim.State;
 import java.util.List;
 
 /** The admin requests of {@code barnabas storage}. */
 public final class OwnershipMessages {
 
     private OwnershipMessages() {}
+
+    /** The state of the cluster's claim to the remote storage, by the names that the metadata has. */
+    public enum State {
+        OWNER,
+        OVERTAKEN,
+        TAKING,
+        SETTLING,
+        FORKING
+    }
 
     public enum Action {
         /** Refused if there is a choice between keeping and discarding the other cluster's uploads. */
