@@ -367,11 +367,6 @@ final class LeaderRequests {
     }
 
     private static void pause() throws MetadataUnavailableException {
-        try {
-            Thread.sleep(PAUSE_MS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new MetadataUnavailableException("this node is stopping", e);
-        }
+        MetadataUnavailableException.WAITS.pause(Duration.ofMillis(PAUSE_MS));
     }
 }

@@ -231,11 +231,6 @@ final class VoterChanges {
         if (System.nanoTime() - deadline >= 0) {
             throw new MetadataUnavailableException(otherwise, null);
         }
-        try {
-            Thread.sleep(PAUSE_MS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new MetadataUnavailableException("this node is stopping", e);
-        }
+        MetadataUnavailableException.WAITS.pause(Duration.ofMillis(PAUSE_MS));
     }
 }

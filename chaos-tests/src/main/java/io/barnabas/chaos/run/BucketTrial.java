@@ -9,6 +9,7 @@ import io.barnabas.chaos.rules.check.Judgement;
 import io.barnabas.chaos.rules.check.Place;
 import io.barnabas.chaos.rules.plan.Fault;
 import io.barnabas.chaos.run.load.BacklogLoad;
+import io.barnabas.tasks.Waits;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -17,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
@@ -242,13 +242,6 @@ final class BucketTrial {
 
     /** Returns whether a condition became true before the timeout. */
     static boolean await(Duration timeout, BooleanSupplier condition) {
-        long deadline = System.nanoTime() + timeout.toNanos();
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - deadline > 0) {
-                return false;
-            }
-            LockSupport.parkNanos(POLL_NS);
-        }
-        return true;
+        return Waits.UNCHECKED.until(timeout, Duration.ofNanos(POLL_NS), condition::getAsBoolean);
     }
 }

@@ -7,6 +7,7 @@ import io.barnabas.chaos.rules.check.Judgement;
 import io.barnabas.chaos.rules.check.Place;
 import io.barnabas.chaos.run.load.Recorder;
 import io.barnabas.cli.conditions.HostCommandException;
+import io.barnabas.tasks.Waits;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -34,7 +35,7 @@ final class Moves {
     /** The timeout for copying all replicas of a node. */
     private static final Duration EVACUATION = Duration.ofSeconds(120);
 
-    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final Duration POLL = Duration.ofMillis(100);
 
     private static final long REPAIR_NS = TimeUnit.SECONDS.toNanos(2);
 
@@ -196,12 +197,8 @@ final class Moves {
     }
 
     private static void await(BooleanSupplier condition, String otherwise) {
-        long deadline = System.nanoTime() + TIMEOUT.toNanos();
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - deadline > 0) {
-                throw new HostCommandException(otherwise + " after " + TIMEOUT.toSeconds() + " s");
-            }
-            LockSupport.parkNanos(POLL_NS);
+        if (!Waits.UNCHECKED.until(TIMEOUT, POLL, condition::getAsBoolean)) {
+            throw new HostCommandException(otherwise + " after " + TIMEOUT.toSeconds() + " s");
         }
     }
 
@@ -238,13 +235,9 @@ final class Moves {
 
     /** Notes whether the result of a command is seen within a few seconds. No nodes are no answer, and no wrong one. */
     private void confirm(String command, Supplier<Set<Integer>> nodes, Predicate<Set<Integer>> isResult) {
-        long deadline = System.nanoTime() + TIMEOUT.toNanos();
-        for (Set<Integer> now = nodes.get(); !now.isEmpty(); now = nodes.get()) {
-            if (isResult.test(now) || System.nanoTime() - deadline > 0) {
-                recorder.note(Inspection.success(command, isResult.test(now)));
-                return;
-            }
-            LockSupport.parkNanos(POLL_NS);
+        Set<Integer> seen = Waits.UNCHECKED.poll(TIMEOUT, POLL, nodes::get, isResult.or(Set::isEmpty));
+        if (!seen.isEmpty()) {
+            recorder.note(Inspection.success(command, isResult.test(seen)));
         }
     }
 }

@@ -4,10 +4,10 @@ import io.barnabas.chaos.cluster.ChaosCluster;
 import io.barnabas.chaos.cluster.ChaosNode;
 import io.barnabas.chaos.rules.plan.Fault;
 import io.barnabas.chaos.rules.plan.Victim;
+import io.barnabas.tasks.Waits;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -19,7 +19,7 @@ final class UpgradeFinish {
 
     private static final Duration STOPPING = Duration.ofSeconds(30);
     private static final Duration RESTART = Duration.ofMinutes(3);
-    private static final long POLL_MS = 200;
+    private static final Duration POLL = Duration.ofMillis(200);
 
     /** The number of writes that must be acknowledged at the new level, which takes a few seconds. */
     private static final int WRITES = 2_000;
@@ -78,12 +78,10 @@ final class UpgradeFinish {
 
     /** Waits until there is no obstacle. */
     private static void await(Supplier<Optional<String>> obstacle) throws InterruptedException {
-        long deadline = System.nanoTime() + RESTART.toNanos();
-        for (Optional<String> found = obstacle.get(); found.isPresent(); found = obstacle.get()) {
-            if (System.nanoTime() - deadline > 0) {
-                throw new IllegalStateException("the upgrade cannot continue: " + found.get());
-            }
-            TimeUnit.MILLISECONDS.sleep(POLL_MS);
-        }
+        Waits.INTERRUPTIBLE
+                .poll(RESTART, POLL, obstacle::get, Optional::isEmpty)
+                .ifPresent(found -> {
+                    throw new IllegalStateException("the upgrade cannot continue: " + found);
+                });
     }
 }

@@ -138,7 +138,7 @@ public final class RestoreCommand extends ClientCommand implements Runnable {
         StorageUrl source = source();
         Progress progress = new Progress(spec.commandLine());
         Notes notes = new Notes(progress);
-        Retries retries = new Retries(notes);
+        RestoreBackoff retries = new RestoreBackoff(notes);
         RestoreReport report;
         Optional<Admin> admin = backupOnly || quick ? Optional.empty() : connect(notes);
         try (progress) {

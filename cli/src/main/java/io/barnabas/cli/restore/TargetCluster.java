@@ -33,7 +33,7 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.AuthorizationException;
 
 /** The cluster that is restored into, with calls that are repeated while it is away. */
-record TargetCluster(ClusterClient cluster, Admin admin, Retries retries, MetadataLag lag) {
+record TargetCluster(ClusterClient cluster, Admin admin, RestoreBackoff retries, MetadataLag lag) {
 
     static final ConfigResource ALL_NODES = new ConfigResource(ConfigResource.Type.BROKER, "");
 

@@ -31,14 +31,14 @@ public record TopicRestore(
     /** Fails if the topic can be neither created nor resumed. Changes nothing. */
     public void check(ClusterClient cluster, Admin admin, Progress progress) {
         Notes notes = new Notes(progress);
-        TargetCluster target = new TargetCluster(cluster, admin, new Retries(notes), MetadataLag.USUAL);
+        TargetCluster target = new TargetCluster(cluster, admin, new RestoreBackoff(notes), MetadataLag.USUAL);
         new RestoredTopics(List.of(topic()), request(), target, notes).check();
     }
 
     /** Creates or resumes the topic, fills it and opens it to clients. Returns how it differs from its source. */
     public Comparison run(ClusterClient cluster, Admin admin, Progress progress) {
         Notes notes = new Notes(progress);
-        TargetCluster target = new TargetCluster(cluster, admin, new Retries(notes), MetadataLag.USUAL);
+        TargetCluster target = new TargetCluster(cluster, admin, new RestoreBackoff(notes), MetadataLag.USUAL);
         RestoreRequest request = request();
         List<RestorePlan.Topic> topic = List.of(topic());
         RestoredTopics copy = new RestoredTopics(topic, request, target, notes);

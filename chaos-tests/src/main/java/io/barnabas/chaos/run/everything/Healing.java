@@ -5,6 +5,7 @@ import io.barnabas.chaos.rules.check.Inspection;
 import io.barnabas.chaos.rules.everything.PlanStep;
 import io.barnabas.chaos.rules.everything.RandomPlan;
 import io.barnabas.chaos.rules.history.Excuse;
+import io.barnabas.tasks.Waits;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
@@ -36,7 +37,7 @@ final class Healing {
     private static final long HANGING_REPORTED_MS = 25_000;
 
     /** The sides of a split cluster try to reach each other every 10 s. */
-    private static final long AGREEMENT_MS = 25_000;
+    private static final Duration AGREEMENT = Duration.ofSeconds(25);
 
     private static final int VIEW_TIMEOUT_MS = 5_000;
     private static final Duration PAUSE = Duration.ofSeconds(2);
@@ -102,12 +103,7 @@ final class Healing {
 
     /** Notes it if {@code status} goes on exiting with 0 while the nodes serve as separate clusters. */
     private void confirmOneCluster() throws InterruptedException {
-        long deadlineMs = nowMs() + AGREEMENT_MS;
-        Set<Set<Integer>> views = views();
-        while (views.size() > 1 && nowMs() < deadlineMs) {
-            Thread.sleep(PAUSE);
-            views = views();
-        }
+        Set<Set<Integer>> views = Waits.INTERRUPTIBLE.poll(AGREEMENT, PAUSE, this::views, seen -> seen.size() <= 1);
         for (int node : views.size() > 1 ? machines.installed() : Set.<Integer>of()) {
             if (site.cluster().node(node).serves()
                     && site.terminal()

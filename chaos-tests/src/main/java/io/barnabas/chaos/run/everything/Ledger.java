@@ -5,6 +5,7 @@ import io.barnabas.chaos.rules.history.Fact;
 import io.barnabas.chaos.rules.history.Write;
 import io.barnabas.chaos.run.load.FactRecorder;
 import io.barnabas.chaos.run.load.Recorder;
+import io.barnabas.tasks.Waits;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -64,14 +65,7 @@ final class Ledger extends FactRecorder {
 
     /** Returns whether a condition has held within the timeout. */
     boolean await(Duration timeout, BooleanSupplier condition) throws InterruptedException {
-        long deadlineMs = nowMs() + timeout.toMillis();
-        while (!condition.getAsBoolean()) {
-            if (nowMs() > deadlineMs) {
-                return false;
-            }
-            Thread.sleep(POLL);
-        }
-        return true;
+        return Waits.INTERRUPTIBLE.until(timeout, POLL, condition::getAsBoolean);
     }
 
     /** Returns the key of the record with this number, which no other record has. */

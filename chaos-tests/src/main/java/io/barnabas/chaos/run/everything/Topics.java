@@ -7,6 +7,7 @@ import io.barnabas.chaos.rules.everything.PlanTopic;
 import io.barnabas.chaos.rules.everything.RandomPlan;
 import io.barnabas.chaos.rules.history.Excuse;
 import io.barnabas.net.common.text.Causes;
+import io.barnabas.tasks.Waits;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -365,13 +366,11 @@ final class Topics {
     }
 
     private void insist(Site site, Requests requests) throws InterruptedException {
-        long deadlineMs = ledger.nowMs() + SETUP.toMillis();
-        for (Optional<String> error = attempt(site, requests); error.isPresent(); error = attempt(site, requests)) {
-            if (ledger.nowMs() > deadlineMs) {
-                throw new IllegalStateException("cannot prepare the topics: " + error.get());
-            }
-            Thread.sleep(PAUSE);
-        }
+        Waits.INTERRUPTIBLE
+                .poll(SETUP, PAUSE, () -> attempt(site, requests), Optional::isEmpty)
+                .ifPresent(error -> {
+                    throw new IllegalStateException("cannot prepare the topics: " + error);
+                });
     }
 
     /** Returns the error, if there is one. */

@@ -2,6 +2,7 @@ package io.barnabas.chaos.run.load;
 
 import io.barnabas.chaos.rules.history.Call;
 import io.barnabas.net.common.text.Causes;
+import io.barnabas.tasks.Waits;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -9,7 +10,6 @@ import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -59,13 +59,8 @@ final class GroupQuestions implements AutoCloseable {
      * @throws IllegalStateException when that takes longer than {@code timeout}
      */
     void askUntilAnswered(String group, Duration timeout) throws InterruptedException {
-        long giveUp = System.nanoTime() + timeout.toNanos();
-        while (!ask(group)) {
-            if (System.nanoTime() - giveUp > 0) {
-                throw new IllegalStateException(
-                        "the offset of group " + group + " could not be read within " + timeout);
-            }
-            LockSupport.parkNanos(BETWEEN_TRIES.toNanos());
+        if (!Waits.INTERRUPTIBLE.until(timeout, BETWEEN_TRIES, () -> ask(group))) {
+            throw new IllegalStateException("the offset of group " + group + " could not be read within " + timeout);
         }
     }
 

@@ -8,6 +8,7 @@ import io.barnabas.chaos.rules.check.Place;
 import io.barnabas.chaos.rules.check.ReplicaContent;
 import io.barnabas.chaos.rules.history.Fact;
 import io.barnabas.net.common.text.Causes;
+import io.barnabas.tasks.Waits;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -59,12 +60,7 @@ final class ReplicaComparison {
 
     private void run() throws InterruptedException {
         try {
-            List<String> problems = compareAll();
-            long deadlineNs = System.nanoTime() + SETTLING.toNanos();
-            while (!problems.isEmpty() && System.nanoTime() - deadlineNs < 0) {
-                Thread.sleep(PAUSE);
-                problems = compareAll();
-            }
+            List<String> problems = Waits.INTERRUPTIBLE.poll(SETTLING, PAUSE, this::compareAll, List::isEmpty);
             problems.forEach(problem -> findings.broken(problem, Place.of("cluster")));
 
         } finally {

@@ -1,5 +1,6 @@
 package io.barnabas.chaos.run.standby;
 
+import io.barnabas.tasks.Waits;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -20,21 +21,17 @@ final class Await {
      * @throws IllegalStateException after the timeout
      */
     static void until(Supplier<String> what, BooleanSupplier condition) throws InterruptedException {
-        long deadline = System.nanoTime() + TIMEOUT.toNanos();
-        while (true) {
-            String failure = "";
-            try {
-                if (condition.getAsBoolean()) {
-                    return;
+        try {
+            Waits.INTERRUPTIBLE.retry(Waits.Backoff.on(IllegalStateException.class, TIMEOUT, POLL), () -> {
+                if (!condition.getAsBoolean()) {
+                    throw new IllegalStateException("that is not so yet");
                 }
-            } catch (IllegalStateException e) {
-                failure = ": " + e.getMessage();
-            }
-            if (System.nanoTime() > deadline) {
-                throw new IllegalStateException(
-                        "timed out after " + TIMEOUT.toSeconds() + " s waiting until " + what.get() + failure);
-            }
-            Thread.sleep(POLL);
+                return true;
+            });
+        } catch (IllegalStateException e) {
+            throw new IllegalStateException(
+                    "timed out after " + TIMEOUT.toSeconds() + " s waiting until " + what.get() + ": " + e.getMessage(),
+                    e);
         }
     }
 }

@@ -4,14 +4,13 @@ import io.barnabas.chaos.cluster.ChaosCluster;
 import io.barnabas.chaos.rules.history.LogContent;
 import io.barnabas.chaos.run.load.FactRecorder;
 import io.barnabas.chaos.run.load.LogReader;
+import io.barnabas.tasks.Waits;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.CommonClientConfigs;
@@ -123,14 +122,8 @@ final class Site implements AutoCloseable {
     }
 
     private <T> T get(KafkaFuture<T> response) {
-        try {
-            return response.get(REQUEST_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (ExecutionException | TimeoutException e) {
-            throw new IllegalStateException("a request to " + name + " failed: " + e, e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("a request to " + name + " was interrupted", e);
-        }
+        return Waits.UNCHECKED.get(
+                response, REQUEST_TIMEOUT, e -> new IllegalStateException("a request to " + name + " failed: " + e, e));
     }
 
     @Override

@@ -1,9 +1,13 @@
 package io.barnabas.cli.shared;
 
+import io.barnabas.tasks.Waits;
 import java.time.Duration;
 
 /** Pauses a command between two checks of a condition that it waits for. */
 public final class Pause {
+
+    public static final Waits<CommandFailedException> WAITS =
+            Waits.failingWith(e -> new CommandFailedException("interrupted", e));
 
     private Pause() {}
 
@@ -13,11 +17,6 @@ public final class Pause {
 
     /** @throws CommandFailedException when the thread is interrupted */
     public static void of(Duration time) {
-        try {
-            Thread.sleep(time);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new CommandFailedException("interrupted", e);
-        }
+        WAITS.pause(time);
     }
 }

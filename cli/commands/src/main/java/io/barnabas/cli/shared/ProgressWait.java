@@ -1,6 +1,7 @@
 package io.barnabas.cli.shared;
 
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -18,7 +19,7 @@ public record ProgressWait(Duration limit, Consumer<String> tell) {
     public static final Duration USUAL = Duration.ofMinutes(10);
 
     private static final Duration SILENCE = Duration.ofSeconds(5);
-    private static final long POLL_MS = 20;
+    private static final Duration POLL = Duration.ofMillis(20);
 
     /**
      * Waits until the condition holds.
@@ -27,20 +28,17 @@ public record ProgressWait(Duration limit, Consumer<String> tell) {
      * @return false when the limit has passed
      */
     public boolean await(BooleanSupplier condition, Supplier<String> what) {
-        long begin = System.nanoTime();
-        Duration told = Duration.ZERO;
-        while (!condition.getAsBoolean()) {
-            Duration waited = Duration.ofNanos(System.nanoTime() - begin);
-            if (waited.compareTo(limit) > 0) {
-                return false;
-            }
-            if (waited.minus(told).compareTo(SILENCE) > 0 && waited.minus(told).compareTo(told.dividedBy(4)) > 0) {
-                told = waited;
+        long beginNs = System.nanoTime();
+        AtomicReference<Duration> reportDue = new AtomicReference<>(SILENCE);
+        return Pause.WAITS.until(limit, POLL, () -> {
+            boolean holds = condition.getAsBoolean();
+            Duration waited = Duration.ofNanos(System.nanoTime() - beginNs);
+            if (!holds && waited.compareTo(reportDue.get()) > 0 && waited.compareTo(limit) < 0) {
+                reportDue.set(waited.plusMillis(Math.max(SILENCE.toMillis(), waited.toMillis() / 4)));
                 tell.accept("after " + waited.toSeconds() + " s, still waiting for " + what.get());
             }
-            Pause.ofMillis(POLL_MS);
-        }
-        return true;
+            return holds;
+        });
     }
 
     /**

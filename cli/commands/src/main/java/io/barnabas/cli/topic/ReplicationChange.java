@@ -73,13 +73,11 @@ public final class ReplicationChange {
     public void await(Progress progress) {
         balancer.await(progress, this::isDone);
         // The node that describes the topics may be a moment behind the one that leads the quorum.
-        long deadline = System.nanoTime() + Duration.ofSeconds(10).toNanos();
-        for (List<String> others = others(); !others.isEmpty(); others = others()) {
-            if (System.nanoTime() - deadline >= 0) {
-                throw new CommandFailedException(Words.some(others) + " did not get " + Words.count(factor, "replica")
-                        + "; another request has changed them");
-            }
-            Pause.ofMillis(200);
+        List<String> others =
+                Pause.WAITS.poll(Duration.ofSeconds(10), Duration.ofMillis(200), this::others, List::isEmpty);
+        if (!others.isEmpty()) {
+            throw new CommandFailedException(Words.some(others) + " did not get " + Words.count(factor, "replica")
+                    + "; another request has changed them");
         }
     }
 

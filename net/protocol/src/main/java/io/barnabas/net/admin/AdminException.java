@@ -1,6 +1,11 @@
 package io.barnabas.net.admin;
 
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.tasks.ExpectedFailure;
+import io.barnabas.tasks.Waits;
+import java.time.Duration;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeoutException;
 
 /** Thrown when an admin request is not carried out. The message is for the operator. */
 public final class AdminException extends RuntimeException implements ExpectedFailure {
@@ -65,5 +70,19 @@ public final class AdminException extends RuntimeException implements ExpectedFa
     /** Whether the node does not know the request: it runs Apache Kafka or an earlier release. */
     public boolean isUnsupported() {
         return status == UNSUPPORTED;
+    }
+
+    /** Waits whose failures let the command try again. */
+    public static final Waits<AdminException> WAITS = Waits.failingWith(_ -> unavailable("the node is stopping"));
+
+    /** @param what completes "waiting for" */
+    public static <T> T await(Future<T> result, Duration timeout, String what) {
+        return WAITS.get(
+                result,
+                timeout,
+                e -> unavailable(
+                        e instanceof TimeoutException
+                                ? "timed out while waiting for " + what
+                                : "failed while waiting for " + what + ": " + Causes.message(e)));
     }
 }

@@ -1,7 +1,7 @@
 package io.barnabas.net.raft;
 
+import io.barnabas.tasks.Waits;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -174,13 +174,8 @@ final class GroupInbox {
             if (System.nanoTime() - giveUp > 0) {
                 throw new IOException("group " + groupId + " is still being opened");
             }
-            try {
-                Thread.sleep(pause);
-                pause = Math.min(2 * pause, LONGEST_PAUSE_MS);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new InterruptedIOException("this node is stopping");
-            }
+            Waits.IO.pause(Duration.ofMillis(pause));
+            pause = Math.min(2 * pause, LONGEST_PAUSE_MS);
         }
     }
 

@@ -106,21 +106,18 @@ final class QueueCrew implements AutoCloseable {
 
     /** Waits until the group's coordinator has assigned partitions to that many members, of this crew or not. */
     void awaitMembers(int members) {
-        long end = System.nanoTime() + TIMEOUT.toNanos();
         try (Admin admin = cluster.admin()) {
-            while (System.nanoTime() < end) {
-                long ready = cluster.shareGroup(admin, group).members().stream()
-                        .filter(member -> !member.assignment().topicPartitions().isEmpty())
-                        .count();
-                if (ready >= members) {
-                    return;
-                }
-                Thread.sleep(POLL.toMillis());
+            if (!Pause.WAITS.until(
+                    TIMEOUT,
+                    POLL,
+                    () -> cluster.shareGroup(admin, group).members().stream()
+                                    .filter(member -> !member.assignment()
+                                            .topicPartitions()
+                                            .isEmpty())
+                                    .count()
+                            >= members)) {
+                throw new CommandFailedException("the share group did not form");
             }
-            throw new CommandFailedException("the share group did not form");
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new CommandFailedException("interrupted", e);
         }
     }
 

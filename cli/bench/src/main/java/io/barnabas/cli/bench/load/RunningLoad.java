@@ -182,13 +182,10 @@ public final class RunningLoad implements AutoCloseable {
     @Override
     public void close() {
         isStopping = true;
-        long deadline = System.nanoTime() + TIMEOUT.toNanos();
-        while (threads.stream().anyMatch(Thread::isAlive)) {
-            if (System.nanoTime() - deadline > 0) {
-                threads.forEach(Thread::interrupt);
-                throw new CommandFailedException("a client did not stop within " + TIMEOUT.toSeconds() + " s");
-            }
-            Pause.ofMillis(CHECK_MS);
+        if (!Pause.WAITS.until(
+                TIMEOUT, Duration.ofMillis(CHECK_MS), () -> threads.stream().noneMatch(Thread::isAlive))) {
+            threads.forEach(Thread::interrupt);
+            throw new CommandFailedException("a client did not stop within " + TIMEOUT.toSeconds() + " s");
         }
         requireNoFailure();
     }

@@ -38,7 +38,7 @@ final class AzureClients {
                 .httpClient(HTTP)
                 // The library's newest version reaches some regions and other servers late.
                 .serviceVersion(BlobServiceVersion.V2023_11_03)
-                // See Retries. The library's own policy knows no 429, and would not repeat a list that is cut off.
+                // See HttpRetries. The library's own policy knows no 429, and would not repeat a list that is cut off.
                 .retryOptions(new RequestRetryOptions(null, 1, (Duration) null, null, null, null));
         String account = container.account();
         // The variables of Azure's command line. Those that name another account are not for this store.

@@ -20,7 +20,7 @@ final class AzureErrors {
     static int status(Exception e) {
         return e instanceof HttpResponseException refusal
                 ? refusal.getResponse().getStatusCode()
-                : Retries.NO_RESPONSE;
+                : HttpRetries.NO_RESPONSE;
     }
 
     static String code(HttpResponseException e) {

@@ -246,7 +246,7 @@ final class AzureStore extends HttpStore {
     }
 
     private static <T> T request(Work<T> request) throws IOException {
-        return Retries.run(AzureErrors::status, request);
+        return HttpRetries.run(AzureErrors::status, request);
     }
 
     @Override

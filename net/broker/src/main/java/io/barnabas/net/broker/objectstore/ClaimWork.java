@@ -10,6 +10,7 @@ import io.barnabas.metadata.rules.claim.StorageClaim.State;
 import io.barnabas.metadata.rules.image.ConfigResource;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.tasks.Waits;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
@@ -53,7 +54,7 @@ final class ClaimWork {
     }
 
     private void settle(StorageClaim claim) throws IOException {
-        Ownership.pause(lastWrites.toMillis());
+        Waits.IO.pause(lastWrites);
         new UndoRecords(objects).undo(claim.undone(), claim.last().undoPeriods().getLast(), () -> {
             requireLeader();
             ownership.require(State.SETTLING, false);
@@ -75,7 +76,7 @@ final class ClaimWork {
     }
 
     private void fork(StorageClaim claim, StorageClaim.Forking forking) throws IOException {
-        Ownership.pause(lastWrites.toMillis());
+        Waits.IO.pause(lastWrites);
         String forkId = forking.forkId();
         ObjectStore target = ownership.root().child(forkId).open();
         ObjectStore.requireMarker(target);

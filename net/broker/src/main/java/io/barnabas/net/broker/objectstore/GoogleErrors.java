@@ -13,7 +13,7 @@ final class GoogleErrors {
     private GoogleErrors() {}
 
     static int status(Exception e) {
-        return e instanceof HttpResponseException refusal ? refusal.getStatusCode() : Retries.NO_RESPONSE;
+        return e instanceof HttpResponseException refusal ? refusal.getStatusCode() : HttpRetries.NO_RESPONSE;
     }
 
     static IOException explained(String bucket, Exception e) {

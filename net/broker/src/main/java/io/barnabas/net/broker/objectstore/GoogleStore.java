@@ -10,6 +10,7 @@ import com.google.api.services.storage.Storage;
 import com.google.api.services.storage.model.Objects;
 import com.google.api.services.storage.model.StorageObject;
 import io.barnabas.log.store.ObjectStore;
+import io.barnabas.tasks.Waits;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -62,7 +63,7 @@ final class GoogleStore extends HttpStore {
         Storage.Builder builder = new Storage.Builder(
                         new GoogleTransport(timeout), GsonFactory.getDefaultInstance(), request -> {
                             login.initialize(request);
-                            // See Retries. The library would write its log to the standard error.
+                            // See HttpRetries. The library would write its log to the standard error.
                             request.setNumberOfRetries(0).setLoggingEnabled(false);
                         })
                 .setApplicationName("Barnabas");
@@ -82,7 +83,7 @@ final class GoogleStore extends HttpStore {
         return explaining(() -> {
             Long dueNs = nextWriteNs.get(key);
             if (dueNs != null) {
-                Retries.pause(Duration.ofNanos(dueNs - System.nanoTime()));
+                Waits.IO.pause(Duration.ofNanos(dueNs - System.nanoTime()));
             }
             try {
                 String written = upload(key, Content.of(bytes), Long.parseLong(version.orElse("0")));
@@ -228,7 +229,7 @@ final class GoogleStore extends HttpStore {
     }
 
     private static <T> T request(Work<T> request) throws IOException {
-        return Retries.run(GoogleErrors::status, request);
+        return HttpRetries.run(GoogleErrors::status, request);
     }
 
     @Override

@@ -5,7 +5,9 @@ import io.barnabas.metadata.rules.QuorumRecoveryRules;
 import io.barnabas.metadata.rules.claim.OwnerRecord;
 import io.barnabas.metadata.rules.claim.StorageClaim;
 import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.tasks.Waits;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -23,7 +25,7 @@ public record OwnerWatch(OwnerRecord owner, boolean isRunning) {
     static OwnerWatch of(ObjectStore objects, long nowMs) throws IOException {
         OwnerRecord first = Ownership.Found.in(objects).owner();
         for (long leftMs = first.msUntilSilent(nowMs); leftMs > 0; leftMs -= POLL_MS) {
-            Ownership.pause(POLL_MS);
+            Waits.IO.pause(Duration.ofMillis(POLL_MS));
             OwnerRecord next = Ownership.Found.in(objects).owner();
             if (!next.equals(first)) {
                 return new OwnerWatch(next, true);

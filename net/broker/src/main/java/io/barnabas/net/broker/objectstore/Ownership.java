@@ -13,8 +13,8 @@ import io.barnabas.metadata.rules.claim.StoredJson;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.net.common.text.Causes;
+import io.barnabas.tasks.Waits;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Objects;
@@ -30,7 +30,7 @@ final class Ownership {
     static final Duration LEASE = Duration.ofSeconds(3);
 
     private static final Duration FIRST_RENEWAL = Duration.ofSeconds(10);
-    private static final long POLL_MS = 50;
+    private static final Duration POLL = Duration.ofMillis(50);
 
     private final ClusterStorage.Member member;
     private final StorageUrl root;
@@ -121,7 +121,7 @@ final class Ownership {
                         "the cluster has not been able to write " + storageId + "/" + OwnerRecord.KEY
                                 + " since this node started. After a change of its address that takes up to 35 s; see the log of the quorum's leader");
             }
-            pause(POLL_MS);
+            Waits.IO.pause(POLL);
         }
         return require(State.OWNER, asksStore);
     }
@@ -188,15 +188,6 @@ final class Ownership {
             }
         } catch (CompletionException e) {
             throw new IOException("the metadata quorum does not respond: " + Causes.message(e), e);
-        }
-    }
-
-    static void pause(long ms) throws InterruptedIOException {
-        try {
-            Thread.sleep(ms);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("the node is stopping");
         }
     }
 }

@@ -9,6 +9,7 @@ import io.barnabas.net.broker.objectstore.ClusterStorage;
 import io.barnabas.net.broker.objectstore.StorageLayout;
 import io.barnabas.net.common.text.Causes;
 import io.barnabas.tasks.InternalErrors;
+import io.barnabas.tasks.Waits;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -121,18 +122,13 @@ final class FinalBackups implements AutoCloseable {
 
     private void upload(BackupWriter.Encoded backup, long deadlineNs) throws IOException, InterruptedException {
         ObjectStore objects = storage.at(backup.image()).orElseThrow(() -> new IOException("storage.url is not set"));
-        while (true) {
-            try {
-                ObjectStore.requireMarker(objects);
-                BackupWriter.upload(objects, backup);
-                return;
-            } catch (IOException e) {
-                if (System.nanoTime() - deadlineNs > 0) {
-                    throw e;
-                }
-                Thread.sleep(RETRY_PAUSE);
-            }
-        }
+        Waits.INTERRUPTIBLE.retry(
+                Waits.Backoff.on(IOException.class, Duration.ofNanos(deadlineNs - System.nanoTime()), RETRY_PAUSE),
+                () -> {
+                    ObjectStore.requireMarker(objects);
+                    BackupWriter.upload(objects, backup);
+                    return backup;
+                });
     }
 
     private static void warn(Set<String> topics, Throwable failure) {

@@ -4,8 +4,10 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.barnabas.net.broker.http.UserQuotas;
 import io.barnabas.net.common.record.RecordSearch;
 import io.barnabas.net.common.record.RecordSearch.Found;
+import io.barnabas.tasks.Waits;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -215,11 +217,6 @@ public final class RecordsAnswer implements RecordSearch.Sink<Map<String, Object
     }
 
     private static void pause() throws IOException {
-        try {
-            TimeUnit.MILLISECONDS.sleep(POLL_MS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("the node is stopping", e);
-        }
+        Waits.IO.pause(Duration.ofMillis(POLL_MS));
     }
 }

@@ -1,8 +1,10 @@
 package io.barnabas.net.common.text;
 
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Function;
 
 /** The failure that a future or a stream wraps in exceptions of its own, and its message. */
 public final class Causes {
@@ -34,5 +36,10 @@ public final class Causes {
     public static String message(Throwable failure) {
         Throwable cause = of(failure);
         return cause.getMessage() == null ? cause.toString() : cause.getMessage();
+    }
+
+    /** Returns the translation of a failure into one whose message begins with these words. */
+    public static Function<Exception, IOException> failing(String words) {
+        return e -> new IOException(words + ": " + message(e), e);
     }
 }

@@ -8,10 +8,10 @@ import io.barnabas.net.broker.objectstore.PrefixedStore;
 import io.barnabas.net.broker.objectstore.StorageLayout;
 import io.barnabas.net.broker.objectstore.StorageUrl;
 import io.barnabas.net.feature.backup.BackupDirectory;
+import io.barnabas.tasks.Waits;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.DateTimeException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -31,17 +31,11 @@ public record BackupStore(Optional<StorageUrl> root, List<StoredCluster> cluster
     private static final Pattern STORAGE_ID = Pattern.compile("\\d{8}-[0-9a-f]{8}");
     private static final Set<String> CONTENTS = Set.of("metadata/", StorageLayout.TOPICS);
 
-    /** The policy for calls that the store has failed. For any thread. */
-    public interface Retry {
-        /** Waits before the next attempt; returns false to give up. */
-        boolean pause(String cause, Duration failingFor);
-    }
-
     /**
      * Finds the clusters at a URL, which may also name the directory of one. A store that fails now is not tried again: the URL
      * or the credentials are more likely wrong.
      */
-    public static BackupStore open(StorageUrl url, Retry retry) throws IOException {
+    public static BackupStore open(StorageUrl url, Waits.Backoff retry) throws IOException {
         ObjectStore store = url.open();
         Optional<StoredCluster> itself = cluster(url.name(), store, retry);
         if (itself.isPresent()) {
@@ -59,7 +53,8 @@ public record BackupStore(Optional<StorageUrl> root, List<StoredCluster> cluster
         return new BackupStore(Optional.of(url), List.copyOf(clusters));
     }
 
-    private static Optional<StoredCluster> cluster(String id, ObjectStore objects, Retry retry) throws IOException {
+    private static Optional<StoredCluster> cluster(String id, ObjectStore objects, Waits.Backoff retry)
+            throws IOException {
         Optional<ObjectStore.Versioned> marker = objects.get(ObjectStore.MARKER);
         if (marker.isEmpty()) {
             return withoutMarker(id, objects, retry);
@@ -84,7 +79,7 @@ public record BackupStore(Optional<StorageUrl> root, List<StoredCluster> cluster
     }
 
     /** Finds a cluster whose marker is lost. If it were passed over, another cluster's backup might be taken for the only one. */
-    private static Optional<StoredCluster> withoutMarker(String id, ObjectStore objects, Retry retry)
+    private static Optional<StoredCluster> withoutMarker(String id, ObjectStore objects, Waits.Backoff retry)
             throws IOException {
         RetryingStore.Identity hasObjects = now -> STORAGE_ID.matcher(id).matches()
                 ? now.list("").stream().anyMatch(listed -> CONTENTS.contains(listed.name()))

@@ -2,13 +2,12 @@ package io.barnabas.net.feature.backup.read;
 
 import io.barnabas.log.store.ArchivedObjectException;
 import io.barnabas.log.store.ObjectStore;
-import io.barnabas.net.common.text.Causes;
+import io.barnabas.tasks.Waits;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.NoSuchFileException;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +24,7 @@ import java.util.function.Predicate;
 final class RetryingStore implements ObjectStore {
 
     private final ObjectStore store;
-    private final BackupStore.Retry retry;
+    private final Waits.Backoff retry;
     private final Identity identity;
 
     /** The test of whether a store is still the one that was opened. */
@@ -33,37 +32,31 @@ final class RetryingStore implements ObjectStore {
         boolean holdsFor(ObjectStore store) throws IOException;
     }
 
-    private interface Call<T> {
-        T run() throws IOException;
-    }
-
     /** Creates a view that accepts any store with a marker. */
-    RetryingStore(ObjectStore store, BackupStore.Retry retry) {
+    RetryingStore(ObjectStore store, Waits.Backoff retry) {
         this(store, retry, now -> now.get(MARKER).isPresent());
     }
 
-    RetryingStore(ObjectStore store, BackupStore.Retry retry, Identity identity) {
+    RetryingStore(ObjectStore store, Waits.Backoff retry, Identity identity) {
         this.store = store;
         this.retry = retry;
         this.identity = identity;
     }
 
-    private <T> T retrying(Call<T> call) {
-        long begunNs = System.nanoTime();
-        while (true) {
-            try {
-                return call.run();
-            } catch (ArchivedObjectException e) {
-                throw new UncheckedIOException(e);
-            } catch (IOException e) {
-                if (!retry.pause(Causes.message(e), Duration.ofNanos(System.nanoTime() - begunNs))) {
-                    throw new UncheckedIOException(e);
-                }
-            }
+    private <T> T retrying(Waits.Attempt<T, IOException> call) {
+        try {
+            return Waits.IO.retry(
+                    (failure, attempts, failingFor) ->
+                            failure instanceof IOException && !(failure instanceof ArchivedObjectException)
+                                    ? retry.after(failure, attempts, failingFor)
+                                    : Optional.empty(),
+                    call);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
-    private <T> T confirmingAbsence(Call<T> call, Predicate<T> isAbsent) {
+    private <T> T confirmingAbsence(Waits.Attempt<T, IOException> call, Predicate<T> isAbsent) {
         return retrying(() -> {
             T first = call.run();
             if (!isAbsent.test(first)) {

@@ -339,7 +339,7 @@ class PartitionBackupTest {
         String key = stored.directory() + upload(0, 2, 2);
         upload(2, 4, 4);
         store.put(ObjectStore.MARKER, ObjectStore.Content.of(new byte[1]));
-        ObjectStore retrying = new RetryingStore(withArchived(key), (cause, _) -> fail(cause));
+        ObjectStore retrying = new RetryingStore(withArchived(key), (cause, _, _) -> fail(cause));
 
         PartitionBackup backup =
                 new PartitionBackup(StoredPartition.of(retrying, "t/", 0), OptionalLong.empty(), 4, false);

@@ -11,8 +11,10 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,15 +27,15 @@ class RetryingStoreTest {
     void anEmptyMountPointIsWaitedForAndAShortObjectIsNot() throws IOException {
         ObjectStore store = StorageUrl.parse(root.toString()).open();
         List<String> causes = new ArrayList<>();
-        RetryingStore retrying = new RetryingStore(store, (cause, _) -> {
-            causes.add(cause);
+        RetryingStore retrying = new RetryingStore(store, (cause, _, _) -> {
+            causes.add(cause.getMessage());
             try {
                 store.put(ObjectStore.MARKER, ObjectStore.Content.of(new byte[1]));
                 store.put("a/object", ObjectStore.Content.of(new byte[] {1, 2, 3}));
             } catch (IOException e) {
                 throw new AssertionError(e);
             }
-            return causes.size() < 3;
+            return Optional.of(Duration.ZERO).filter(_ -> causes.size() < 3);
         });
         ByteArrayOutputStream read = new ByteArrayOutputStream();
 
@@ -47,7 +49,7 @@ class RetryingStoreTest {
     @Test
     void givingUpIsNotTakenForDamage() {
         RetryingStore retrying = new RetryingStore(
-                StorageUrl.parse(root.resolve("away").toString()).open(), (_, _) -> false);
+                StorageUrl.parse(root.resolve("away").toString()).open(), (_, _, _) -> Optional.empty());
 
         assertThatThrownBy(() -> retrying.read("a", 0, 1, new ByteArrayOutputStream()))
                 .isInstanceOf(UncheckedIOException.class);
@@ -56,7 +58,7 @@ class RetryingStoreTest {
     @Test
     void anotherClustersDirectoryIsNotTakenForOneThatHasLostItsObjects() throws IOException {
         Files.writeString(root.resolve(ObjectStore.MARKER), "{\"clusterId\":\"one\"}");
-        StoredCluster cluster = BackupStore.open(StorageUrl.parse(root.toString()), (_, _) -> false)
+        StoredCluster cluster = BackupStore.open(StorageUrl.parse(root.toString()), (_, _, _) -> Optional.empty())
                 .clusters()
                 .getFirst();
         assertThat(cluster.topicNames()).isEmpty();
@@ -69,7 +71,7 @@ class RetryingStoreTest {
     @Test
     void aMountThatReturnsBeforeTheMarkerIsCheckedHasLostNothing() throws IOException {
         ObjectStore store = StorageUrl.parse(root.toString()).open();
-        RetryingStore retrying = new RetryingStore(store, (_, _) -> false, _ -> {
+        RetryingStore retrying = new RetryingStore(store, (_, _, _) -> Optional.empty(), _ -> {
             Files.writeString(root.resolve("manifest"), "back");
             return true;
         });

@@ -219,6 +219,7 @@ final class ComparedStandby implements ComparedCopy {
         MetadataImage image = broker.image();
         NodeInfo node =
                 image.node(nodeId).orElseThrow(() -> AdminException.unavailable("a mirror partition has no leader"));
-        return answer.cast(Waits.get(broker.peers().ask(node, version, request, TIMEOUT), TIMEOUT, "node " + nodeId));
+        return answer.cast(
+                AdminException.await(broker.peers().ask(node, version, request, TIMEOUT), TIMEOUT, "node " + nodeId));
     }
 }

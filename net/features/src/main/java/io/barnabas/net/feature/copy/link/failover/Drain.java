@@ -159,7 +159,7 @@ final class Drain {
     private void retry(String what) {
         session.show(null);
         session.waitingFor(what);
-        Waits.pause(POLL);
+        AdminException.WAITS.pause(POLL);
     }
 
     /** Returns the link as it is now. */
@@ -257,7 +257,7 @@ final class Drain {
         while (!round.isDone() && System.nanoTime() - startNs < SYNC_TIMEOUT.toNanos()) {
             session.pause(Duration.ofMillis(20));
         }
-        Waits.get(round, Duration.ZERO, "topics and groups to be synchronized").problems().stream()
+        AdminException.await(round, Duration.ZERO, "topics and groups to be synchronized").problems().stream()
                 .filter(problem -> !DrainRule.isPermanentLoss(problem.kind()))
                 .findFirst()
                 .ifPresent(problem -> {

@@ -75,7 +75,7 @@ final class DrainSession {
 
     void pause(Duration time) {
         check();
-        Waits.pause(time);
+        AdminException.WAITS.pause(time);
     }
 
     /** Waits for the next poll, so that a command that was stopped with Ctrl-C causes no further change. */

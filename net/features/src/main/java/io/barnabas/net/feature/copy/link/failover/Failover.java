@@ -143,7 +143,7 @@ final class Failover {
     }
 
     LinkStatus status(Link link) {
-        return Waits.get(new LinkSurvey(broker).status(link), TIMEOUT, "the status of the link");
+        return AdminException.await(new LinkSurvey(broker).status(link), TIMEOUT, "the status of the link");
     }
 
     List<TopicPartition> partitions(Link link) {

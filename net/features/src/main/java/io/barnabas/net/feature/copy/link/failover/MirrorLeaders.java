@@ -7,6 +7,7 @@ import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.admin.AdminApis;
+import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.admin.message.link.LedMirror;
 import io.barnabas.net.admin.message.link.LedMirror.Answer;
 import io.barnabas.net.admin.message.link.LedMirror.Question;
@@ -63,7 +64,8 @@ public final class MirrorLeaders {
     }
 
     Answer answer(String name, Question question) {
-        Waits.get(quorum.reached(question.index()), ANSWER_TIMEOUT, "this node to catch up with the metadata");
+        AdminException.await(
+                quorum.reached(question.index()), ANSWER_TIMEOUT, "this node to catch up with the metadata");
         MetadataImage image = broker.image();
         Link link = LinkCalls.named(image, name);
         if (link.state() == Link.State.PAUSED) {
@@ -124,7 +126,7 @@ public final class MirrorLeaders {
                                     .exceptionally(_ -> new Answer(List.of())));
                 }
             }
-            Waits.pause(POLL);
+            AdminException.WAITS.pause(POLL);
             asked.values().removeIf(answer -> {
                 boolean isDone = answer.isDone();
                 if (isDone) {

@@ -2,6 +2,7 @@ package io.barnabas.net.feature.copy.link.failover;
 
 import static java.util.Objects.requireNonNull;
 
+import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.broker.RecordMemory;
 import io.barnabas.net.broker.recordio.PartitionReader.Batches;
 import io.barnabas.net.broker.recordio.RecordReader;
@@ -84,7 +85,7 @@ final class SourceTallies {
                     break;
                 }
                 progress.advanced(0, 0);
-                Waits.pause(PAUSE);
+                AdminException.WAITS.pause(PAUSE);
             }
         }
         tallies.forEach(into::records);

@@ -12,10 +12,13 @@ import io.barnabas.net.broker.recordio.MemoryLease;
 import io.barnabas.net.broker.recordio.RecordWriter;
 import io.barnabas.net.common.config.DefaultReplicationFactor;
 import io.barnabas.net.common.config.LostTopic;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.feature.copy.link.reverse.rules.Blocked;
 import io.barnabas.net.feature.copy.link.reverse.rules.LogRecord;
+import io.barnabas.tasks.Waits;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +31,10 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 
 /** Creates lost topics, and appends to them. For any thread; its methods block. */
 final class LostWriter {
+
+    /** A partition may just have been created. Without a wait for its first leader, each new lost topic would end an attempt. */
+    static final Waits.Backoff FIRST_ELECTION =
+            Waits.Backoff.on(IOException.class, Duration.ofSeconds(3), Duration.ofMillis(25));
 
     private final ReplicaAccess broker;
     private final MetadataQuorum quorum;
@@ -65,9 +72,11 @@ final class LostWriter {
             }
             MemoryRecords batch = MemoryRecords.readableRecords(
                     BatchHeader.parse(bytes, 0).copied(bytes, records.getLast().offset()));
-            ReverseWaits.forFirstLeader(() -> ReverseWaits.of(
-                    new RecordWriter(broker).write(Optional.empty(), lost, partition, batch),
-                    "records cannot be saved to " + lost.name() + ":" + partition));
+            Waits.IO.retry(
+                    LostWriter.FIRST_ELECTION,
+                    () -> Waits.IO.get(
+                            new RecordWriter(broker).write(Optional.empty(), lost, partition, batch),
+                            Causes.failing("records cannot be saved to " + lost.name() + ":" + partition)));
         }
     }
 
@@ -116,6 +125,6 @@ final class LostWriter {
     }
 
     private void propose(MetadataCommand command) throws IOException {
-        ReverseWaits.propose(quorum, FencedPlacement.complete(broker.image(), command));
+        ReverseCommands.propose(quorum, FencedPlacement.complete(broker.image(), command));
     }
 }

@@ -14,6 +14,7 @@ import io.barnabas.net.feature.copy.link.reverse.rules.ReverseMachine;
 import io.barnabas.net.feature.copy.link.reverse.rules.ReversePlan.PrimaryTopic;
 import io.barnabas.net.feature.copy.link.source.SourceClients;
 import io.barnabas.net.feature.copy.link.source.SourceProblems;
+import io.barnabas.tasks.Waits;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -61,7 +62,7 @@ final class NewPrimary implements AutoCloseable {
             throw new IOException(
                     ("the new primary cannot be read. " + problem.text() + " " + problem.advice()).strip(), e);
         } catch (InterruptedException e) {
-            throw ReverseWaits.interrupted();
+            throw Waits.IO.interrupted(e);
         }
     }
 

@@ -34,7 +34,9 @@ import io.barnabas.net.feature.copy.link.reverse.rules.LogRecord;
 import io.barnabas.net.feature.copy.link.reverse.rules.ReverseMachine;
 import io.barnabas.net.feature.copy.link.reverse.rules.ReversePlan;
 import io.barnabas.net.feature.copy.link.reverse.rules.ReverseSteps;
+import io.barnabas.tasks.Waits;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -156,8 +158,9 @@ final class NodeSteps implements ReverseSteps {
         TopicIdPartition id = new TopicIdPartition(TopicIds.toKafka(topic.id()), partition, topic.name());
         return new FetchedLog("the old cluster", id, broker.recordMemory(), (version, request) -> {
             NodeInfo leader = leader(topic, partition);
-            return ReverseWaits.of(
-                    broker.peers().ask(leader, version, request, TIMEOUT), "node " + leader.id() + " does not respond");
+            return Waits.IO.get(
+                    broker.peers().ask(leader, version, request, TIMEOUT),
+                    Causes.failing("node " + leader.id() + " does not respond"));
         });
     }
 
@@ -171,7 +174,7 @@ final class NodeSteps implements ReverseSteps {
         return LostTopic.find(broker.image(), partition.topic())
                 .filter(lost -> partition.partition() < lost.partitions().size())
                 .map(lost -> local(lost, partition.partition()))
-                .map(log -> from -> ReverseWaits.forFirstLeader(() -> log.read(from)));
+                .map(log -> from -> Waits.IO.retry(LostWriter.FIRST_ELECTION, () -> log.read(from)));
     }
 
     @Override
@@ -185,7 +188,7 @@ final class NodeSteps implements ReverseSteps {
 
     /** Returns an image with all that was committed before the call, if the link is unchanged in it. */
     private MetadataImage currentImage() throws IOException {
-        ReverseWaits.propose(quorum, MetadataCommand.NOTHING);
+        ReverseCommands.propose(quorum, MetadataCommand.NOTHING);
         MetadataImage now = broker.image();
         if (!now.links().withId(link.id()).map(Link::ref).equals(Optional.of(link.ref()))) {
             throw new Blocked("the link was changed");
@@ -217,7 +220,7 @@ final class NodeSteps implements ReverseSteps {
         } catch (ExecutionException e) {
             throw new IOException("the offsets of groups cannot be lowered: " + Causes.message(e), e);
         } catch (InterruptedException e) {
-            throw ReverseWaits.interrupted();
+            throw Waits.IO.interrupted(e);
         }
     }
 
@@ -257,7 +260,7 @@ final class NodeSteps implements ReverseSteps {
             } else {
                 LOG.info("link {}: replacing {} with an empty topic", link.name(), topic.name());
                 List<Long> generations = found.stream().map(Found::generation).toList();
-                ReverseWaits.propose(
+                ReverseCommands.propose(
                         quorum,
                         new LinkCommand.ReplaceMirrorTopic(
                                 link.ref(),
@@ -268,7 +271,7 @@ final class NodeSteps implements ReverseSteps {
             }
         }
         if (!truncations.isEmpty()) {
-            ReverseWaits.propose(quorum, new LinkCommand.TruncatePartitions(link.ref(), truncations, endOffsets));
+            ReverseCommands.propose(quorum, new LinkCommand.TruncatePartitions(link.ref(), truncations, endOffsets));
         }
     }
 
@@ -296,7 +299,7 @@ final class NodeSteps implements ReverseSteps {
     @Override
     public void follow() throws IOException {
         recordUnsaved();
-        ReverseWaits.propose(quorum, new LinkCommand.FinishReverse(link.ref(), broker.nowMs()));
+        ReverseCommands.propose(quorum, new LinkCommand.FinishReverse(link.ref(), broker.nowMs()));
     }
 
     /** Stores which offsets beyond the fork offsets are gone, before a truncation or the link moves the log start offsets. */
@@ -319,7 +322,7 @@ final class NodeSteps implements ReverseSteps {
                             topic.name(),
                             number);
 
-                    ReverseWaits.propose(quorum, new LinkCommand.RecordMirrorGap(link.ref(), topic.id(), gap));
+                    ReverseCommands.propose(quorum, new LinkCommand.RecordMirrorGap(link.ref(), topic.id(), gap));
                 }
             }
         }
@@ -355,7 +358,7 @@ final class NodeSteps implements ReverseSteps {
             }
         }
         if (results.size() < partitions.size()) {
-            throw ReverseWaits.interrupted();
+            throw new InterruptedIOException("the node is stopping");
         }
         return results;
     }

@@ -3,6 +3,8 @@ package io.barnabas.net.feature.copy.link.reverse;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.net.broker.PeerAccess;
+import io.barnabas.net.common.text.Causes;
+import io.barnabas.tasks.Waits;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -68,7 +70,8 @@ record OpenTransactions(PeerAccess broker, Link link) {
     }
 
     private ApiMessage ask(NodeInfo node, ApiMessage request) throws IOException {
-        return ReverseWaits.of(
-                broker.peers().ask(node, (short) 0, request, TIMEOUT), "node " + node.id() + " does not respond");
+        return Waits.IO.get(
+                broker.peers().ask(node, (short) 0, request, TIMEOUT),
+                Causes.failing("node " + node.id() + " does not respond"));
     }
 }

@@ -15,6 +15,7 @@ import io.barnabas.net.common.text.Words;
 import io.barnabas.net.feature.copy.link.reverse.rules.DivergentTail;
 import io.barnabas.net.feature.copy.link.reverse.rules.LogStarts;
 import io.barnabas.net.feature.copy.link.reverse.rules.ReverseMachine;
+import io.barnabas.tasks.Waits;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -90,7 +91,7 @@ final class Rehearsal {
             }
         } catch (InterruptedException e) {
             thread.interrupt();
-            throw ReverseWaits.interrupted();
+            throw Waits.IO.interrupted(e);
         }
     }
 

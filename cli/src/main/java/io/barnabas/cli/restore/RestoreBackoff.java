@@ -4,13 +4,14 @@ import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Pause;
 import io.barnabas.cli.shared.ProgressWait;
 import io.barnabas.net.common.text.Causes;
-import io.barnabas.net.feature.backup.read.BackupStore;
+import io.barnabas.tasks.Waits;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 /** The repetition of calls while the store or the cluster is away or busy. For any thread. */
-final class Retries implements BackupStore.Retry {
+final class RestoreBackoff implements Waits.Backoff {
 
     private static final Duration SILENCE = Duration.ofSeconds(2);
     private static final long REPORT_NS = Duration.ofSeconds(15).toNanos();
@@ -18,14 +19,25 @@ final class Retries implements BackupStore.Retry {
     private final Notes notes;
     private final AtomicLong reportedNs = new AtomicLong(System.nanoTime() - REPORT_NS);
 
-    Retries(Notes notes) {
+    RestoreBackoff(Notes notes) {
         this.notes = notes;
     }
 
     @Override
-    public boolean pause(String cause, Duration failingFor) {
+    public Optional<Duration> after(Exception failure, int attempts, Duration failingFor) {
+        return after(Causes.message(failure), failingFor);
+    }
+
+    /** Waits before the next attempt; returns false to give up. */
+    boolean pause(String cause, Duration failingFor) {
+        Optional<Duration> pause = after(cause, failingFor);
+        pause.ifPresent(Pause::of);
+        return pause.isPresent();
+    }
+
+    private Optional<Duration> after(String cause, Duration failingFor) {
         if (failingFor.compareTo(ProgressWait.USUAL) > 0) {
-            return false;
+            return Optional.empty();
         }
         long last = reportedNs.get();
         if (failingFor.compareTo(SILENCE) > 0
@@ -33,21 +45,16 @@ final class Retries implements BackupStore.Retry {
                 && reportedNs.compareAndSet(last, System.nanoTime())) {
             notes.progress("retrying: " + cause);
         }
-        Pause.ofMillis(Math.clamp(failingFor.toMillis() / 2, 50, 2_000));
-        return true;
+        return Optional.of(Duration.ofMillis(Math.clamp(failingFor.toMillis() / 2, 50, 2_000)));
     }
 
     /** Returns the result of calls to the cluster, which may be repeated. */
     <T> T call(Supplier<T> calls) {
-        long begunNs = System.nanoTime();
-        while (true) {
-            try {
-                return calls.get();
-            } catch (CommandFailedException e) {
-                if (!e.isTransient() || !pause(Causes.message(e), Duration.ofNanos(System.nanoTime() - begunNs))) {
-                    throw e;
-                }
-            }
-        }
+        return Pause.WAITS.retry(
+                (failure, attempts, failingFor) ->
+                        failure instanceof CommandFailedException failed && failed.isTransient()
+                                ? after(failure, attempts, failingFor)
+                                : Optional.empty(),
+                calls::get);
     }
 }
