@@ -51,6 +51,9 @@ public final class ChaosNode {
     private Path launcher;
     private Optional<NodeProcess> process = Optional.empty();
     private volatile long logBytesAtFill;
+    private volatile long logBytesAtStart;
+    private volatile boolean shouldRun;
+    private int starts;
 
     ChaosNode(
             int id,
@@ -141,11 +144,36 @@ public final class ChaosNode {
     /** Starts the node unless it is running. Does not wait. */
     public void start() {
         if (!isRunning()) {
+            starts++;
+            logBytesAtStart = log().toFile().length();
             List<String> line = new ArrayList<>(HostCommand.with(environment, launcher));
             line.addAll(List.of("node", "start", "--config", settings().toString()));
             InetSocketAddress address = new InetSocketAddress(network.host(id), network.port(id, 0));
             Process started = NodeProcess.launch(network.inside(id, line), Map.of(), log());
             process = Optional.of(new NodeProcess(id, address, () -> usesTls, () -> false, log(), started.toHandle()));
+            shouldRun = true;
+        }
+    }
+
+    public int starts() {
+        return starts;
+    }
+
+    /** Returns whether the node was started, and has not been killed or told to stop since. */
+    public boolean shouldRun() {
+        return shouldRun;
+    }
+
+    public String logSinceStart() {
+        return logFrom(logBytesAtStart);
+    }
+
+    private String logFrom(long position) {
+        try (InputStream in = Files.newInputStream(log())) {
+            in.skipNBytes(position);
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read " + log(), e);
         }
     }
 
@@ -170,11 +198,13 @@ public final class ChaosNode {
 
     /** Sends SIGKILL, and waits until the process has ended. */
     public void kill() {
+        shouldRun = false;
         process.ifPresent(NodeProcess::kill);
     }
 
     /** Sends SIGTERM, on which the node hands over its leaderships and stops. Does not wait. */
     public void terminate() {
+        shouldRun = false;
         process.ifPresent(NodeProcess::terminate);
     }
 
@@ -269,12 +299,7 @@ public final class ChaosNode {
 
     /** Whether the node ends, or has ended, because a write of its metadata came before it had released its reserve. */
     public boolean hasFailedSinceFill() {
-        try (InputStream in = Files.newInputStream(log())) {
-            in.skipNBytes(logBytesAtFill);
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8).contains(METADATA_FAILED);
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot read " + log(), e);
-        }
+        return logFrom(logBytesAtFill).contains(METADATA_FAILED);
     }
 
     /** Returns the free space on the disk of the node's data. */
@@ -308,12 +333,11 @@ public final class ChaosNode {
     }
 
     /**
-     * Restarts the node after {@link #losePower}, without some of the replicas' directories that it had never synced.
+     * Restarts the node after {@link #losePower} and {@link #reconnectDisk}, without some of the replicas' directories that it had never synced.
      *
      * @param draw the seed that selects them
      */
     public void regainPower(int draw) {
-        reconnectDisk();
         try {
             for (String deleted : files(draw).deleteUnsyncedReplicas()) {
                 note(deleted);

@@ -34,7 +34,7 @@ final class Campaign {
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final Plan plan;
-    private final Nemesis nemesis;
+    private final ActiveFaults active;
     private final Victims victims;
     private final Recorder recorder;
     private final LiveFigures figures;
@@ -47,7 +47,7 @@ final class Campaign {
 
     Campaign(
             Plan plan,
-            Nemesis nemesis,
+            ActiveFaults active,
             Victims victims,
             Recorder recorder,
             LiveFigures figures,
@@ -55,7 +55,7 @@ final class Campaign {
             Optional<ProbeLoad> probes) {
         this.probes = probes;
         this.plan = plan;
-        this.nemesis = nemesis;
+        this.active = active;
         this.victims = victims;
         this.recorder = recorder;
         this.figures = figures;
@@ -99,7 +99,7 @@ final class Campaign {
                 continue;
             }
             waitUntil(shiftedNs + step.at().toNanos());
-            commentary.note(nemesis.startEnded());
+            commentary.note(active.startEnded());
             switch (step) {
                 case Step.Begin begin -> {
                     if (begin.expectsService() && !serves()) {
@@ -126,7 +126,7 @@ final class Campaign {
                     if (ProbedFaults.isProbed(kind)) {
                         awaitProgress(kind);
                     }
-                    nemesis.heal(heal.fault()).ifPresent(trouble -> commentary.say("healing is postponed: " + trouble));
+                    active.heal(heal.fault()).ifPresent(trouble -> commentary.say("healing is postponed: " + trouble));
                     if (ProbedFaults.isProbed(kind)) {
                         // Even if the run is late, the next fault must not delay the clients that this repair has to
                         // serve.
@@ -161,7 +161,7 @@ final class Campaign {
     }
 
     private void inject(Step.Begin begin) {
-        Nemesis.Attempt attempt = nemesis.begin(begin.fault(), begin.what());
+        ActiveFaults.Attempt attempt = active.begin(begin.fault(), begin.what());
         commentary.say(begin.scenario() + ": " + attempt.description());
         if (attempt.isInjected()) {
             faults.injected(begin);
@@ -174,19 +174,19 @@ final class Campaign {
     private boolean skips(Step step) {
         return switch (step) {
             case Step.Begin begin -> faults.isTooLate(begin, Duration.ofNanos(System.nanoTime() - beginNs));
-            case Step.Heal heal -> !nemesis.isActive(heal.fault());
+            case Step.Heal heal -> !active.isActive(heal.fault());
         };
     }
 
     private void healAll() {
         long deadline = System.nanoTime() + RECOVERY.toNanos();
-        List<String> left = nemesis.healAll();
-        while (!nemesis.atRest() && System.nanoTime() - deadline < 0) {
+        List<String> left = active.healAll();
+        while (!active.atRest() && System.nanoTime() - deadline < 0) {
             waitUntil(System.nanoTime() + TimeUnit.SECONDS.toNanos(1));
-            left = nemesis.healAll();
+            left = active.healAll();
         }
         commentary.note(left);
-        if (!nemesis.atRest()) {
+        if (!active.atRest()) {
             recovered = false;
         }
         serves();
@@ -199,8 +199,8 @@ final class Campaign {
         while (true) {
             // Healing comes first, since the cluster may be waiting for it, as for the vote of a node that has joined
             // late.
-            boolean isHealed = nemesis.healOverdue();
-            Optional<String> lacking = victims.lacking(nemesis.unwell());
+            boolean isHealed = active.healOverdue();
+            Optional<String> lacking = victims.lacking(active.unwell());
             if (isHealed && lacking.isEmpty()) {
                 return true;
             }

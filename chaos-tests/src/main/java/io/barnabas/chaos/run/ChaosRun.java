@@ -309,16 +309,18 @@ public final class ChaosRun {
                     : Optional.empty();
             balance.ifPresent(BalanceTrial::noteTopics);
             Moves moves = new Moves(cluster, victims, recorder);
-            Nemesis nemesis = new Nemesis(cluster, recorder, victims, moves, trial, balance);
+            Machines machines = new Machines(cluster, System::currentTimeMillis, commentary);
+            ActiveFaults active = new ActiveFaults(
+                    cluster, recorder, victims, new Nemesis(machines, commentary, Optional.of(moves), trial, balance));
             workloads.forEach(Workload::start);
-            Campaign campaign = new Campaign(plan, nemesis, victims, recorder, figures, commentary, probes);
+            Campaign campaign = new Campaign(plan, active, victims, recorder, figures, commentary, probes);
             recovered = campaign.run();
             judgements.add(campaign.judgement(
                     options.preferred().stream().map(Scenario::name).toList()));
 
             moves.lostJournals().ifPresent(judgements::add);
             if (cluster.hasEarlierRelease()) {
-                UpgradeFinish finish = new UpgradeFinish(cluster, victims, nemesis, commentary);
+                UpgradeFinish finish = new UpgradeFinish(cluster, victims, active, commentary);
                 LongSupplier acknowledged = () ->
                         workloads.stream().mapToLong(Workload::acknowledged).sum();
                 afterwards(() -> finish.run(acknowledged, Long.hashCode(options.seed())), commentary);

@@ -29,13 +29,13 @@ final class UpgradeFinish {
 
     private final ChaosCluster cluster;
     private final Victims victims;
-    private final Nemesis nemesis;
+    private final ActiveFaults active;
     private final Commentary commentary;
 
-    UpgradeFinish(ChaosCluster cluster, Victims victims, Nemesis nemesis, Commentary commentary) {
+    UpgradeFinish(ChaosCluster cluster, Victims victims, ActiveFaults active, Commentary commentary) {
         this.cluster = cluster;
         this.victims = victims;
-        this.nemesis = nemesis;
+        this.active = active;
         this.commentary = commentary;
     }
 
@@ -66,9 +66,9 @@ final class UpgradeFinish {
 
         Victim all = new Victim.Everyone();
         commentary.say("upgrade: "
-                + nemesis.begin(CRASH, cluster.hasBlockDisks() ? new Fault.PowerLoss(all, draw) : new Fault.Kill(all))
+                + active.begin(CRASH, cluster.hasBlockDisks() ? new Fault.PowerLoss(all, draw) : new Fault.Kill(all))
                         .description());
-        await(() -> nemesis.heal(CRASH));
+        await(() -> active.heal(CRASH));
         awaitService();
     }
 

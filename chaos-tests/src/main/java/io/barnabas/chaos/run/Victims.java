@@ -81,6 +81,7 @@ final class Victims {
         List<Integer> nodes = List.copyOf(members.get());
         Found found = switch (victim) {
             case Victim.Node node -> new Found(List.of(nodes.get((node.id() - 1) % nodes.size())), "");
+            case Victim.Nodes some -> new Found(some.ids(), "");
             case Victim.Leader leader -> leader(partition(leader.draw()));
             case Victim.Weakest weakest -> leader(weakest(weakest.draw()));
             case Victim.Follower follower -> follower(follower.draw());

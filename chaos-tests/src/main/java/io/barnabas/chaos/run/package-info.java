@@ -1,6 +1,6 @@
 /**
  * The execution of a chaos run. {@link io.barnabas.chaos.run.ChaosRun} is the entry point:
- * {@link io.barnabas.chaos.run.Nemesis} injects the faults of a plan while clients put the cluster under load, and
+ * {@link io.barnabas.chaos.run.ActiveFaults} injects the faults of a plan while clients put the cluster under load, and
  * {@link io.barnabas.chaos.run.load.Recorder} records every event.
  */
 @NullMarked

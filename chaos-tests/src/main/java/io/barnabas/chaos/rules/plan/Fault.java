@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Set;
 
-/** A fault that is injected into a cluster, lasts for some time, and is healed. */
+/** A fault that is injected into a cluster, lasts for some time, and is healed. Scenarios, random plans and standby runs all use these. */
 public sealed interface Fault {
 
     /** Returns the affected nodes. */
@@ -168,6 +168,15 @@ public sealed interface Fault {
     /** SIGTERM; healed by a restart. */
     record Stop(Victim victim) implements Fault {}
 
+    /** SIGTERM to one node after the other; healed by a restart. */
+    record StopInTurn(Victim victim, Duration pause) implements Fault {}
+
+    /** SIGKILL to the victim's converters of tables, which it starts again by itself. */
+    record KillConverters(Victim victim) implements Fault {}
+
+    /** SIGSTOP to the victim's converters of tables; healed by SIGCONT. */
+    record FreezeConverters(Victim victim) implements Fault {}
+
     /** SIGSTOP; healed by SIGCONT. */
     record Freeze(Victim victim) implements Fault {}
 
@@ -266,6 +275,15 @@ public sealed interface Fault {
      * @param draw a random number that selects what survives
      */
     record PowerLoss(Victim victim, int draw) implements OfDevices {}
+
+    /** Blocks the victim's writes and syncs. */
+    record DiskHangs(Victim victim) implements OfDevices {}
+
+    /** Lets the victim's writes pass only four times a second. */
+    record DiskCrawls(Victim victim) implements OfDevices {}
+
+    /** Makes the victim's writes fail; healed by a kill and a working disk, after which the node stays down. */
+    record DiskReadOnly(Victim victim) implements OfDevices {}
 
     /** Makes every read and write on the victim's disk fail; healed by a restart with a working disk. */
     record DiskErrors(Victim victim) implements OfDevices {}

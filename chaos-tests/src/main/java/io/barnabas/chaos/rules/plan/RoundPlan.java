@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 
 /**
@@ -46,6 +47,17 @@ public record RoundPlan(int number, Kind kind, Duration calm, Duration troubled,
     /** Each group is shuffled. Their sizes add up to an odd number, so a position meets both directions. */
     private static final List<List<Kind>> GROUPS = List.of(
             List.of(Kind.KILL, Kind.CUT, Kind.NODE, Kind.DRAIN), List.of(Kind.KILL, Kind.KILL, Kind.CUT_AND_NODE));
+
+    /** Returns the fault of a standby with so many nodes. */
+    public Optional<Fault> ofStandby(int nodes) {
+        return kind.killsStandbyNode()
+                ? Optional.of(new Fault.Kill(new Victim.Nodes(draw % nodes + 1)))
+                : Optional.empty();
+    }
+
+    public Optional<Fault> ofSource() {
+        return kind == Kind.DRAIN ? Optional.empty() : Optional.of(new Fault.Kill(new Victim.Everyone()));
+    }
 
     /** Returns the rounds of a seed. A longer run begins with the rounds of a shorter one. */
     public static List<RoundPlan> of(long seed, int rounds) {

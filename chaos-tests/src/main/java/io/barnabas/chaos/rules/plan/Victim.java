@@ -1,13 +1,23 @@
 package io.barnabas.chaos.rules.plan;
 
+import java.util.List;
+
 /**
- * The nodes that a fault affects. Roles are known only when the fault begins, so all victims but {@link Node} are
+ * The nodes that a fault affects. Roles are known only when the fault begins, so they are
  * resolved then. A draw is a random number that selects a candidate by its remainder.
  */
 public sealed interface Victim {
 
     /** The node with this id. */
     record Node(int id) implements Victim {}
+
+    /** The nodes with these ids, in this order. */
+    record Nodes(List<Integer> ids) implements Victim {
+
+        public Nodes(int id) {
+            this(List.of(id));
+        }
+    }
 
     /** The leader of a partition. */
     record Leader(int draw) implements Victim {}
@@ -37,6 +47,7 @@ public sealed interface Victim {
     default int count(int nodes) {
         return switch (this) {
             case Node node -> 1;
+            case Nodes some -> some.ids().size();
             case Leader leader -> 1;
             case Weakest weakest -> 1;
             case Follower follower -> 1;

@@ -7,9 +7,10 @@ import io.barnabas.chaos.rules.check.Place;
 import io.barnabas.chaos.rules.everything.Action;
 import io.barnabas.chaos.rules.everything.PlanStep;
 import io.barnabas.chaos.rules.everything.PlanText;
+import io.barnabas.chaos.rules.everything.StepFaults;
+import io.barnabas.chaos.run.Machines;
 import io.barnabas.chaos.run.load.ProbeRounds;
 import java.time.Duration;
-import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
 
 /** Injects a lasting fault of a disk. If it is the cluster's only problem, new clients must be served meanwhile. */
@@ -64,7 +65,9 @@ record LastingFault(Clusters clusters, PlanStep step) {
     }
 
     private void failDisks() {
-        Set.copyOf(step.nodes()).forEach(node -> clusters.first().machines().failDisk(node, step.action()));
+        Site site = clusters.first();
+        StepFaults.of(step, step.nodes(), 0)
+                .forEach(fault -> site.machines().repairLater(site.nemesis().inject(fault)));
     }
 
     private boolean becomesHealthy() throws InterruptedException {

@@ -6,27 +6,24 @@ import io.barnabas.chaos.rules.everything.Action;
 import io.barnabas.chaos.rules.everything.PlanStep;
 import io.barnabas.chaos.rules.everything.PlanText;
 import io.barnabas.chaos.rules.everything.RandomPlan;
+import io.barnabas.chaos.rules.everything.StepFaults;
 import io.barnabas.chaos.rules.history.Excuse;
-import io.barnabas.cli.conditions.rules.Link;
-import io.barnabas.cli.conditions.rules.LinkCondition;
+import io.barnabas.chaos.rules.plan.Fault;
+import io.barnabas.chaos.rules.plan.Victim;
+import io.barnabas.chaos.run.Machines;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.ToIntFunction;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** Carries out the steps of a plan. For one thread. */
 final class Operator {
 
     private static final String REAL_DISK = "real-disk";
     private static final String SNAPSHOT = "snapshot";
-    private static final Duration CLOCK_ERROR = Duration.ofHours(30);
-    private static final Set<Integer> ALL_NODES =
-            IntStream.rangeClosed(1, RandomPlan.MAX_NODES).boxed().collect(Collectors.toUnmodifiableSet());
+    private static final Duration STALL = Duration.ofSeconds(4);
 
     /** With these settings in force, a leader would delete nearly all records. */
     private static final Map<String, String> SHORT_RETENTION =
@@ -95,20 +92,27 @@ final class Operator {
 
     private void carryOut(PlanStep step) throws InterruptedException {
         switch (step.action()) {
-            case STOP -> machines.stop(step.nodes());
-            case STOP_IN_TURN -> machines.stopInTurn(step.nodes(), Duration.ofSeconds(Integer.parseInt(step.value())));
+            case KILL,
+                    STOP,
+                    STOP_IN_TURN,
+                    FREEZE,
+                    CUT_POWER,
+                    FILL_DISK,
+                    ISOLATE,
+                    CUT_LINK,
+                    WRONG_MTU,
+                    WRONG_CLOCK,
+                    KILL_CONVERTERS,
+                    FREEZE_CONVERTERS -> inject(step, step.nodes());
             case SLOW_LEADER -> slowLeaderDown(step);
             case FAST_LEADER -> {
                 slowLeaders.forEach(machines::reconnect);
                 slowLeaders.clear();
             }
-            case CUT_POWER -> machines.cutPower(step.nodes(), draw());
             case UNMOUNT_BUCKET -> site.bucket().unmount();
             case MOUNT_BUCKET -> site.bucket().mount();
             case UNMOUNT_TABLES -> site.tables().unmount();
             case MOUNT_TABLES -> site.tables().mount();
-            case KILL_CONVERTERS -> hitConverters(ChaosNode::killConverters);
-            case FREEZE_CONVERTERS -> hitConverters(ChaosNode::freezeConverters);
             case THAW_CONVERTERS -> cluster.nodes().forEach(ChaosNode::thawConverters);
             case HANG_DISK, SLOW_DISK, READ_ONLY_DISK -> new LastingFault(clusters, step).inject();
             case COPY_DISK -> machines.whileFrozen(step.nodes(), node -> disks.takeCopy(node, SNAPSHOT));
@@ -147,7 +151,7 @@ final class Operator {
             case ISOLATE_STANDBY -> standby().isolate(true);
             case RECONNECT_STANDBY -> standby().isolate(false);
             case CRASH_STANDBY -> {
-                standby().second().machines().cutPower(List.of(1), draw());
+                standby().second().nemesis().inject(new Fault.PowerLoss(new Victim.Everyone(), draw()));
                 standby().second().machines().start(1);
             }
             case FAIL_OVER, SWITCH_OVER -> {
@@ -170,14 +174,15 @@ final class Operator {
         clusters.commentary().say("  " + leader.map(node -> "node " + node).orElse("no node") + " leads");
         leader.ifPresent(node -> {
             slowLeaders.add(node);
-            machines.disconnect(
-                    node, Link.from(Set.of(node), ALL_NODES), new LinkCondition.Slow(Integer.parseInt(step.value())));
+            inject(step, List.of(node));
         });
     }
 
-    private void hitConverters(ToIntFunction<ChaosNode> fault) {
-        clusters.commentary()
-                .say("  converters: " + cluster.nodes().stream().mapToInt(fault).sum());
+    /** Returns the actions that heal the faults. */
+    private List<Runnable> inject(PlanStep step, List<Integer> nodes) {
+        return StepFaults.of(step, nodes, draw()).stream()
+                .map(site.nemesis()::inject)
+                .toList();
     }
 
     private Standby standby() {
@@ -190,26 +195,20 @@ final class Operator {
 
     private void carryOutOn(int node, PlanStep step) throws InterruptedException {
         switch (step.action()) {
-            case KILL -> machines.kill(node);
             case START -> machines.start(node);
             case UPGRADE -> machines.upgrade(node);
             case REUSE_NODE -> operations.reuse(node);
-            case FREEZE -> machines.freeze(node);
             case THAW -> machines.thaw(node);
-            case FILL_DISK -> machines.fillDisk(node);
             case FREE_DISK -> machines.freeDisk(node);
-            case STALL_DISK -> machines.stallDisk(node);
-            case ISOLATE -> machines.disconnect(node, Link.between(Set.of(node), ALL_NODES), new LinkCondition.Cut());
-            case CUT_LINK ->
-                machines.disconnect(
-                        node,
-                        Link.between(Set.of(node), Set.of(node % RandomPlan.FIRST_NODES + 1)),
-                        new LinkCondition.Cut());
-            case WRONG_MTU ->
-                machines.disconnect(node, Link.from(Set.of(node), ALL_NODES), new LinkCondition.WrongMtu());
+            case STALL_DISK -> {
+                List<Runnable> healing = inject(step, List.of(node));
+                try {
+                    Thread.sleep(STALL);
+                } finally {
+                    healing.forEach(Runnable::run);
+                }
+            }
             case RECONNECT -> machines.reconnect(node);
-            case WRONG_CLOCK ->
-                cluster.clock(node).shift(step.value().equals("ahead") ? CLOCK_ERROR : CLOCK_ERROR.negated());
             case RESET_CLOCK -> cluster.clock(node).shift(Duration.ZERO);
             case EMPTY_MOUNT -> {
                 takeDown(node);
@@ -228,7 +227,7 @@ final class Operator {
                 }
             }
             case LOSE_DIRECTORY -> {
-                machines.cutPower(List.of(node), draw());
+                inject(step, List.of(node));
                 machines.freeDisk(node);
                 disks.loseDirectory(node, step.value());
                 machines.start(node);
@@ -241,7 +240,7 @@ final class Operator {
     }
 
     private void takeDown(int node) {
-        machines.kill(node);
+        machines.kill(List.of(node));
         machines.freeDisk(node);
     }
 

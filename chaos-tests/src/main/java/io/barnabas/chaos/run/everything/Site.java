@@ -4,6 +4,8 @@ import io.barnabas.chaos.cluster.ChaosCluster;
 import io.barnabas.chaos.cluster.ClusterSecurity;
 import io.barnabas.chaos.cluster.Endpoint;
 import io.barnabas.chaos.run.Commentary;
+import io.barnabas.chaos.run.Machines;
+import io.barnabas.chaos.run.Nemesis;
 import io.barnabas.chaos.run.load.LogReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,6 +17,7 @@ import org.apache.kafka.clients.admin.Admin;
 record Site(
         ChaosCluster cluster,
         Machines machines,
+        Nemesis nemesis,
         Disks disks,
         Bucket bucket,
         Bucket tables,
@@ -29,7 +32,7 @@ record Site(
             throw new IllegalStateException(
                     "the scenario needs root, network namespaces and loop devices, but has " + cluster.description());
         }
-        Machines machines = new Machines(cluster, ledger, commentary);
+        Machines machines = new Machines(cluster, ledger::nowMs, commentary);
         Disks disks = new Disks(cluster);
         Terminal terminal = new Terminal(cluster, directory.resolve("commands"), commentary);
         Bucket bucket = new Bucket(
@@ -37,6 +40,7 @@ record Site(
         return new Site(
                 cluster,
                 machines,
+                new Nemesis(machines, commentary),
                 disks,
                 bucket,
                 new Bucket(Files.createDirectories(directory.resolve("tables")).toAbsolutePath()),

@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
@@ -86,7 +87,8 @@ final class Rounds {
         source = standby;
         standby = old;
         pair.setCut(false);
-        old.cluster().members().forEach(id -> old.cluster().node(id).start());
+        old.cluster().members().forEach(old.machines()::start);
+        source.machines().noteEnds();
 
         Map<TopicPartition, Long> ends = source.ends(Clients.CONSUMED);
         Map<String, Map<TopicPartition, Long>> starts = offsets(source);
@@ -116,21 +118,15 @@ final class Rounds {
         lag.noteFault();
         pair.setCut(plan.kind().cutsLine());
         ChaosCluster hit = standby.cluster();
-        if (plan.kind().killsStandbyNode()) {
-            hit.node(plan.draw() % hit.members().size() + 1).kill();
-            // A majority fails over without the node. A single node has to come back first.
-            if (hit.members().size() == 1) {
-                hit.node(1).start();
-            }
-        }
+        Optional<Runnable> restart = plan.ofStandby(hit.members().size()).map(standby.nemesis()::inject);
+        // A majority fails over without the node. A single node has to come back first.
+        restart.filter(_ -> hit.members().size() == 1).ifPresent(Runnable::run);
         Thread.sleep(plan.troubled());
         if (plan.kind() == RoundPlan.Kind.DRAIN) {
             floors = offsets(source);
             pair.setCut(false);
-        } else {
-            ChaosCluster killed = source.cluster();
-            killed.members().parallelStream().forEach(id -> killed.node(id).kill());
         }
+        plan.ofSource().ifPresent(source.nemesis()::inject);
         if (hit.members().size() == 1) {
             hit.startMembers(commentary::say);
         }

@@ -2,6 +2,9 @@ package io.barnabas.chaos.run.standby;
 
 import io.barnabas.chaos.cluster.ChaosCluster;
 import io.barnabas.chaos.rules.history.LogContent;
+import io.barnabas.chaos.run.Commentary;
+import io.barnabas.chaos.run.Machines;
+import io.barnabas.chaos.run.Nemesis;
 import io.barnabas.chaos.run.load.FactRecorder;
 import io.barnabas.chaos.run.load.LogReader;
 import io.barnabas.tasks.Waits;
@@ -31,11 +34,23 @@ final class Site implements AutoCloseable {
     private final String name;
     private final ChaosCluster cluster;
     private final Admin admin;
+    private final Machines machines;
+    private final Nemesis nemesis;
 
-    Site(String name, ChaosCluster cluster) {
+    Site(String name, ChaosCluster cluster, Commentary commentary) {
+        this.machines = new Machines(cluster, System::currentTimeMillis, commentary);
+        this.nemesis = new Nemesis(machines, commentary);
         this.name = name;
         this.cluster = cluster;
         this.admin = Admin.create(clientSettings());
+    }
+
+    Machines machines() {
+        return machines;
+    }
+
+    Nemesis nemesis() {
+        return nemesis;
     }
 
     String name() {

@@ -110,17 +110,17 @@ public final class StandbyRun {
         String network;
         List<String> troubles = new ArrayList<>();
         List<RoundFigures> figures = new ArrayList<>();
+        Commentary commentary = new Commentary(tell, troubles, System.nanoTime());
         try (Journal journal = new Journal(file);
                 ClusterPair pair = ClusterPair.start(
                         cluster("east", clusters.firstNodes()),
                         cluster("west", clusters.secondNodes()),
                         clusters.delay(),
                         tell);
-                Site east = new Site("east", pair.first());
-                Site west = new Site("west", pair.second())) {
+                Site east = new Site("east", pair.first(), commentary);
+                Site west = new Site("west", pair.second(), commentary)) {
             tell.accept("east has " + clusters.firstNodes() + " and west " + clusters.secondNodes() + " nodes: "
                     + pair.description());
-            Commentary commentary = new Commentary(tell, troubles, System.nanoTime());
             LinkCommands commands = new LinkCommands(options.directory().resolve("commands.log"));
             Recorder recorder = new Recorder(System::nanoTime, journal);
             recorder.started(
@@ -158,6 +158,7 @@ public final class StandbyRun {
                 Inspections.compareReplicas(pair.first(), recorder);
                 Inspections.compareReplicas(pair.second(), recorder);
             }
+            List.of(east, west).forEach(site -> recorder.note(site.machines().unexplainedEnds()));
             Inspections.finish(List.of(pair.first(), pair.second()), troubles, recorder);
             network = pair.description();
         }
