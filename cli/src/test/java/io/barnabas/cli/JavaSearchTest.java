@@ -26,7 +26,7 @@ class JavaSearchTest {
 
     /** Records its name and its JDK, and builds a distribution. */
     private static final String MAVEN = """
-            [ "$1" != --version ] || exec echo "Apache Maven $INSTALLED (4234abdc)"
+            [ "$1" != --version ] || { echo "Apache Maven $INSTALLED (4234abdc)" && exit; }
             echo "${0##*/} [$JAVA_HOME]" >>"$BARNABAS_JAVA_ROOT/builds"
             sleep "${DURATION:-0}"
             mkdir -p cli/target/barnabas-1.new/bin cli/target/barnabas-1.new/lib

@@ -29,17 +29,17 @@ class ReplacedRatisClassesTest {
     /** The SHA-256 of each original's class file in that release. */
     private static final Map<String, String> ORIGINALS = Map.of(
             "org/apache/ratis/server/impl/DivisionPropertiesImpl",
-            "f1722c2cf55fbc6aefcd794e9154f78bd6055f2fefbd0b90acc922d9a57121af",
+            "156b55ff942ceafe8624031dd7c05d66d69572c63fa5c69d07573efe73e4f597",
             "org/apache/ratis/server/raftlog/segmented/CacheInvalidationPolicy",
-            "c674a21e1b0f0276a3314e00ed1e15e8404a9f4e7417b7332b81693a0a5b0922",
+            "050dff01636d8ba81fd438f75fe11e7e455e2fd134ec8c9f6f0206a9c1c09c5a",
             "org/apache/ratis/server/raftlog/segmented/LogSegment",
-            "155536c6b0ad745b2332541374cab7207ccc2ab72ed3ad7b8e00bb6f002f009f",
+            "e55e7dfd758a1973ab9fda894b44a5bca192cb51989efa58cfba755cf766440a",
             "org/apache/ratis/util/AtomicFileOutputStream",
-            "c89e04d9d5e989e6ebeda0ebb1769585dc9f6d8c954382752a7f2afd04a27077",
+            "eb5c413e650d76fb4387e2d5daf8df08bfbb9fb9518650b2cb07cc3abc5898f4",
             "org/apache/ratis/util/AwaitForSignal",
-            "e8d353dfb28dafd0d1151aaf0a0aff208e0c30eea8236f0051fe080526a1c062",
+            "8e410022ffb1fb9ea6d9debb4ed8415d3e66f0fa379f2e7cc2f379a7a279cf78",
             "org/apache/ratis/util/JmxRegister",
-            "cc58a3f31bb03b51cc7cacace37b112aa6febdf54c8e2b76cdf8906318c3db7f");
+            "49b18875fb6d662d5ee2ebab8ee1c96932b3276f1e5cc0e82af7814597ebc102");
 
     private static final String ADVICE = """
             Barnabas replaces classes of Ratis %s, and this build has another Ratis. Compare each class in

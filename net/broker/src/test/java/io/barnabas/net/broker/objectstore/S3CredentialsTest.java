@@ -2,6 +2,7 @@ package io.barnabas.net.broker.objectstore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -11,6 +12,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -135,8 +137,10 @@ class S3CredentialsTest {
         assertStoreFails("web identity", "HTTP 403 AccessDenied", "sts:AssumeRoleWithWebIdentity");
         assertThatThrownBy(credentials::resolveCredentials).hasMessageContaining("web identity");
         isTrusted = true;
-
-        assertThat(credentials.resolveCredentials().accessKeyId()).isEqualTo("web");
+        // The SDK repeats a refusal for up to 5 s.
+        await().atMost(Duration.ofMinutes(1))
+                .ignoreExceptions()
+                .until(() -> credentials.resolveCredentials().accessKeyId().equals("web"));
         assertThat(paths).containsOnly("/");
     }
 
