@@ -1,7 +1,7 @@
 package io.barnabas.cli.restore;
 
 import io.barnabas.cli.shared.CommandFailedException;
-import io.barnabas.metadata.rules.claim.OwnerObjection;
+import io.barnabas.net.broker.objectstore.OwnerObjection;
 import io.barnabas.net.common.config.DynamicKeys;
 import io.barnabas.net.feature.backup.MetadataBackup;
 import io.barnabas.net.feature.backup.read.StoredCluster;

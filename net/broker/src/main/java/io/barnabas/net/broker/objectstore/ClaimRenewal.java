@@ -2,7 +2,6 @@ package io.barnabas.net.broker.objectstore;
 
 import io.barnabas.log.store.ObjectStore;
 import io.barnabas.metadata.rules.claim.ClaimRules;
-import io.barnabas.metadata.rules.claim.OwnerObjection;
 import io.barnabas.metadata.rules.claim.OwnerRecord;
 import io.barnabas.metadata.rules.claim.Renewals.Standing;
 import io.barnabas.metadata.rules.claim.StorageClaim;

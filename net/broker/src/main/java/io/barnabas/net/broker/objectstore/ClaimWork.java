@@ -3,7 +3,6 @@ package io.barnabas.net.broker.objectstore;
 import io.barnabas.log.store.ObjectStore;
 import io.barnabas.log.tier.StoredPartition;
 import io.barnabas.metadata.rules.MetadataCommand;
-import io.barnabas.metadata.rules.claim.OwnerObjection;
 import io.barnabas.metadata.rules.claim.OwnerRecord;
 import io.barnabas.metadata.rules.claim.StorageClaim;
 import io.barnabas.metadata.rules.claim.StorageClaim.State;

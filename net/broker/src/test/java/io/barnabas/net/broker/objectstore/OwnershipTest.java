@@ -8,7 +8,6 @@ import io.barnabas.metadata.QuorumStatus;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.QuorumRecoveryRules;
 import io.barnabas.metadata.rules.claim.ClaimRules;
-import io.barnabas.metadata.rules.claim.OwnerObjection;
 import io.barnabas.metadata.rules.claim.OwnerRecord;
 import io.barnabas.metadata.rules.claim.Renewals;
 import io.barnabas.metadata.rules.claim.StorageClaim;

@@ -22,9 +22,6 @@ final class EventWatch {
 
     private static final String STARTED = "Nodes started";
 
-    /** Identifies the event to other nodes, also of other releases, so it must not be reworded. */
-    private static final String SHUT_DOWN = "Nodes were shut down";
-
     private final BrokerView broker;
     private final MetadataQuorum quorum;
     private final PartitionHost host;
@@ -51,7 +48,7 @@ final class EventWatch {
     }
 
     void stopping(String cause) {
-        log.record(Event.of(Kind.NODE, SHUT_DOWN, List.of(self), cause));
+        log.record(Event.ofShutdown(self, cause));
     }
 
     void lookAtCluster() {
@@ -96,7 +93,7 @@ final class EventWatch {
         return log.entries().all().reversed().stream()
                 .filter(event -> event.kind() == Kind.NODE && event.names().contains("node " + node))
                 .findFirst()
-                .filter(event -> event.text().equals(SHUT_DOWN))
+                .filter(Event::isShutdown)
                 .isPresent();
     }
 

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param cause empty when it is not known
  * @param user the principal that has asked for it; null when the cluster has acted by itself
  * @param resources those whose details it shows; null if release 0.4.0 has recorded or passed on the event
+ * @param isShutdown whether the named nodes were stopped on purpose
  */
 public record Event(
         String id,
@@ -34,7 +35,8 @@ public record Event(
         long count,
         String cause,
         @Nullable String user,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<Resource> resources)
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<Resource> resources,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean isShutdown)
         implements Shared {
 
     private static final int MOST_NAMES = 5;
@@ -89,11 +91,15 @@ public record Event(
 
     /** Returns an event without an id and a time, which it gets when it is recorded. */
     public static Event of(Kind kind, String text, List<String> names, String cause) {
-        return new Event("", 0, 0, kind, text, names, Math.max(1, names.size()), cause, null, List.of());
+        return new Event("", 0, 0, kind, text, names, Math.max(1, names.size()), cause, null, List.of(), false);
+    }
+
+    public static Event ofShutdown(String node, String cause) {
+        return new Event("", 0, 0, Kind.NODE, "Nodes were shut down", List.of(node), 1, cause, null, List.of(), true);
     }
 
     public Event by(String principal) {
-        return new Event(id, timeMs, lastMs, kind, text, names, count, cause, principal, resources);
+        return new Event(id, timeMs, lastMs, kind, text, names, count, cause, principal, resources, isShutdown);
     }
 
     /** @param all the resources of the names in their order, or the one that all names belong to */
@@ -108,15 +114,16 @@ public record Event(
                 count,
                 cause,
                 user,
-                all.stream().limit(MOST_NAMES).distinct().toList());
+                all.stream().limit(MOST_NAMES).distinct().toList(),
+                isShutdown);
     }
 
     public Event withCount(long all) {
-        return new Event(id, timeMs, lastMs, kind, text, names, all, cause, user, resources);
+        return new Event(id, timeMs, lastMs, kind, text, names, all, cause, user, resources, isShutdown);
     }
 
     public Event recorded(String newId, long nowMs) {
-        return new Event(newId, nowMs, nowMs, kind, text, names, count, cause, user, resources);
+        return new Event(newId, nowMs, nowMs, kind, text, names, count, cause, user, resources, isShutdown);
     }
 
     /** Returns this event together with a later one that differs only in its names. */
@@ -132,7 +139,8 @@ public record Event(
                 count + later.count,
                 cause,
                 user,
-                resourcesWith(later));
+                resourcesWith(later),
+                isShutdown);
     }
 
     private @Nullable List<Resource> resourcesWith(Event later) {

@@ -1,4 +1,4 @@
-package io.barnabas.metadata.rules.claim;
+package io.barnabas.net.broker.objectstore;
 
 /**
  * The object that an overtaken cluster leaves in {@link #DIRECTORY}. The owner deletes nothing while there is one.
