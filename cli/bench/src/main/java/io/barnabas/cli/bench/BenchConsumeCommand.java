@@ -1,6 +1,7 @@
 package io.barnabas.cli.bench;
 
-import io.barnabas.cli.bench.load.ConsumeBench;
+import io.barnabas.cli.bench.rules.Workload;
+import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -57,8 +58,7 @@ final class BenchConsumeCommand implements Runnable {
     public void run() {
         bench.require(consumers > 0 && scans > 0 && warmUp >= 0, "--consumers and --scans must be at least 1");
         bench.tell(
-                fill,
-                recordSize,
-                (cluster, topic, nodes) -> new ConsumeBench(cluster, topic, nodes, consumers, warmUp, scans).run());
+                Workload.Kind.SCAN,
+                Map.of("records", fill, "size", recordSize, "consumers", consumers, "warm-up", warmUp, "scans", scans));
     }
 }

@@ -1,8 +1,7 @@
 package io.barnabas.cli.bench;
 
-import io.barnabas.cli.bench.load.EndToEndBench;
-import io.barnabas.cli.bench.load.ProducerSettings;
-import io.barnabas.cli.bench.load.StampedLoad;
+import io.barnabas.cli.bench.rules.Workload;
+import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -47,15 +46,9 @@ final class BenchEndToEndCommand implements Runnable {
 
     @Override
     public void run() {
-        StampedLoad.Settings asked = load.load(bench, 1, rate);
-        StampedLoad.Settings settings = new StampedLoad.Settings(
-                1,
-                rate,
-                asked.recordSize(),
-                producer.keyed(),
-                producer.warmUp(bench, asked.warmUp().minimum()),
-                asked.time(),
-                ProducerSettings.batching(producer.batchSize(), linger));
-        bench.tell((cluster, topic, nodes) -> new EndToEndBench(cluster, topic, nodes, settings).run());
+        Map<String, Object> parameters = load.parameters(bench, 1, rate);
+        parameters.putAll(producer.parameters(bench, load.warmUp()));
+        parameters.putAll(Map.of("rate", rate, "linger", linger));
+        bench.tell(Workload.Kind.END_TO_END, parameters);
     }
 }

@@ -1,9 +1,12 @@
 package io.barnabas.cli.bench;
 
 import io.barnabas.cli.bench.load.FailoverBench;
+import io.barnabas.cli.bench.load.Workloads;
+import io.barnabas.cli.bench.rules.Workload;
 import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.Durations;
 import java.time.Duration;
+import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -101,8 +104,19 @@ final class BenchFailoverCommand extends ClientCommand implements Runnable {
                 new NodeCommand("--restart", restart).run(node);
             }
         };
-        FailoverBench.Settings settings =
-                new FailoverBench.Settings(victim, kills, Duration.ofMillis(intervalMs), calm, requestTimeout);
-        report.tell(spec.commandLine().getOut(), new FailoverBench(cluster, faults, settings).run());
+        Workload workload = Workload.of(
+                Workload.Kind.FAILOVER,
+                Map.of(
+                        "victim",
+                        victim.name(),
+                        "kills",
+                        kills,
+                        "interval",
+                        intervalMs,
+                        "calm",
+                        calm,
+                        "timeout",
+                        requestTimeout.toMillis()));
+        report.tell(spec.commandLine().getOut(), Workloads.failover(cluster, workload, faults));
     }
 }

@@ -1,7 +1,7 @@
 package io.barnabas.cli.bench;
 
-import io.barnabas.cli.bench.load.MixedBench;
-import io.barnabas.cli.bench.load.StampedLoad;
+import io.barnabas.cli.bench.rules.Workload;
+import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -44,10 +44,8 @@ final class BenchMixedCommand implements Runnable {
 
     @Override
     public void run() {
-        StampedLoad.Settings settings = load.load(bench, producers, rate);
-        bench.tell(
-                fill,
-                load.recordSize(),
-                (cluster, topic, nodes) -> new MixedBench(cluster, topic, nodes, settings).run());
+        Map<String, Object> parameters = load.parameters(bench, producers, rate);
+        parameters.putAll(Map.of("records", fill, "producers", producers, "rate", rate));
+        bench.tell(Workload.Kind.MIXED, parameters);
     }
 }

@@ -1,10 +1,12 @@
 package io.barnabas.cli.bench;
 
 import io.barnabas.cli.bench.load.BenchNodes;
-import io.barnabas.cli.bench.load.PartitionsBench;
+import io.barnabas.cli.bench.load.Workloads;
+import io.barnabas.cli.bench.rules.Workload;
 import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.Durations;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -84,13 +86,16 @@ final class BenchPartitionsCommand extends ClientCommand implements Runnable {
             throw new ParameterException(
                     spec.commandLine(), "--rest measures the nodes' processes; specify them with --pids");
         }
-        PartitionsBench.Settings settings = new PartitionsBench.Settings(
-                partitions,
-                topics,
-                replicationFactor,
-                rest,
-                kill.map(line -> new NodeCommand("--kill", line)::run),
-                keep);
-        report.tell(spec.commandLine().getOut(), new PartitionsBench(cluster, nodes, settings).run());
+        Workload workload =
+                Workload.of(Workload.Kind.PARTITIONS, Map.of("partitions", partitions, "topics", topics, "rest", rest));
+        report.tell(
+                spec.commandLine().getOut(),
+                Workloads.partitions(
+                        cluster,
+                        nodes,
+                        workload,
+                        replicationFactor,
+                        kill.map(line -> new NodeCommand("--kill", line)::run),
+                        keep));
     }
 }

@@ -1,10 +1,9 @@
 package io.barnabas.cli.bench;
 
-import io.barnabas.cli.bench.load.ProduceBench;
-import io.barnabas.cli.bench.load.ProducerSettings;
+import io.barnabas.cli.bench.rules.Workload;
 import io.barnabas.net.schema.format.SchemaId;
-import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -96,16 +95,27 @@ final class BenchProduceCommand implements Runnable {
                 records > 0 && recordSize >= 0 && producers > 0 && warmUp >= 0,
                 "the numbers of records and producers must be at least 1, and sizes and times cannot be negative");
         bench.require(seconds.orElse(1) > 0, "--seconds must be above 0");
-        ProduceBench.Settings settings = new ProduceBench.Settings(
+        Map<String, Object> parameters = producer.parameters(bench, warmUp);
+        parameters.putAll(Map.of(
+                "records",
                 seconds.isPresent() ? 0 : records,
-                Duration.ofSeconds(seconds.orElse(0)),
+                "seconds",
+                seconds.orElse(0),
+                "size",
                 recordSize,
-                producer.keyed(),
+                "rate",
                 throughput,
+                "producers",
                 producers,
-                producer.warmUp(bench, Duration.ofSeconds(warmUp)),
-                new ProducerSettings(acks, producer.batchSize(), linger, compression));
+                "warm-up",
+                warmUp,
+                "acks",
+                acks,
+                "linger",
+                linger,
+                "codec",
+                compression));
         byte[] prefix = schemaId.map(id -> new SchemaId.Numeric(id).bytes()).orElse(new byte[0]);
-        bench.tell((cluster, topic, nodes) -> new ProduceBench(cluster, topic, nodes, settings, prefix).run());
+        bench.tell(workloads -> workloads.produce(Workload.of(Workload.Kind.PRODUCE, parameters), prefix));
     }
 }

@@ -1,7 +1,7 @@
 package io.barnabas.cli.bench;
 
-import io.barnabas.cli.bench.load.QueueBench;
-import io.barnabas.cli.bench.load.StampedLoad;
+import io.barnabas.cli.bench.rules.Workload;
+import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -44,9 +44,9 @@ final class BenchQueueCommand implements Runnable {
     @Override
     public void run() {
         bench.require(consumers > 0 && records > 0, "--consumers and --records must be above 0");
-        StampedLoad.Settings asked = load.load(bench, 1, rate);
-        QueueBench.Settings settings =
-                new QueueBench.Settings(consumers, QueueBench.DEFAULT_PER_POLL, records, asked, true);
-        bench.tell((cluster, topic, nodes) -> new QueueBench(cluster, topic, nodes, settings).run());
+        Map<String, Object> parameters = load.parameters(bench, 1, rate);
+        parameters.putAll(
+                Map.of("consumers", consumers, "records", records, "rate", rate, "warm-up-limit", load.warmUp()));
+        bench.tell(Workload.Kind.QUEUE, parameters);
     }
 }

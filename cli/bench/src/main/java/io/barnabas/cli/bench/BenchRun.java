@@ -3,8 +3,12 @@ package io.barnabas.cli.bench;
 import io.barnabas.cli.bench.load.BenchNodes;
 import io.barnabas.cli.bench.load.BenchTopic;
 import io.barnabas.cli.bench.load.ProduceBench;
+import io.barnabas.cli.bench.load.Workloads;
 import io.barnabas.cli.bench.rules.Measurement;
+import io.barnabas.cli.bench.rules.Workload;
 import io.barnabas.cli.shared.ClusterClient;
+import java.util.Map;
+import java.util.function.Function;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
@@ -45,10 +49,6 @@ final class BenchRun {
         return nodes.areKnown();
     }
 
-    void tell(Bench bench) {
-        tell(0, 0, bench);
-    }
-
     /** Sends {@code fill} records of that size into the topic before the measurement. */
     void tell(long fill, int recordSize, Bench bench) {
         try (BenchTopic used = topic.open(cluster)) {
@@ -57,5 +57,16 @@ final class BenchRun {
             }
             report.tell(command.commandLine().getOut(), bench.run(cluster, used, nodes));
         }
+    }
+
+    /** @param parameters the command's options, by the names that {@link Workload.Kind} gives them */
+    void tell(Workload.Kind kind, Map<String, ?> parameters) {
+        tell(workloads -> workloads.run(Workload.of(kind, parameters)));
+    }
+
+    void tell(Function<Workloads, Measurement> measurement) {
+        report.tell(
+                command.commandLine().getOut(),
+                measurement.apply(new Workloads(cluster, nodes, _ -> topic.open(cluster))));
     }
 }

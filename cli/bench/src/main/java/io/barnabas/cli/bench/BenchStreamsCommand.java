@@ -1,7 +1,8 @@
 package io.barnabas.cli.bench;
 
 import io.barnabas.cli.bench.load.BenchTopic;
-import io.barnabas.cli.bench.load.StreamsBench;
+import io.barnabas.cli.bench.rules.Workload;
+import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -46,16 +47,9 @@ final class BenchStreamsCommand implements Runnable {
         bench.require(
                 records > 0 && size >= 16 && threads > 0,
                 "--records and --threads must be above 0, --record-size 16 or more");
-        bench.tell((cluster, topic, nodes) -> {
-            try (BenchTopic results = BenchTopic.like(topic)) {
-                return new StreamsBench(
-                                cluster,
-                                topic,
-                                results,
-                                nodes,
-                                new StreamsBench.Settings(records, size, guarantee, threads))
-                        .run();
-            }
-        });
+        Workload workload = Workload.of(
+                Workload.Kind.STREAMS,
+                Map.of("records", records, "size", size, "guarantee", guarantee, "threads", threads));
+        bench.tell(workloads -> workloads.streams(workload, BenchTopic::like));
     }
 }

@@ -1,7 +1,7 @@
 package io.barnabas.cli.bench;
 
-import io.barnabas.cli.bench.load.StampedLoad;
-import io.barnabas.cli.bench.load.TransactionsBench;
+import io.barnabas.cli.bench.rules.Workload;
+import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -38,9 +38,8 @@ final class BenchTransactionsCommand implements Runnable {
 
     @Override
     public void run() {
-        StampedLoad.Settings asked = load.load(bench, producers, 1);
-        TransactionsBench.Settings settings = new TransactionsBench.Settings(
-                producers, rate, asked.recordSize(), false, asked.warmUp(), asked.time());
-        bench.tell((cluster, topic, nodes) -> new TransactionsBench(cluster, topic, nodes, settings).run());
+        Map<String, Object> parameters = load.parameters(bench, producers, 1);
+        parameters.putAll(Map.of("producers", producers, "rate", rate, "warm-up-limit", load.warmUp()));
+        bench.tell(Workload.Kind.TRANSACTIONS, parameters);
     }
 }

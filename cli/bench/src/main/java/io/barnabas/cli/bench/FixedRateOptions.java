@@ -1,9 +1,8 @@
 package io.barnabas.cli.bench;
 
 import io.barnabas.cli.bench.load.Payload;
-import io.barnabas.cli.bench.load.StampedLoad;
-import io.barnabas.cli.bench.rules.WarmUp;
-import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import picocli.CommandLine.Option;
 
 /** The options of a load with a fixed rate: its duration and the size of its records. */
@@ -28,16 +27,15 @@ final class FixedRateOptions {
             description = "The size of each record, in bytes (default: ${DEFAULT-VALUE}).")
     private int recordSize;
 
-    int recordSize() {
-        return recordSize;
+    int warmUp() {
+        return warmUp;
     }
 
-    /** Returns the load that the options describe, and refuses values that are not possible. */
-    StampedLoad.Settings load(BenchRun bench, int producers, double rate) {
+    /** Returns the options as parameters of a workload, and refuses values that are not possible. */
+    Map<String, Object> parameters(BenchRun bench, int producers, double rate) {
         bench.require(
                 producers > 0 && rate > 0 && seconds > 0 && warmUp >= 0 && recordSize >= Payload.STAMP,
                 "--rate, --seconds and --producers must be above 0, and --record-size at least " + Payload.STAMP);
-        return new StampedLoad.Settings(
-                producers, rate, recordSize, WarmUp.fixed(Duration.ofSeconds(warmUp)), Duration.ofSeconds(seconds));
+        return new HashMap<>(Map.of("size", recordSize, "warm-up", warmUp, "seconds", seconds));
     }
 }

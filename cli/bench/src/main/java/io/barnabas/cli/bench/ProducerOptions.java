@@ -1,7 +1,8 @@
 package io.barnabas.cli.bench;
 
 import io.barnabas.cli.bench.rules.WarmUp;
-import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import picocli.CommandLine.Option;
 
 /** The options that {@code produce} and {@code end-to-end} share. */
@@ -25,18 +26,10 @@ final class ProducerOptions {
                     + " less than " + WarmUp.WARM_PERCENT + "%% of the CPU time of --pids.")
     private int warmUpLimit;
 
-    boolean keyed() {
-        return keyed;
-    }
-
-    int batchSize() {
-        return batchSize;
-    }
-
-    WarmUp warmUp(BenchRun bench, Duration minimum) {
+    Map<String, Object> parameters(BenchRun bench, int warmUp) {
         bench.require(
-                warmUpLimit == 0 || (warmUpLimit > 0 && minimum.isPositive() && bench.knowsNodes()),
+                warmUpLimit == 0 || (warmUpLimit > 0 && warmUp > 0 && bench.knowsNodes()),
                 "--warm-up-limit must be above 0, and needs --pids and a --warm-up above 0");
-        return new WarmUp(minimum, Duration.ofSeconds(warmUpLimit));
+        return new HashMap<>(Map.of("keyed", keyed, "batch", batchSize, "warm-up-limit", warmUpLimit));
     }
 }

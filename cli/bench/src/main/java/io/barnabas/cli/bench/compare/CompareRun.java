@@ -3,6 +3,7 @@ package io.barnabas.cli.bench.compare;
 import io.barnabas.cli.bench.load.BenchNodes;
 import io.barnabas.cli.bench.load.LimitBench;
 import io.barnabas.cli.bench.load.WarmUpLoad;
+import io.barnabas.cli.bench.load.Workloads;
 import io.barnabas.cli.bench.rules.ComparePlan;
 import io.barnabas.cli.bench.rules.Comparison;
 import io.barnabas.cli.bench.rules.Figure;
@@ -142,7 +143,7 @@ public final class CompareRun {
         for (Workload workload : settings.workloads()) {
             if (workload.kind() == Workload.Kind.PRODUCE) {
                 double limit = machine.throughput(
-                        WorkloadRun.producers(workload.shortenedTo(LIMIT_TIME)), workload.integer("partitions"));
+                        Workloads.producers(workload.shortenedTo(LIMIT_TIME)), workload.integer("partitions"));
                 limits.put(workload.name(), limit);
                 progress.println(workload.name() + ": this machine allows " + Numbers.text(limit) + " MB/s");
                 progress.flush();

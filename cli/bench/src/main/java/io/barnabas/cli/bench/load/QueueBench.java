@@ -34,7 +34,7 @@ public final class QueueBench {
     private static final int HELD = 50;
 
     /** The default of a consumer's {@code max.poll.records}. */
-    public static final int DEFAULT_PER_POLL = 500;
+    private static final int DEFAULT_PER_POLL = 500;
 
     private final ClusterClient cluster;
     private final BenchTopic topic;

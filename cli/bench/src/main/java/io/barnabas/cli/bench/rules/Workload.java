@@ -13,7 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A workload that a comparison runs on both systems: {@code KIND[:KEY=VALUE]...}, such as
+ * A workload that a command runs on one cluster, or a comparison on both systems: {@code KIND[:KEY=VALUE]...}, such as
  * {@code produce:partitions=6:size=100}.
  *
  * @param name the text that the user gave
@@ -143,6 +143,14 @@ public record Workload(String name, Kind kind, Map<String, String> parameters) {
         return workload;
     }
 
+    /** Returns the workload of a command, which has checked its options. The other parameters have their defaults. */
+    public static Workload of(Kind kind, Map<String, ?> given) {
+        Map<String, String> all = new LinkedHashMap<>(kind.defaults);
+        given.forEach((key, value) -> Objects.requireNonNull(
+                all.replace(key, String.valueOf(value instanceof Duration time ? time.toMillis() / 1e3 : value)), key));
+        return new Workload(kind.toString(), kind, all);
+    }
+
     private static Kind kind(String name, Map<String, String> parameters) {
         Matcher rate = END_TO_END_AT.matcher(name);
         if (rate.matches()) {
@@ -255,7 +263,7 @@ public record Workload(String name, Kind kind, Map<String, String> parameters) {
     }
 
     public Duration seconds(String key) {
-        return Duration.ofSeconds(integer(key));
+        return Duration.ofMillis(Math.round(number(key) * 1_000));
     }
 
     /** Returns the warm-up of a workload that counts it in seconds. */
