@@ -5,6 +5,7 @@ import io.barnabas.net.admin.field.Tags;
 import io.barnabas.net.admin.report.ShareStates;
 import io.barnabas.net.broker.PeerAccess;
 import io.barnabas.net.common.kafkaclient.TopicIds;
+import io.barnabas.net.feature.share.rules.ProgressWrite;
 import io.barnabas.net.feature.share.rules.ShareLedger;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -135,7 +136,7 @@ final class ProgressClient {
      *     the client's default {@code request.timeout.ms} of 30 s, after which the client would drop the connection
      */
     CompletableFuture<Written> write(
-            SharePlace place, long sinceNs, int stateEpoch, int leaderEpoch, ShareLedger.Write write) {
+            SharePlace place, long sinceNs, int stateEpoch, int leaderEpoch, ProgressWrite write) {
         var request = new WriteShareGroupStateRequestData()
                 .setGroupId(place.group())
                 .setTopics(List.of(new WriteShareGroupStateRequestData.WriteStateData()
@@ -160,7 +161,7 @@ final class ProgressClient {
 
     /** Any other epoch than the next one shows that the progress may have been reset, or taken over, in between. */
     private CompletableFuture<Written> writeInNextEpoch(
-            SharePlace place, long sinceNs, int nextEpoch, int leaderEpoch, ShareLedger.Write write) {
+            SharePlace place, long sinceNs, int nextEpoch, int leaderEpoch, ProgressWrite write) {
         return inTurn(
                         place,
                         () -> System.nanoTime() - sinceNs < RETRY_NS
@@ -171,7 +172,7 @@ final class ProgressClient {
                         : CompletableFuture.completedFuture(new Written(Errors.FENCED_STATE_EPOCH, nextEpoch)));
     }
 
-    private WriteShareGroupStateRequestData.PartitionData encoded(ShareLedger.Write write) {
+    private WriteShareGroupStateRequestData.PartitionData encoded(ProgressWrite write) {
         var data = new WriteShareGroupStateRequestData.PartitionData().setStartOffset(write.startOffset());
 
         for (ShareLedger.KnownRun run : write.runs()) {

@@ -10,6 +10,7 @@ import io.barnabas.net.common.text.Words;
 import io.barnabas.net.feature.share.rules.Acknowledgement;
 import io.barnabas.net.feature.share.rules.DeliveryLimits;
 import io.barnabas.net.feature.share.rules.Pace;
+import io.barnabas.net.feature.share.rules.ProgressWrite;
 import io.barnabas.net.feature.share.rules.ShareLedger;
 import io.barnabas.net.feature.share.rules.ShareLedger.Demand;
 import io.barnabas.tasks.Callbacks;
@@ -165,7 +166,7 @@ public final class SharedPartition {
                         System.nanoTime(),
                         taken.stateEpoch(),
                         leaderEpoch,
-                        new ShareLedger.Write(startOffset, List.of(), true))
+                        new ProgressWrite(startOffset, List.of(), true))
                 .thenAccept(result -> {
                     if (result.error() == Errors.NONE) {
                         opened(result.stateEpoch(), restore(startOffset, List.of()));
@@ -455,7 +456,7 @@ public final class SharedPartition {
         writing = true;
         List<CompletableFuture<Errors>> answers = unwritten;
         unwritten = new ArrayList<>();
-        ShareLedger.Write write = ledger.orElseThrow().beginWrite();
+        ProgressWrite write = ledger.orElseThrow().beginWrite();
         Callbacks.watch(progress.write(place, unwrittenSinceNs, stateEpoch, leaderEpoch, write)
                 .thenAccept(result -> written(result, answers)));
     }

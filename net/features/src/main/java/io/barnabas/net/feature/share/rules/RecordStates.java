@@ -168,14 +168,14 @@ final class RecordStates {
     }
 
     /** A large state is written whole only after as many changes as it has ranges, so the average cost of a change is constant. */
-    ShareLedger.Write beginWrite() {
+    ProgressWrite beginWrite() {
         writing = unwritten;
         unwritten = new OffsetRanges<>();
         hasUnwrittenFinish = false;
         boolean isWhole = ranges() <= Math.max(FEW_RANGES, writtenChanges);
         List<KnownRun> runs = isWhole ? known() : known(writing.all());
         writtenChanges = isWhole ? 0 : writtenChanges + runs.size() + RANGES_PER_WRITE;
-        return new ShareLedger.Write(startOffset(), runs, isWhole);
+        return new ProgressWrite(startOffset(), runs, isWhole);
     }
 
     /** Returns the ranges whose finish the write has made durable. */

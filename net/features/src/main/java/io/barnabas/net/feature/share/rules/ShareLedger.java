@@ -58,11 +58,8 @@ public final class ShareLedger {
         return states.known();
     }
 
-    /** The state to store: all runs from the start offset on, or only those that have changed since the last write. */
-    public record Write(long startOffset, List<KnownRun> runs, boolean isWhole) {}
-
     /** Returns the next write. The one before must have {@link #endWrite ended}. */
-    public Write beginWrite() {
+    public ProgressWrite beginWrite() {
         return states.beginWrite();
     }
 

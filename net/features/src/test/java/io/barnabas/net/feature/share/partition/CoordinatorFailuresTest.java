@@ -10,7 +10,7 @@ import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.net.broker.connection.testing.FakeBroker;
 import io.barnabas.net.broker.connection.testing.NoPeers;
-import io.barnabas.net.feature.share.rules.ShareLedger;
+import io.barnabas.net.feature.share.rules.ProgressWrite;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The answers that share consumers get when the group's coordinator fails behind the partition's leader. */
 class CoordinatorFailuresTest {
 
-    private static final ShareLedger.Write WRITE = new ShareLedger.Write(0, List.of(), true);
+    private static final ProgressWrite WRITE = new ProgressWrite(0, List.of(), true);
 
     @Test
     void everyFailureButAMissingGroupIsOneThatConsumersRetry() {

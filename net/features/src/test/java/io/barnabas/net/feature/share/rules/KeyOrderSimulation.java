@@ -31,7 +31,7 @@ final class KeyOrderSimulation {
 
     private ShareLedger ledger;
     private KeyOrder order;
-    private ShareLedger.Write write;
+    private ProgressWrite write;
     private Runnable read;
     private long logStart;
     private long nowMs;

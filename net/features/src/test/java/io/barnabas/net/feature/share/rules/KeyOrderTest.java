@@ -179,8 +179,8 @@ class KeyOrderTest {
                 .isEmpty();
     }
 
-    private ShareLedger.Write store() {
-        ShareLedger.Write write = ledger.beginWrite();
+    private ProgressWrite store() {
+        ProgressWrite write = ledger.beginWrite();
         stored.apply(write);
         order.stored(ledger.endWrite(), nowMs);
         return write;

@@ -15,7 +15,7 @@ final class StoredProgress {
     private final List<ChangedRun> changes = new ArrayList<>();
     private long startOffset;
 
-    void apply(ShareLedger.Write write) {
+    void apply(ProgressWrite write) {
         if (write.isWhole()) {
             startOffset = write.startOffset();
             changes.clear();
