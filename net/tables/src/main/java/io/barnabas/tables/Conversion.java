@@ -41,7 +41,7 @@ final class Conversion {
     /** Longer manifests take so much heap that only one is read at a time. */
     private static final int MAX_SEGMENTS_AHEAD = 200_000;
 
-    private final Job job;
+    private final ConversionContext context;
     private final TableVersion table;
     private final TableState before;
     private final SortedMap<Integer, Position> positions;
@@ -68,14 +68,14 @@ final class Conversion {
     /** The uploaded records of a partition, and how they relate to the table's position. */
     private record Opened(UploadedLog log, Position position, UploadedLog.Agreement agreement) {}
 
-    Conversion(Job job, TableVersion table) {
-        this.job = job;
+    Conversion(ConversionContext context, TableVersion table) {
+        this.context = context;
         this.table = table;
         this.before = table.state();
         this.positions = new TreeMap<>(before.positions());
         this.columns = new Columns(before.columns());
-        this.rows = new RecordRows(job, columns);
-        this.files = new NewFiles(table.io(), job.today());
+        this.rows = new RecordRows(context, columns);
+        this.files = new NewFiles(table.io(), context.today());
         this.schema = ColumnTypes.schemaOf(before.columns());
     }
 
@@ -128,14 +128,14 @@ final class Conversion {
 
     /** Returns the uploaded ends of the partitions that have work. Each version begins with another, so none starves. */
     private Map<Integer, Long> ends() throws IOException {
-        ObjectStore.requireMarker(job.stores().log());
-        int count = job.order().topic().partitions();
+        ObjectStore.requireMarker(context.stores().log());
+        int count = context.order().topic().partitions();
         Map<Integer, Long> ends = new LinkedHashMap<>();
         List<Integer> all = IntStream.range(0, count)
                 .mapToObj(i -> (int) ((table.number() + i) % count))
                 .toList();
         StoreCalls<Integer, Optional<Manifest>> heads = new StoreCalls<>(
-                new TransferWindow(), partition -> job.partition(partition).manifestWithoutSegments());
+                new TransferWindow(), partition -> context.partition(partition).manifestWithoutSegments());
         for (int i = 0; i < count; i++) {
             int partition = all.get(i);
             Position position = positions.get(partition);
@@ -165,7 +165,7 @@ final class Conversion {
 
     /** Runs on any thread, while earlier partitions are converted. */
     private Opened open(int partition) throws IOException {
-        UploadedLog log = new UploadedLog(job.partition(partition));
+        UploadedLog log = new UploadedLog(context.partition(partition));
         Manifest manifest = log.manifest();
         Position position = before.positions().get(partition);
         if (position == null) {
@@ -190,7 +190,7 @@ final class Conversion {
                     + " table at " + position.nextOffset() + ". If a recovery has lost records, run 'barnabas table"
                     + " rebuild " + before.topic() + "'");
         }
-        Cursor cursor = new Cursor(position, job.order().nowMs());
+        Cursor cursor = new Cursor(position, context.order().nowMs());
         long from = cursor.next();
         cursor.compactedTo(manifest.cleanedTo());
         try {
@@ -233,7 +233,7 @@ final class Conversion {
             table.apply(append);
         }
         table.publish(before.advanced(
-                added.isEmpty() ? before.updatedMs() : job.nowMs(),
+                added.isEmpty() ? before.updatedMs() : context.nowMs(),
                 new Totals(0, before.totals().badRows() + badRows, 0, 0, 0),
                 positions,
                 columns.all()));

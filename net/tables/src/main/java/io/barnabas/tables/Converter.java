@@ -3,7 +3,7 @@ package io.barnabas.tables;
 import io.barnabas.net.admin.field.ReportJson;
 import io.barnabas.net.feature.table.shared.ConverterMessages;
 import io.barnabas.net.feature.table.shared.ConverterMessages.Answer;
-import io.barnabas.net.feature.table.shared.ConverterMessages.Order;
+import io.barnabas.net.feature.table.shared.ConverterMessages.TableWork;
 import java.io.BufferedReader;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -81,7 +81,7 @@ public final class Converter implements Node {
         receive(ConverterMessages.Setup.class).properties().forEach(System::setProperty);
         Work work = new Work(this, Stores::open);
         while (true) {
-            send(work.carryOut(receive(Order.class)));
+            send(work.carryOut(receive(TableWork.class)));
         }
     }
 

@@ -11,7 +11,7 @@ import org.apache.iceberg.RewriteFiles;
 import org.apache.iceberg.Schema;
 
 /** Merges small data files. It reads them and not the log, so rows stay as they are when records expire or schemas are deleted. */
-record Merger(Job job, TableVersion table) {
+record Merger(ConversionContext context, TableVersion table) {
     private static final Duration MAX_TIME = Duration.ofSeconds(15);
 
     /**
@@ -28,7 +28,7 @@ record Merger(Job job, TableVersion table) {
                 small.add(new MergeRule.File<>(file.copyWithoutStats(), NewFiles.dayOf(file), size));
             }
         });
-        List<List<MergeRule.File<DataFile>>> groups = new ArrayList<>(MergeRule.groups(small, job.today()));
+        List<List<MergeRule.File<DataFile>>> groups = new ArrayList<>(MergeRule.groups(small, context.today()));
         if (groups.isEmpty()) {
             return false;
         }
@@ -44,7 +44,7 @@ record Merger(Job job, TableVersion table) {
                 group.forEach(old -> rewrite.deleteFile(old.file()));
                 hasMerged = true;
             } catch (RowReader.DamagedFileException e) {
-                job.tables().requireMarker();
+                context.tables().requireMarker();
                 problems.add("small files cannot be merged: " + e.getMessage());
             }
         }

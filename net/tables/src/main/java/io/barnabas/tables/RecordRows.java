@@ -37,7 +37,7 @@ final class RecordRows {
     private static final int MAX_VERSIONS = 20;
     private static final ByteBuffer FIRST_MESSAGE = ByteBuffer.allocate(1);
 
-    private final Job job;
+    private final ConversionContext context;
     private final Columns columns;
     private final Map<SchemaQuestion, Found> schemas = new HashMap<>();
 
@@ -52,8 +52,8 @@ final class RecordRows {
         TypedValue run() throws SchemaException;
     }
 
-    RecordRows(Job job, Columns columns) {
-        this.job = job;
+    RecordRows(ConversionContext context, Columns columns) {
+        this.context = context;
         this.columns = columns;
     }
 
@@ -75,7 +75,7 @@ final class RecordRows {
             // Protobuf's message indexes follow the id, also into a header.
             return withSchema(record, find(question(inHeader.get())), joined(header, payload));
         }
-        Found named = job.order().topic().valueSubject().isEmpty() ? null : ofSubject(0);
+        Found named = context.order().topic().valueSubject().isEmpty() ? null : ofSubject(0);
         if (named != null && named.schema() == null) {
             throw new IOException(named.absence());
         } else if (named != null && named.is(SchemaType.AVRO)) {
@@ -148,7 +148,7 @@ final class RecordRows {
             return decoded(source.id(), payload, () -> schema.decodeTyped(payload));
         } else if (source == null
                 && found.answer().mayArrive()
-                && job.order().nowMs() - record.uploadedMs() < SCHEMA_WAIT.toMillis()) {
+                && context.order().nowMs() - record.uploadedMs() < SCHEMA_WAIT.toMillis()) {
             throw new IOException(found.absence() + " yet; offset " + record.offset() + " waits for it for up to "
                     + Words.duration(SCHEMA_WAIT) + " after its upload");
         }
@@ -184,7 +184,7 @@ final class RecordRows {
     private Found find(SchemaQuestion question) throws IOException {
         Found found = schemas.get(question);
         if (found == null) {
-            Answer answer = job.node().ask(question);
+            Answer answer = context.node().ask(question);
             if (!answer.refusal().isEmpty()) {
                 throw new IOException(answer.refusal());
             }
@@ -202,7 +202,7 @@ final class RecordRows {
         try {
             return source == null
                     ? new Found(answer, null, answer.absence())
-                    : new Found(answer, job.parsers().parse(source.type(), source.text(), source.references()), "");
+                    : new Found(answer, context.parsers().parse(source.type(), source.text(), source.references()), "");
         } catch (SchemaException e) {
             return new Found(answer, null, "the schema is not valid: " + Causes.message(e));
         }

@@ -15,13 +15,13 @@ import org.apache.iceberg.io.CloseableIterable;
  * Deletes the files that no snapshot reaches. It lists them, publishes a version, and only then deletes. A writer whose file was
  * listed began from an earlier version, so it can no longer publish, however long it was frozen.
  */
-record Sweeper(Job job, TableVersion table) {
+record Sweeper(ConversionContext context, TableVersion table) {
     /** Each batch needs the node's permission. */
     private static final int DELETED_AT_ONCE = 1_000;
 
     void run() throws IOException {
         boolean hasExpired = table.expireSnapshots();
-        Set<String> garbage = job.order().ownership().allowsDeletion() ? unreached() : new HashSet<>();
+        Set<String> garbage = context.order().ownership().allowsDeletion() ? unreached() : new HashSet<>();
         // A reader may be between the hint and the version that it names.
         String present = table.build().metadataKey();
         garbage.remove(present);
@@ -31,8 +31,8 @@ record Sweeper(Job job, TableVersion table) {
         table.publish(table.state());
         List<String> keys = List.copyOf(garbage);
         for (int from = 0; from < keys.size(); from += DELETED_AT_ONCE) {
-            job.node().requirePermission(true);
-            job.tables().objects().delete(keys.subList(from, Math.min(keys.size(), from + DELETED_AT_ONCE)));
+            context.node().requirePermission(true);
+            context.tables().objects().delete(keys.subList(from, Math.min(keys.size(), from + DELETED_AT_ONCE)));
         }
     }
 
@@ -46,7 +46,7 @@ record Sweeper(Job job, TableVersion table) {
         String directory = table.build().directory();
         Set<String> keys = new HashSet<>();
         for (String name : List.of(TableStore.DATA, TableStore.METADATA)) {
-            for (ObjectStore.Listed listed : job.tables().objects().list(directory + name)) {
+            for (ObjectStore.Listed listed : context.tables().objects().list(directory + name)) {
                 if (!listed.name().endsWith("/")) {
                     keys.add(directory + name + listed.name());
                 }

@@ -10,7 +10,7 @@ import io.barnabas.net.feature.table.shared.Column;
 import io.barnabas.net.feature.table.shared.ConverterMessages;
 import io.barnabas.net.feature.table.shared.TableState;
 import io.barnabas.net.feature.table.shared.TableStore;
-import io.barnabas.net.feature.table.shared.TableStore.Build;
+import io.barnabas.net.feature.table.shared.TableStore.StoredBuild;
 import io.barnabas.tables.rules.ColumnTypes;
 import io.barnabas.tables.rules.KafkaColumn;
 import io.barnabas.tables.rules.VersionRules;
@@ -58,41 +58,41 @@ final class TableVersion implements TableOperations {
             TableProperties.MANIFEST_TARGET_SIZE_BYTES,
             Integer.toString(1 << 20));
 
-    private final Job job;
+    private final ConversionContext context;
     private final StoreFileIO files;
-    private Build build;
+    private StoredBuild build;
     private TableMetadata metadata;
     private TableState state;
 
-    private TableVersion(Job job, Build build, TableMetadata metadata, TableState state) {
-        this.job = job;
-        this.files = new StoreFileIO(job.tables().objects(), metadata.location(), build.directory());
+    private TableVersion(ConversionContext context, StoredBuild build, TableMetadata metadata, TableState state) {
+        this.context = context;
+        this.files = new StoreFileIO(context.tables().objects(), metadata.location(), build.directory());
         this.build = build;
         this.metadata = metadata;
         this.state = state;
     }
 
     /** Creates and publishes a table without rows. */
-    static TableVersion create(Job job, Build build) throws IOException {
-        ConverterMessages.Topic topic = job.order().topic();
+    static TableVersion create(ConversionContext context, StoredBuild build) throws IOException {
+        ConverterMessages.Topic topic = context.order().topic();
         Schema schema = ColumnTypes.schemaOf(KafkaColumn.ONLY);
         TableMetadata empty = TableMetadata.buildFromEmpty(2)
                 .assignUUID()
-                .setLocation(job.tables().locationOf(build.directory()))
+                .setLocation(context.tables().locationOf(build.directory()))
                 .setCurrentSchema(schema, schema.highestFieldId())
                 .setDefaultPartitionSpec(PartitionSpec.unpartitioned())
                 .setDefaultSortOrder(SortOrder.unsorted())
                 .setProperties(PROPERTIES)
                 .build();
         TableVersion table = new TableVersion(
-                job,
+                context,
                 build,
                 empty,
                 new TableState(
                         TableState.VERSION,
                         topic.name(),
                         topic.source(),
-                        job.order().nowMs(),
+                        context.order().nowMs(),
                         0,
                         Totals.NONE,
                         new TreeMap<>(),
@@ -104,15 +104,15 @@ final class TableVersion implements TableOperations {
     }
 
     /** Reads the version that a build's hint names. */
-    static TableVersion read(Job job, Build build) throws IOException {
-        return read(job, build, build.hint());
+    static TableVersion read(ConversionContext context, StoredBuild build) throws IOException {
+        return read(context, build, build.hint());
     }
 
     /** Reads any version of a build, which replaces the present one if it is published. */
-    static TableVersion read(Job job, Build build, String version) throws IOException {
-        Build wanted = build.at(version);
+    static TableVersion read(ConversionContext context, StoredBuild build, String version) throws IOException {
+        StoredBuild wanted = build.at(version);
         ByteBufferBackedInputStream bytes =
-                new ByteBufferBackedInputStream(job.tables().metadata(wanted));
+                new ByteBufferBackedInputStream(context.tables().metadata(wanted));
         TableMetadata metadata;
         try {
             metadata = TableMetadataParser.fromJson(
@@ -120,11 +120,11 @@ final class TableVersion implements TableOperations {
         } catch (IOException | RuntimeException e) {
             throw new IOException(wanted.metadataKey() + " is damaged: " + e.getMessage(), e);
         }
-        if (!metadata.location().equals(job.tables().locationOf(build.directory()))) {
+        if (!metadata.location().equals(context.tables().locationOf(build.directory()))) {
             throw new IOException("the table was copied from " + metadata.location() + ", to which its files refer; set"
                     + " table.url back, or run 'barnabas table rebuild " + build.topic() + "'");
         }
-        return new TableVersion(job, build, metadata, TableState.of(metadata.properties()));
+        return new TableVersion(context, build, metadata, TableState.of(metadata.properties()));
     }
 
     /** Iceberg refuses a commit that is older than the last one, so a clock that was ahead once would stop the table. */
@@ -135,7 +135,7 @@ final class TableVersion implements TableOperations {
         return json.put("last-updated-ms", nowMs);
     }
 
-    Build build() {
+    StoredBuild build() {
         return build;
     }
 
@@ -159,7 +159,7 @@ final class TableVersion implements TableOperations {
 
     /** Adds a snapshot. */
     void apply(SnapshotUpdate<?> update) throws IOException {
-        update.set(COMMITTED_MS, Long.toString(job.nowMs()));
+        update.set(COMMITTED_MS, Long.toString(context.nowMs()));
         update.commit();
         requireWhole(metadata.currentSnapshot());
     }
@@ -203,7 +203,7 @@ final class TableVersion implements TableOperations {
                 .map(snapshot -> Long.parseLong(
                         snapshot.summary().getOrDefault(COMMITTED_MS, Long.toString(snapshot.timestampMillis()))))
                 .toList();
-        int expired = VersionRules.expired(times, job.order().expiryMs());
+        int expired = VersionRules.expired(times, context.order().expiryMs());
         if (expired > 0) {
             ExpireSnapshots expiry = table().expireSnapshots()
                     .expireOlderThan(0)
@@ -221,7 +221,7 @@ final class TableVersion implements TableOperations {
         TableState next = given.withTotals(totals(given));
         if (build.isReadable()) {
             next = next.withCheckpoints(VersionRules.checkpoints(
-                    next.checkpoints(), job.order().ownership().undoPeriod(), build.hint()));
+                    next.checkpoints(), context.order().ownership().undoPeriod(), build.hint()));
         }
         metadata = TableMetadata.buildFrom(metadata)
                 .setProperties(Map.of(TableState.PROPERTY, ReportJson.write(next)))
@@ -229,9 +229,9 @@ final class TableVersion implements TableOperations {
                 .build();
         String version = String.format(Locale.ROOT, "%05d-%s", number() + 1, UUID.randomUUID());
         byte[] json = TableMetadataParser.toJson(metadata).getBytes(StandardCharsets.UTF_8);
-        job.tables().objects().put(build.at(version).metadataKey(), ObjectStore.Content.of(json));
-        job.node().requirePermission(false);
-        build = job.tables().commit(build, version);
+        context.tables().objects().put(build.at(version).metadataKey(), ObjectStore.Content.of(json));
+        context.node().requirePermission(false);
+        build = context.tables().commit(build, version);
         state = next;
     }
 

@@ -27,7 +27,7 @@ final class Verification {
     private static final int MAX_DIFFERENCES = 100;
     private static final int ATTEMPTS = 5;
 
-    private final Job job;
+    private final ConversionContext context;
     private final List<String> differences = new ArrayList<>();
     private final Map<Integer, Compared> partitions = new TreeMap<>();
     private long otherRows;
@@ -36,19 +36,19 @@ final class Verification {
     /** @param offsets those that the table covers and the log has */
     private record Compared(Position position, RangeSet<Long> offsets, RowDigest ofTable, RowDigest ofLog) {}
 
-    Verification(Job job) {
-        this.job = job;
+    Verification(ConversionContext context) {
+        this.context = context;
     }
 
     Comparison run() throws IOException {
-        String topic = job.order().topic().name();
+        String topic = context.order().topic().name();
         TableVersion table = TableVersion.read(
-                job,
-                job.tables()
-                        .build(topic, job.order().verifiedBuild())
+                context,
+                context.tables()
+                        .build(topic, context.order().verifiedBuild())
                         .orElseThrow(() -> new IOException("the table was deleted")));
         TableState state = table.state();
-        if (!state.source().equals(job.order().topic().source())) {
+        if (!state.source().equals(context.order().topic().source())) {
             throw new IOException("it was made from an earlier log of topic '" + topic + "'");
         } else if (!state.divergence().isEmpty()) {
             differences.add(state.divergence());
@@ -69,7 +69,7 @@ final class Verification {
             differences.add(
                     "the table should have " + Words.count(state.totals().rows(), "row") + ", and has " + read);
         }
-        RecordRows rows = new RecordRows(job, new Columns(state.columns()));
+        RecordRows rows = new RecordRows(context, new Columns(state.columns()));
         for (Map.Entry<Integer, Compared> partition : partitions.entrySet()) {
             compare(partition.getKey(), partition.getValue(), rows);
         }
@@ -81,7 +81,7 @@ final class Verification {
     }
 
     private Compared compared(int partition, Position position, Column columns) throws IOException {
-        Manifest manifest = new UploadedLog(job.partition(partition)).manifest();
+        Manifest manifest = new UploadedLog(context.partition(partition)).manifest();
         if (manifest.endOffset() < position.nextOffset()) {
             differences.add("partition " + partition + " ends at offset " + manifest.endOffset()
                     + " in the remote storage, and at " + position.nextOffset() + " in the table");
@@ -105,7 +105,7 @@ final class Verification {
                 new RowReader(table.io().store(), table.io().keyOf(file.location()), file.fileSizeInBytes())
                         .read(table.current().schema(), this::add);
             } catch (RowReader.DamagedFileException e) {
-                job.tables().requireMarker();
+                context.tables().requireMarker();
                 differences.add(String.valueOf(e.getMessage()));
             }
         }
@@ -129,7 +129,7 @@ final class Verification {
     private void compare(int partition, Compared compared, RecordRows rows) throws IOException {
         RowDigest ofLog = compared.ofLog();
         for (Range<Long> range : compared.offsets().asRanges()) {
-            Cursor cursor = new Cursor(Cursor.at(range.lowerEndpoint(), 0), job.nowMs());
+            Cursor cursor = new Cursor(Cursor.at(range.lowerEndpoint(), 0), context.nowMs());
             read(partition, cursor, range.upperEndpoint(), record -> ofLog.add(rows.of(partition, record)));
             if (!cursor.gaps().isEmpty()) {
                 throw new IOException("records of partition " + partition + " have expired meanwhile; try again");
@@ -153,7 +153,7 @@ final class Verification {
         for (int failures = 0; cursor.next() < end; ) {
             long before = cursor.next();
             try {
-                new UploadedLog(job.partition(partition)).read(cursor, end, records, () -> true);
+                new UploadedLog(context.partition(partition)).read(cursor, end, records, () -> true);
             } catch (IOException e) {
                 failures = cursor.next() > before ? 1 : failures + 1;
                 if (failures == ATTEMPTS) {

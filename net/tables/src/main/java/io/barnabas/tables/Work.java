@@ -2,9 +2,9 @@ package io.barnabas.tables;
 
 import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.common.text.Words;
-import io.barnabas.net.feature.table.shared.ConverterMessages.Order;
 import io.barnabas.net.feature.table.shared.ConverterMessages.Outcome;
 import io.barnabas.net.feature.table.shared.ConverterMessages.Places;
+import io.barnabas.net.feature.table.shared.ConverterMessages.TableWork;
 import io.barnabas.net.schema.cache.ParserCache;
 import io.barnabas.net.schema.rules.Parsers;
 import java.io.IOException;
@@ -31,16 +31,16 @@ final class Work {
         this.opener = opener;
     }
 
-    Outcome carryOut(Order order) {
+    Outcome carryOut(TableWork order) {
         if (stores == null || !order.places().equals(places)) {
             places = order.places();
             stores = opener.apply(places);
         }
-        Job job = new Job(order, stores, node, parsers);
+        ConversionContext context = new ConversionContext(order, stores, node, parsers);
         try {
             return order.verifiedBuild() == 0
-                    ? new Round(job, schedule).run()
-                    : new Outcome("", false, false, 0, null, 0, new Verification(job).run());
+                    ? new ConversionRound(context, schedule).run()
+                    : new Outcome("", false, false, 0, null, 0, new Verification(context).run());
         } catch (IOException | RuntimeException e) {
             return Outcome.failed(problem(e));
         }

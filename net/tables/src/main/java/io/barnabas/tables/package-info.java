@@ -1,4 +1,4 @@
-/** The converter: a child process of a node that turns uploaded records into Iceberg tables. Start at {@code Round}. */
+/** The converter: a child process of a node that turns uploaded records into Iceberg tables. Start at {@code ConversionRound}. */
 @NullMarked
 package io.barnabas.tables;
 

@@ -12,9 +12,9 @@ import io.barnabas.net.admin.message.TableMessages.Comparison;
 import io.barnabas.net.broker.objectstore.TableSetup;
 import io.barnabas.net.feature.table.shared.ConverterMessages;
 import io.barnabas.net.feature.table.shared.ConverterMessages.Answer;
-import io.barnabas.net.feature.table.shared.ConverterMessages.Order;
 import io.barnabas.net.feature.table.shared.ConverterMessages.Outcome;
 import io.barnabas.net.feature.table.shared.ConverterMessages.Ownership;
+import io.barnabas.net.feature.table.shared.ConverterMessages.TableWork;
 import io.barnabas.net.feature.table.shared.TableState;
 import io.barnabas.net.feature.table.shared.TableStore;
 import io.barnabas.net.schema.cache.ParserCache;
@@ -124,8 +124,8 @@ final class Rig implements Node {
         return upload(Stream.of(values).map(Rig::utf8).toArray(byte[][]::new));
     }
 
-    Order order(int verifiedBuild) {
-        return new Order(
+    TableWork order(int verifiedBuild) {
+        return new TableWork(
                 new ConverterMessages.Places("", "", "id"),
                 new ConverterMessages.Topic("orders", source, partitions, valueSubject),
                 ownership,
@@ -154,7 +154,7 @@ final class Rig implements Node {
         return outcome.comparison();
     }
 
-    TableStore.Build build() throws IOException {
+    TableStore.StoredBuild build() throws IOException {
         return tables.builds("orders").getFirst();
     }
 
@@ -162,8 +162,9 @@ final class Rig implements Node {
         return tables.state(build());
     }
 
-    TableVersion version(TableStore.Build build) throws IOException {
-        return TableVersion.read(new Job(order(0), new Stores(log, tables), this, new ParserCache()), build);
+    TableVersion version(TableStore.StoredBuild build) throws IOException {
+        return TableVersion.read(
+                new ConversionContext(order(0), new Stores(log, tables), this, new ParserCache()), build);
     }
 
     /** Returns the rows of the newest version by partition and offset. Nulls are left out, and bytes are shown as text. */

@@ -283,7 +283,7 @@ class RoundTest {
     void anotherLogGetsAnotherBuildAndAStaleOrderChangesNothing() throws Exception {
         rig.uploadText("old");
         rig.convert();
-        TableStore.Build first = rig.build();
+        TableStore.StoredBuild first = rig.build();
         rig.source = "topics/orders/second/";
         rig.uploadText("new");
         rig.refusal = "not the owner";
@@ -350,7 +350,7 @@ class RoundTest {
     void aTableWithoutItsHintIsNotReplaced() throws Exception {
         rig.uploadText("a");
         rig.convert();
-        TableStore.Build build = rig.build();
+        TableStore.StoredBuild build = rig.build();
         rig.files.objects.remove(build.directory() + TableStore.HINT);
         rig.restart();
         assertThat(rig.round().problem()).contains("version-hint.text is missing");

@@ -177,7 +177,7 @@ class RevocationTest {
                     .orElseThrow();
         }
         TableStore store = TableStore.open(StorageUrl.parse(tables.toUri().toString()), storageId);
-        TableStore.Build build = store.commit(store.unused(TOPIC, 1), "00001-" + new UUID(0, 0));
+        TableStore.StoredBuild build = store.commit(store.unused(TOPIC, 1), "00001-" + new UUID(0, 0));
         Files.writeString(tables.resolve(build.metadataKey()), "{\"column\": \"salary\"}");
     }
 

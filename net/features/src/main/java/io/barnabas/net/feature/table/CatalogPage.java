@@ -14,7 +14,7 @@ import io.barnabas.net.broker.security.access.Access;
 import io.barnabas.net.broker.security.access.AccessControl;
 import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.feature.table.shared.TableStore;
-import io.barnabas.net.feature.table.shared.TableStore.Build;
+import io.barnabas.net.feature.table.shared.TableStore.StoredBuild;
 import io.netty.handler.codec.http.HttpMethod;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -100,7 +100,7 @@ final class CatalogPage implements Page {
         if (!request.access(control).allowsTopic(Operation.READ, topic)) {
             throw new RefusedException(403, request.principal() + " may not read topic '" + topic + "'");
         }
-        Optional<Build> found = tables.find(name).filter(Build::isReadable);
+        Optional<StoredBuild> found = tables.find(name).filter(StoredBuild::isReadable);
         if (found.isEmpty()) {
             boolean isComing = broker.image()
                     .topic(name)

@@ -16,7 +16,7 @@ import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.feature.schema.SchemaRegistry;
 import io.barnabas.net.feature.table.shared.ConverterMessages;
 import io.barnabas.net.feature.table.shared.ConverterMessages.Answer;
-import io.barnabas.net.feature.table.shared.ConverterMessages.Order;
+import io.barnabas.net.feature.table.shared.ConverterMessages.TableWork;
 import io.barnabas.net.schema.format.SchemaId;
 import io.barnabas.net.schema.rules.RegistryException;
 import io.barnabas.net.schema.rules.Resolver;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /** Makes the orders for a converter from the metadata, and answers its questions. Methods block. */
 record ConverterOrders(BrokerView broker, MetadataQuorum quorum, ClusterStorage storage, SchemaRegistry registry) {
     /** Returns the order for a round, or fails with the reason why there can be none. */
-    Order round(TopicInfo topic) throws IOException {
+    TableWork round(TopicInfo topic) throws IOException {
         MetadataImage image = broker.image();
         Optional<String> obstacle = TableSetup.obstacle(
                 image, topic.configs(), broker.nodeSettings().inForce());
@@ -41,11 +41,11 @@ record ConverterOrders(BrokerView broker, MetadataQuorum quorum, ClusterStorage 
         return order(image, topic, 0);
     }
 
-    Order comparison(TopicInfo topic, int build) throws IOException {
+    TableWork comparison(TopicInfo topic, int build) throws IOException {
         return order(broker.image(), topic, build);
     }
 
-    private Order order(MetadataImage image, TopicInfo topic, int verifiedBuild) throws IOException {
+    private TableWork order(MetadataImage image, TopicInfo topic, int verifiedBuild) throws IOException {
         StorageClaim claim = StorageLayout.claim(image);
         long undoPeriod = claim.last().undoPeriods().isEmpty()
                 ? 0
@@ -53,7 +53,7 @@ record ConverterOrders(BrokerView broker, MetadataQuorum quorum, ClusterStorage 
         boolean hasDiscarded = undoPeriod != 0
                 && claim.lastChange().orElse(null) instanceof StorageClaim.TakenOver taken
                 && !taken.keepsUploads();
-        return new Order(
+        return new TableWork(
                 places(image).orElseThrow(() -> new IOException("the cluster lacks storage.url or table.url")),
                 new ConverterMessages.Topic(
                         topic.name(),
@@ -97,17 +97,17 @@ record ConverterOrders(BrokerView broker, MetadataQuorum quorum, ClusterStorage 
         }
     }
 
-    ConverterProcess.Questions questionsOf(Order order) {
+    ConverterProcess.Questions questionsOf(TableWork order) {
         return new Answers(order);
     }
 
     private final class Answers implements ConverterProcess.Questions {
-        private final Order order;
+        private final TableWork order;
 
         /** The converter fixes its end offsets before its first question, so this has the schemas of all its records. */
         private @Nullable Resolver resolver;
 
-        Answers(Order order) {
+        Answers(TableWork order) {
             this.order = order;
         }
 

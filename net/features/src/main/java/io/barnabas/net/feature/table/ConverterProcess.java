@@ -104,7 +104,7 @@ final class ConverterProcess implements AutoCloseable {
      * @param isWanted ends the order when it returns false
      * @throws IOException if the process has ended or was ended; it takes no further order
      */
-    Outcome call(ConverterMessages.Order order, Questions questions, BooleanSupplier isWanted)
+    Outcome call(ConverterMessages.TableWork order, Questions questions, BooleanSupplier isWanted)
             throws IOException, InterruptedException {
         heardNs = System.nanoTime();
         outgoing.add(order);

@@ -6,7 +6,7 @@ import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.admin.message.TableMessages.Order;
 import io.barnabas.net.broker.objectstore.TableSetup;
 import io.barnabas.net.feature.table.shared.TableStore;
-import io.barnabas.net.feature.table.shared.TableStore.Build;
+import io.barnabas.net.feature.table.shared.TableStore.StoredBuild;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -25,13 +25,13 @@ record TableChanges(Tables tables, ConverterOrders orders) {
         }
         orders.requireOwner(false);
         int newest = store.builds(order.topic()).stream()
-                .mapToInt(Build::number)
+                .mapToInt(StoredBuild::number)
                 .max()
                 .orElse(0);
         if (newest != order.build() && newest != order.build() + 1) {
             throw AdminException.refused("the table has changed meanwhile; run the command again");
         } else if (newest == order.build() && !order.dryRun()) {
-            Build next = store.unused(order.topic(), newest + 1);
+            StoredBuild next = store.unused(order.topic(), newest + 1);
             store.commit(next, TableStore.REQUESTED);
             return next.number();
         }
@@ -41,13 +41,13 @@ record TableChanges(Tables tables, ConverterOrders orders) {
     /** Deletes some files of a build, and returns whether all are gone. */
     boolean delete(Order order) throws IOException {
         TableStore store = storeFor(order);
-        List<Build> builds = store.builds(order.topic());
-        Optional<Build> found =
+        List<StoredBuild> builds = store.builds(order.topic());
+        Optional<StoredBuild> found =
                 builds.stream().filter(one -> one.number() == order.build()).findFirst();
         if (found.isEmpty()) {
             return true;
         }
-        Build build = found.get();
+        StoredBuild build = found.get();
         boolean isBegun = build.hint().equals(TableStore.DELETING);
         if (!isBegun && build.equals(builds.getFirst()) && isAppending(order)) {
             throw AdminException.refused("topic '" + order.topic() + "' is still converted to this table; first run"

@@ -8,7 +8,7 @@ import io.barnabas.net.admin.message.TableMessages.Verify;
 import io.barnabas.net.admin.message.TableMessages.VerifyStatus;
 import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.feature.table.shared.ConverterMessages;
-import io.barnabas.net.feature.table.shared.TableStore.Build;
+import io.barnabas.net.feature.table.shared.TableStore.StoredBuild;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -55,13 +55,13 @@ final class TableComparisons implements AutoCloseable {
 
     private Comparison compare(String table, Job job) throws IOException, InterruptedException {
         tables.requireStore();
-        Build build = tables.find(table)
-                .filter(Build::isReadable)
+        StoredBuild build = tables.find(table)
+                .filter(StoredBuild::isReadable)
                 .orElseThrow(() -> new IOException("there is no table '" + table + "'"));
         TopicInfo topic = orders.currentImage()
                 .topic(build.topic())
                 .orElseThrow(() -> new IOException("topic '" + build.topic() + "' no longer exists"));
-        ConverterMessages.Order order = orders.comparison(topic, build.number());
+        ConverterMessages.TableWork order = orders.comparison(topic, build.number());
         try (ConverterProcess process = new ConverterProcess(ConverterCommand.of(rounds.hasConverter() ? 2 : 1))) {
             ConverterMessages.Outcome outcome = process.call(order, orders.questionsOf(order), job::isWanted);
             if (outcome.comparison() == null) {

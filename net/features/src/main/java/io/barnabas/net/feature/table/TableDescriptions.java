@@ -19,7 +19,7 @@ import io.barnabas.net.common.config.HostPort;
 import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.feature.table.shared.TableState;
 import io.barnabas.net.feature.table.shared.TableStore;
-import io.barnabas.net.feature.table.shared.TableStore.Build;
+import io.barnabas.net.feature.table.shared.TableStore.StoredBuild;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +40,7 @@ final class TableDescriptions {
     private final Semaphore reading = new Semaphore(2, true);
 
     /** @param problem why the state of a build that has one could not be read */
-    private record Stored(Optional<Build> build, Optional<TableState> state, String problem) {}
+    private record Stored(Optional<StoredBuild> build, Optional<TableState> state, String problem) {}
 
     TableDescriptions(ReplicaAccess broker, Tables tables, Optional<TableFeature.Http> http) {
         this.broker = broker;
@@ -53,7 +53,7 @@ final class TableDescriptions {
         List<TopicInfo> appending = TableRounds.appending(broker.image()).stream()
                 .filter(topic -> visible.test(topic.name()))
                 .toList();
-        Map<String, Optional<Build>> builds = new TreeMap<>();
+        Map<String, Optional<StoredBuild>> builds = new TreeMap<>();
         appending.forEach(topic -> builds.put(topic.name(), Optional.empty()));
         tables.all(visible).forEach((name, build) -> builds.put(name, Optional.of(build)));
         Map<String, Condition> conditions =
@@ -69,10 +69,10 @@ final class TableDescriptions {
             throw AdminException.denied("you may not describe topic '" + topicName + "'");
         }
         TableStore store = tables.requireStore();
-        Optional<Build> build = tables.find(given);
+        Optional<StoredBuild> build = tables.find(given);
         boolean isNewest = given.equals(topicName)
                 || (build.isPresent()
-                        && tables.find(topicName).map(Build::number).equals(build.map(Build::number)));
+                        && tables.find(topicName).map(StoredBuild::number).equals(build.map(StoredBuild::number)));
         String name = isNewest ? topicName : given;
         Optional<TopicInfo> topic = appending(name);
         if (build.isEmpty() && topic.isEmpty()) {
@@ -108,7 +108,7 @@ final class TableDescriptions {
                         .equals(stored.state().map(TableState::source));
     }
 
-    private Stored read(Optional<Build> build) {
+    private Stored read(Optional<StoredBuild> build) {
         if (build.isEmpty()
                 || List.of(TableStore.REQUESTED, TableStore.DELETING)
                         .contains(build.get().hint())) {
@@ -145,7 +145,7 @@ final class TableDescriptions {
         }
         return new Summary(
                 name,
-                stored.build().map(Build::number).orElse(0),
+                stored.build().map(StoredBuild::number).orElse(0),
                 state,
                 problem,
                 stored.state().map(TableState::totals).orElse(Totals.NONE),

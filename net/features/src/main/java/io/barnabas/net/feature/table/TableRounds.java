@@ -10,8 +10,8 @@ import io.barnabas.net.broker.objectstore.TableSetup;
 import io.barnabas.net.common.config.DynamicKeys;
 import io.barnabas.net.common.text.CatchUp;
 import io.barnabas.net.common.text.Causes;
-import io.barnabas.net.feature.table.shared.ConverterMessages.Order;
 import io.barnabas.net.feature.table.shared.ConverterMessages.Outcome;
+import io.barnabas.net.feature.table.shared.ConverterMessages.TableWork;
 import io.barnabas.tasks.Task;
 import java.io.IOException;
 import java.time.Duration;
@@ -166,7 +166,7 @@ final class TableRounds {
 
     private Outcome round(TopicInfo topic, long begunAt) throws InterruptedException {
         try {
-            Order order = orders.round(topic);
+            TableWork order = orders.round(topic);
             ConverterProcess process = converter;
             if (process == null || !process.isAlive()) {
                 stopConverter();

@@ -6,7 +6,7 @@ import io.barnabas.net.broker.BrokerView;
 import io.barnabas.net.broker.objectstore.StorageUrl;
 import io.barnabas.net.feature.table.shared.ConverterMessages.Places;
 import io.barnabas.net.feature.table.shared.TableStore;
-import io.barnabas.net.feature.table.shared.TableStore.Build;
+import io.barnabas.net.feature.table.shared.TableStore.StoredBuild;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -53,11 +53,11 @@ final class Tables {
         return at < 0 ? table : table.substring(0, at);
     }
 
-    static String nameOf(Build build) {
+    static String nameOf(StoredBuild build) {
         return build.topic() + SEPARATOR + build.number();
     }
 
-    Optional<Build> find(String table) throws IOException {
+    Optional<StoredBuild> find(String table) throws IOException {
         String topic = topicOf(table);
         Optional<TableStore> store = store();
         if (store.isEmpty() || TopicNames.validationError(topic).isPresent()) {
@@ -69,12 +69,12 @@ final class Tables {
     }
 
     /** Returns the builds of some topics by name. */
-    Map<String, Build> all(Predicate<String> topics) throws IOException {
-        Map<String, Build> all = new LinkedHashMap<>();
+    Map<String, StoredBuild> all(Predicate<String> topics) throws IOException {
+        Map<String, StoredBuild> all = new LinkedHashMap<>();
         Optional<TableStore> store = store();
         if (store.isPresent()) {
             for (String topic : store.get().topics()) {
-                List<Build> builds = topics.test(topic) ? store.get().builds(topic) : List.of();
+                List<StoredBuild> builds = topics.test(topic) ? store.get().builds(topic) : List.of();
                 builds.forEach(build -> all.put(all.containsKey(topic) ? nameOf(build) : topic, build));
             }
         }

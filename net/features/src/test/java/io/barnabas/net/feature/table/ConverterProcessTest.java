@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /** The node's side of a converter that misbehaves, for which a shell stands in. */
 class ConverterProcessTest {
     private static final long GB = 1L << 30;
-    private static final ConverterMessages.Order ORDER = new ConverterMessages.Order(
+    private static final ConverterMessages.TableWork ORDER = new ConverterMessages.TableWork(
             new ConverterMessages.Places("", "", ""),
             new ConverterMessages.Topic("orders", "", 1, ""),
             new ConverterMessages.Ownership(0, false, true),

@@ -24,7 +24,7 @@ public final class ConverterMessages {
      * @param verifiedBuild the build to compare with the log; 0 for a round of conversion
      * @param expiryMs the time by which snapshots expire, which is never ahead
      */
-    public record Order(
+    public record TableWork(
             Places places, Topic topic, Ownership ownership, int verifiedBuild, long nowMs, long expiryMs) {}
 
     public record Places(String storageUrl, String tableUrl, String storageId) {}

@@ -50,13 +50,13 @@ public record TableStore(ObjectStore objects, String location, String storageId)
     private static final ObjectMapper JSON = ReportJson.mapper();
 
     /**
-     * A build as it was just read.
+     * One of a topic's tables, as it was just read. Each rebuild makes another.
      *
      * @param directory its directory in the store
      * @param hint the name of its version, or one of the constants
      * @param hintVersion the condition for replacing the hint; empty if there is none yet
      */
-    public record Build(String topic, int number, String directory, String hint, Optional<String> hintVersion) {
+    public record StoredBuild(String topic, int number, String directory, String hint, Optional<String> hintVersion) {
         public boolean isReadable() {
             return VERSION.matcher(hint).matches();
         }
@@ -65,8 +65,8 @@ public record TableStore(ObjectStore objects, String location, String storageId)
             return directory + METADATA + hint + METADATA_SUFFIX;
         }
 
-        public Build at(String version) {
-            return new Build(topic, number, directory, version, hintVersion);
+        public StoredBuild at(String version) {
+            return new StoredBuild(topic, number, directory, version, hintVersion);
         }
     }
 
@@ -101,12 +101,13 @@ public record TableStore(ObjectStore objects, String location, String storageId)
     }
 
     /** Returns the builds of a topic, the newest first. */
-    public List<Build> builds(String topic) throws IOException {
-        List<Build> builds = new ArrayList<>();
+    public List<StoredBuild> builds(String topic) throws IOException {
+        List<StoredBuild> builds = new ArrayList<>();
         for (ObjectStore.Listed listed : objects.list(storageId + "/" + topic + "/")) {
             if (BUILD.matcher(listed.name()).matches()) {
-                Build unused = unused(topic, Integer.parseInt(listed.name().replace("/", "")));
-                Optional<Build> found = build(topic, unused.number());
+                StoredBuild unused =
+                        unused(topic, Integer.parseInt(listed.name().replace("/", "")));
+                Optional<StoredBuild> found = build(topic, unused.number());
                 if (found.isPresent()) {
                     builds.add(found.get());
                 } else if (!objects.list(unused.directory() + DATA).isEmpty()) {
@@ -118,14 +119,14 @@ public record TableStore(ObjectStore objects, String location, String storageId)
         if (builds.isEmpty()) {
             requireMarker();
         }
-        builds.sort(Comparator.comparingInt(Build::number).reversed());
+        builds.sort(Comparator.comparingInt(StoredBuild::number).reversed());
         return builds;
     }
 
-    public Optional<Build> build(String topic, int number) throws IOException {
+    public Optional<StoredBuild> build(String topic, int number) throws IOException {
         String directory = unused(topic, number).directory();
         return objects.get(directory + HINT)
-                .map(hint -> new Build(
+                .map(hint -> new StoredBuild(
                         topic,
                         number,
                         directory,
@@ -134,8 +135,9 @@ public record TableStore(ObjectStore objects, String location, String storageId)
     }
 
     /** Returns a build that does not exist yet. */
-    public Build unused(String topic, int number) {
-        return new Build(topic, number, storageId + "/" + topic + "/" + number + "/", REQUESTED, Optional.empty());
+    public StoredBuild unused(String topic, int number) {
+        return new StoredBuild(
+                topic, number, storageId + "/" + topic + "/" + number + "/", REQUESTED, Optional.empty());
     }
 
     /**
@@ -143,11 +145,11 @@ public record TableStore(ObjectStore objects, String location, String storageId)
      *
      * @throws IOException if it has changed since it was read, or if the outcome is unknown
      */
-    public Build commit(Build build, String hint) throws IOException {
+    public StoredBuild commit(StoredBuild build, String hint) throws IOException {
         Optional<String> written =
                 objects.replace(build.directory() + HINT, build.hintVersion(), hint.getBytes(StandardCharsets.UTF_8));
         if (written.isPresent()) {
-            return new Build(build.topic(), build.number(), build.directory(), hint, written);
+            return new StoredBuild(build.topic(), build.number(), build.directory(), hint, written);
         }
         // A repeated request is refused because of its own first attempt.
         return build(build.topic(), build.number())
@@ -156,7 +158,7 @@ public record TableStore(ObjectStore objects, String location, String storageId)
     }
 
     /** Reads Iceberg's metadata of a build's version. */
-    public ByteBuffer metadata(Build build) throws IOException {
+    public ByteBuffer metadata(StoredBuild build) throws IOException {
         if (!build.isReadable()) {
             throw new IOException(build.directory() + HINT + " is missing or damaged; write the name of the newest *"
                     + METADATA_SUFFIX + " into it, without that suffix, or run 'barnabas table rebuild " + build.topic()
@@ -167,7 +169,7 @@ public record TableStore(ObjectStore objects, String location, String storageId)
                 .bytes();
     }
 
-    public TableState state(Build build) throws IOException {
+    public TableState state(StoredBuild build) throws IOException {
         Properties read = JSON.readValue(new ByteBufferBackedInputStream(metadata(build)), Properties.class);
         return TableState.of(read == null || read.properties() == null ? Map.of() : read.properties());
     }

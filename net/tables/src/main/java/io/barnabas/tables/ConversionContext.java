@@ -1,14 +1,14 @@
 package io.barnabas.tables;
 
 import io.barnabas.log.tier.StoredPartition;
-import io.barnabas.net.feature.table.shared.ConverterMessages.Order;
+import io.barnabas.net.feature.table.shared.ConverterMessages.TableWork;
 import io.barnabas.net.feature.table.shared.TableStore;
 import io.barnabas.net.schema.rules.Parsers;
 import java.time.Duration;
 
-/** An order, and what is needed to carry it out. */
-record Job(Order order, Stores stores, Node node, Parsers parsers, long begunNs) {
-    Job(Order order, Stores stores, Node node, Parsers parsers) {
+/** The work for one table, and what is needed to carry it out. */
+record ConversionContext(TableWork order, Stores stores, Node node, Parsers parsers, long begunNs) {
+    ConversionContext(TableWork order, Stores stores, Node node, Parsers parsers) {
         this(order, stores, node, parsers, System.nanoTime());
     }
 

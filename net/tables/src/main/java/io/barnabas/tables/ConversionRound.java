@@ -5,25 +5,25 @@ import io.barnabas.net.feature.table.shared.ConverterMessages.Outcome;
 import io.barnabas.net.feature.table.shared.ConverterMessages.Topic;
 import io.barnabas.net.feature.table.shared.TableState;
 import io.barnabas.net.feature.table.shared.TableStore;
-import io.barnabas.net.feature.table.shared.TableStore.Build;
+import io.barnabas.net.feature.table.shared.TableStore.StoredBuild;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
 /** One round for a table: it finds or creates it, sweeps it, appends the new records, and merges small files. */
-record Round(Job job, UpkeepSchedule schedule) {
+record ConversionRound(ConversionContext context, UpkeepSchedule schedule) {
     Outcome run() throws IOException {
         TableVersion table = open();
-        if (job.order().ownership().hasDiscarded()) {
+        if (context.order().ownership().hasDiscarded()) {
             table = withoutDiscardedRows(table);
         }
         String directory = table.build().directory();
         List<String> problems = new ArrayList<>();
         // The sweep comes first, so that rounds that keep failing do not fill the store.
-        if (schedule.takeSweep(directory, job.order().nowMs())) {
+        if (schedule.takeSweep(directory, context.order().nowMs())) {
             try {
-                new Sweeper(job, table).run();
+                new Sweeper(context, table).run();
             } catch (IOException | RuntimeException e) {
                 problems.add("old files cannot be deleted: " + Work.problem(e));
                 schedule.sweepSoon(directory);
@@ -34,7 +34,7 @@ record Round(Job job, UpkeepSchedule schedule) {
         boolean isComplete = false;
         long offsetsLeft = 0;
         if (table.state().divergence().isEmpty()) {
-            Conversion.Result converted = new Conversion(job, table).run();
+            Conversion.Result converted = new Conversion(context, table).run();
             problems.addAll(0, converted.problems());
             hasMore = converted.hasMore();
             offsetsLeft = converted.offsetsLeft();
@@ -59,7 +59,7 @@ record Round(Job job, UpkeepSchedule schedule) {
         int before = problems.size();
         boolean hasMore = false;
         try {
-            hasMore = new Merger(job, table).run(problems);
+            hasMore = new Merger(context, table).run(problems);
         } catch (IOException | RuntimeException e) {
             problems.add("small files cannot be merged: " + Work.problem(e));
         }
@@ -71,17 +71,17 @@ record Round(Job job, UpkeepSchedule schedule) {
 
     /** Returns the newest build of the topic, or a new one if that was made from another log. */
     private TableVersion open() throws IOException {
-        Topic topic = job.order().topic();
-        TableStore store = job.tables();
-        List<Build> builds = store.builds(topic.name());
+        Topic topic = context.order().topic();
+        TableStore store = context.tables();
+        List<StoredBuild> builds = store.builds(topic.name());
         if (builds.isEmpty()) {
-            return TableVersion.create(job, store.unused(topic.name(), 1));
+            return TableVersion.create(context, store.unused(topic.name(), 1));
         }
-        Build newest = builds.getFirst();
+        StoredBuild newest = builds.getFirst();
         if (newest.hint().equals(TableStore.REQUESTED)) {
-            return TableVersion.create(job, newest);
+            return TableVersion.create(context, newest);
         } else if (!newest.hint().equals(TableStore.DELETING)) {
-            TableVersion table = TableVersion.read(job, newest);
+            TableVersion table = TableVersion.read(context, newest);
             if (!table.state().topic().equals(topic.name())) {
                 throw new IOException("topic '" + table.state().topic() + "' has the same directory in table.url, whose"
                         + " file system ignores case");
@@ -89,7 +89,7 @@ record Round(Job job, UpkeepSchedule schedule) {
                 return table;
             }
         }
-        return TableVersion.create(job, store.unused(topic.name(), newest.number() + 1));
+        return TableVersion.create(context, store.unused(topic.name(), newest.number() + 1));
     }
 
     /** Returns to the last version without the records of a clone, whose uploads were discarded. */
@@ -98,7 +98,7 @@ record Round(Job job, UpkeepSchedule schedule) {
             return table;
         }
         for (TableState.Checkpoint checkpoint : table.state().checkpoints().reversed()) {
-            TableVersion earlier = TableVersion.read(job, table.build(), checkpoint.version());
+            TableVersion earlier = TableVersion.read(context, table.build(), checkpoint.version());
             if (agreesWithLog(earlier.state())) {
                 earlier.publish(earlier.state());
                 return earlier;
@@ -110,7 +110,7 @@ record Round(Job job, UpkeepSchedule schedule) {
     private boolean agreesWithLog(TableState state) throws IOException {
         for (Map.Entry<Integer, TableState.Position> position :
                 state.positions().entrySet()) {
-            var stored = job.partition(position.getKey());
+            var stored = context.partition(position.getKey());
             boolean agrees = stored.manifestWithoutSegments().isEmpty()
                     ? position.getValue().nextOffset() == 0
                     : new UploadedLog(stored).compareWith(position.getValue()) == UploadedLog.Agreement.SAME;
