@@ -122,7 +122,7 @@ public final class ChaosRunCommand implements Callable<Integer> {
     @Option(
             names = "--distribution",
             paramLabel = "DIR",
-            description = "With --scenario everything: test the nodes and commands of this unpacked distribution.")
+            description = "Test the nodes and commands of this unpacked distribution.")
     private @Nullable Path distribution;
 
     @Option(
@@ -142,8 +142,8 @@ public final class ChaosRunCommand implements Callable<Integer> {
         if (scenario.text().equals(EverythingScenario.NAME)) {
             return runEverything();
         }
-        if (plan != null || distribution != null) {
-            throw new ParameterException(spec.commandLine(), "--plan and --distribution need --scenario everything");
+        if (plan != null) {
+            throw new ParameterException(spec.commandLine(), "--plan needs --scenario everything");
         }
         if (!loopback && RunSetup.needsUserNamespace()) {
             return RunSetup.callAsRoot(spec);
@@ -153,7 +153,7 @@ public final class ChaosRunCommand implements Callable<Integer> {
         PrintWriter out = output.messages();
         out.println("seed " + number + ", journal " + ChaosRun.journal(directory));
         ChaosRun.Options options = new ChaosRun.Options(
-                RunSetup.home(),
+                distribution == null ? RunSetup.home() : distribution,
                 directory,
                 scenario.text(),
                 scenario.scenarios(),
@@ -246,6 +246,6 @@ public final class ChaosRunCommand implements Callable<Integer> {
     private String repeat(long number) {
         return "barnabas chaos run --scenario " + scenario.text() + " --duration " + durationText() + " --seed "
                 + number + " --nodes " + nodes + settingsText() + (earlier == null ? "" : " --upgrade-from " + earlier)
-                + (loopback ? " --loopback" : "");
+                + (distribution == null ? "" : " --distribution " + distribution) + (loopback ? " --loopback" : "");
     }
 }

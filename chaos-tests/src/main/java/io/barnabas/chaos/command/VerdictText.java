@@ -68,7 +68,13 @@ final class VerdictText {
     }
 
     /** The result for one promise in JSON. */
-    record Promise(String promise, long checked, long broken, List<String> violations, List<String> undecided) {}
+    record Promise(
+            String promise,
+            long checked,
+            long broken,
+            List<String> violations,
+            List<String> undecided,
+            List<String> figures) {}
 
     /** Returns the results as fields of JSON. */
     static Map<String, Object> fields(Report report) {
@@ -91,7 +97,8 @@ final class VerdictText {
                         judgement.violations().stream()
                                 .map(Judgement.Violation::what)
                                 .toList(),
-                        judgement.undecided()))
+                        judgement.undecided(),
+                        judgement.figures()))
                 .toList();
     }
 
