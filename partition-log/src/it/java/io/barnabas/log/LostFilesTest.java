@@ -239,7 +239,9 @@ class LostFilesTest {
                     found++;
                 }
             }
-            assertThat(found).isEqualTo(3);
+            assertThat(found)
+                    .as("a recovery point and a mark of its creation for each replica")
+                    .isEqualTo(6);
         }
     }
 

@@ -26,19 +26,15 @@ final class SecurePlans {
             return plan;
         }
         List<PlanStep> steps = new ArrayList<>(plan.steps());
-        // An earlier release neither ends the access of an open stream, nor replaces its CA.
-        if (!plan.has(RandomPlan.Feature.UPGRADE)) {
 
-            String topic =
-                    plan.topics().get(random.nextInt(plan.topics().size())).name();
-            insert(steps, Action.REVOKE, topic, random);
-            boolean replacesCa = random.nextBoolean();
-            if (replacesCa && plan.has(Action.DECOMMISSION)) {
-                // The node that leaves may have the key of the CA, or return with its old certificate.
-                steps.addFirst(step(Action.REPLACE_CA, "", "finish"));
-            } else if (replacesCa) {
-                insert(steps, Action.REPLACE_CA, "", random);
-            }
+        String topic = plan.topics().get(random.nextInt(plan.topics().size())).name();
+        insert(steps, Action.REVOKE, topic, random);
+        boolean replacesCa = random.nextBoolean();
+        if (replacesCa && plan.has(Action.DECOMMISSION)) {
+            // The node that leaves may have the key of the CA, or return with its old certificate.
+            steps.addFirst(step(Action.REPLACE_CA, "", "finish"));
+        } else if (replacesCa) {
+            insert(steps, Action.REPLACE_CA, "", random);
         }
         return plan.adding(RandomPlan.Feature.SECURE, plan.conditions(), steps);
     }

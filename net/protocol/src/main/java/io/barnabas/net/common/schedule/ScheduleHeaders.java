@@ -63,12 +63,6 @@ public final class ScheduleHeaders {
         }
     }
 
-    /** Whether a valid request has a delay with a fraction of a millisecond. */
-    public static boolean hasFractionalDelay(List<? extends Header> headers) {
-        String after = values(headers).get(AFTER);
-        return after != null && DurationText.hasFraction(withoutSign(after));
-    }
-
     private static Map<String, String> values(List<? extends Header> headers) {
         Map<String, String> values = new HashMap<>();
         for (Header header : headers) {
