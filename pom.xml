@@ -164,7 +164,8 @@
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.4.1</awaitility.version>
-    <s3proxy.version>4.4.0</s3proxy.version>
+    <!-- The newest whose jar with dependencies is available. -->
+    <s3proxy.version>4.1.0</s3proxy.version>
     <kerby.version>2.1.2</kerby.version>
     <archunit.version>1.5.1</archunit.version>
     <!-- For the test of the Helm chart. -->
