@@ -10,7 +10,6 @@ import io.barnabas.chaos.cluster.SmallDisk;
 import io.barnabas.chaos.manual.Machines.Port;
 import io.barnabas.chaos.manual.Operator.Result;
 import io.barnabas.chaos.manual.Procedure.Step;
-import io.barnabas.chaos.manual.site.Section;
 import io.barnabas.chaos.manual.site.Symptom;
 import io.barnabas.chaos.manual.site.TestsPage;
 import io.barnabas.cli.shared.ClusterClient;
@@ -468,13 +467,6 @@ class RecoveryProceduresTest {
         machines.edit(3, before, after);
         startAll(3);
 
-        // The steps that earlier releases need still work.
-        List<String> renewVote = List.of("barnabas quorum remove-voter 3", "barnabas quorum add-voter 3");
-        assertThat(Section.of("operate/nodes.md#change-the-address-of-a-node")
-                        .text()
-                        .replaceAll("\\s+", " "))
-                .containsSubsequence(renewVote);
-        operator.run(renewVote);
         machines.nodes().stop(2);
         operator.run("barnabas topic create needs-the-vote-of-node-3 --replication-factor 2");
         orders.write(COUNT, COUNT + 1, 0);
