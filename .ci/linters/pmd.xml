@@ -3,9 +3,9 @@
   <rule ref="rulesets/java/quickstart.xml">
     <!-- The programs have no package, run on loopback, report any failure, and close their resources by ending. -->
     <exclude name="NoPackage"/>
-    <exclude name="UseUtilityClass"/>
+    <exclude name="InstantiableUtilityClass"/>
     <exclude name="AvoidUsingHardCodedIP"/>
-    <exclude name="AvoidCatchingThrowable"/>
+    <exclude name="AvoidCatchingGenericException"/>
     <exclude name="CloseResource"/>
     <!-- Matters of style in which the modules differ too. -->
     <exclude name="AssignmentInOperand"/>
