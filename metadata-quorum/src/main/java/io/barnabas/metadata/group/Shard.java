@@ -22,9 +22,10 @@ import io.barnabas.metadata.rules.transaction.TransactionSummary;
 import io.barnabas.tasks.Callbacks;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,7 +65,7 @@ final class Shard {
     private final Deque<Waiting> waiting = new ArrayDeque<>();
     private final List<Consumer<Machines>> whenLoaded = new ArrayList<>();
     private final Deque<Unsent> unsent = new ArrayDeque<>();
-    private final Set<CompletableFuture<Void>> ending = new HashSet<>();
+    private final Set<CompletableFuture<Void>> ending = Collections.newSetFromMap(new IdentityHashMap<>());
     /** Absent while the shard is loading. */
     private @Nullable Machines machines;
 

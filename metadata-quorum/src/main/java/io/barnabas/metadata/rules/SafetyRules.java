@@ -145,9 +145,12 @@ public final class SafetyRules {
 
     /** Returns a command with the same effect that all nodes understand. It stays valid if the level is raised meanwhile. */
     public static MetadataCommand atLevelOf(MetadataImage image, MetadataCommand command) {
-        if (!(command instanceof SafetyCommand typed) || image.has(FeatureLevels.Feature.TYPED_STATE)) {
-            return command;
-        }
+        return command instanceof SafetyCommand typed && !image.has(FeatureLevels.Feature.TYPED_STATE)
+                ? atLevel10(image, typed)
+                : command;
+    }
+
+    private static MetadataCommand atLevel10(MetadataImage image, SafetyCommand typed) {
         SafetyState present = image.safety();
         SafetyState none = SafetyState.NONE;
         return switch (typed) {

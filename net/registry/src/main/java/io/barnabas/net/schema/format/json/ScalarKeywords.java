@@ -61,7 +61,9 @@ final class ScalarKeywords {
 
     /** Returns 1 if the writer's bound is within the reader's, 0 if on it, and -1 if outside or missing. */
     private static int side(JsonNode written, JsonNode read, int inward) {
-        return written.isNumber() ? inward * written.decimalValue().compareTo(read.decimalValue()) : -1;
+        return written.isNumber()
+                ? inward * Integer.signum(written.decimalValue().compareTo(read.decimalValue()))
+                : -1;
     }
 
     static Causes strings(Node writer, Node reader) {
