@@ -182,7 +182,7 @@
     <!-- Fields with these annotations are set by picocli. -->
     <nullaway.injected>picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.ArgGroup,picocli.CommandLine.Mixin,picocli.CommandLine.Spec,picocli.CommandLine.ParentCommand</nullaway.injected>
     <!-- Every other warning fails the lint. These are matters of style, or ask for Guava and Error Prone's annotations. -->
-    <errorprone.style>-Xep:AnnotateFormatMethod:OFF -Xep:AssignmentExpression:OFF -Xep:BadImport:OFF -Xep:BadInstanceof:OFF -Xep:BoxingComparator:OFF -Xep:CanonicalDuration:OFF -Xep:ImmutableEnumChecker:OFF -Xep:InlineMeSuggester:OFF -Xep:JdkObsolete:OFF -Xep:MissingSummary:OFF -Xep:MixedMutabilityReturnType:OFF -Xep:OperatorPrecedence:OFF -Xep:RefactorSwitch:OFF -Xep:StringSplitter:OFF -Xep:UnnecessaryLambda:OFF</errorprone.style>
+    <errorprone.style>-Xep:AnnotateFormatMethod:OFF -Xep:AssignmentExpression:OFF -Xep:BadImport:OFF -Xep:BadInstanceof:OFF -Xep:BoxingComparator:OFF -Xep:CanonicalDuration:OFF -Xep:IfChainToSwitch:OFF -Xep:ImmutableEnumChecker:OFF -Xep:InlineMeSuggester:OFF -Xep:JdkObsolete:OFF -Xep:MissingSummary:OFF -Xep:MixedMutabilityReturnType:OFF -Xep:OperatorPrecedence:OFF -Xep:RefactorSwitch:OFF -Xep:StringSplitter:OFF -Xep:UnnecessaryLambda:OFF</errorprone.style>
     <!--
       These object to deliberate practice: loopback addresses, bytes in records, ordinals that golden files pin, metrics as doubles,
       and background threads that yield. Netty's futures are dropped on purpose, and ArchitectureTest checks the others.
@@ -1343,7 +1343,8 @@
             <configuration>
               <fork>true</fork>
               <compilerArgs combine.children="append">
-                <arg>-Xlint:all,-processing,-serial,-classfile,-this-escape</arg>
+                <!-- The code that protoc generates has fall-throughs. Error Prone finds those in ours. -->
+                <arg>-Xlint:all,-processing,-serial,-classfile,-this-escape,-fallthrough</arg>
                 <arg>-Werror</arg>
                 <!-- No annotation suppresses the warning about ExtendedOpenOption, which direct I/O needs. -->
                 <arg>-XDignore.symbol.file</arg>

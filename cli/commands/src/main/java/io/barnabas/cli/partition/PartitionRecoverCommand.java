@@ -125,7 +125,7 @@ final class PartitionRecoverCommand extends ClientCommand implements Runnable {
                 Recovery recovery = new Recovery(cluster, admin);
                 List<OfflinePartition> plan = plan(recovery, offline, out);
                 if (!plan.isEmpty() && confirm(admin, plan, out)) {
-                    recover(recovery, availability, plan, advice(admin, recovery, plan), out);
+                    recover(recovery, availability, plan, advice(recovery, plan), out);
                 }
             }
             results.print(spec.commandLine(), output);
@@ -236,7 +236,7 @@ final class PartitionRecoverCommand extends ClientCommand implements Runnable {
         }
     }
 
-    private ReplicationAdvice advice(Admin admin, Recovery recovery, List<OfflinePartition> plan) {
+    private ReplicationAdvice advice(Recovery recovery, List<OfflinePartition> plan) {
         Set<String> topics =
                 plan.stream().map(partition -> partition.id().topic()).collect(Collectors.toSet());
 

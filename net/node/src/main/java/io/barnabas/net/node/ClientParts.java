@@ -157,7 +157,7 @@ final class ClientParts {
                 groups,
                 offsets,
                 coordinators::ask,
-                new PeerRequests(config.nodeId(), nodes, clients, quorum::image),
+                new PeerRequests(config.nodeId(), nodes, clients),
                 new TopicTraffic(),
                 context.clock(),
                 context.tasks(),

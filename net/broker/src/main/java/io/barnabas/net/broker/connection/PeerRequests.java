@@ -2,7 +2,6 @@ package io.barnabas.net.broker.connection;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.net.PeerRpc;
 import io.barnabas.net.broker.Peers;
@@ -26,7 +25,6 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
 import org.apache.kafka.common.network.ClientInformation;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -45,11 +43,9 @@ public final class PeerRequests implements Peers {
     private final int nodeId;
     private final PeerRpc nodes;
     private final CompletableFuture<Answers> here;
-    private final Supplier<MetadataImage> metadata;
 
     /** @param here answers requests on this node; completes once the node serves clients */
-    public PeerRequests(int nodeId, PeerRpc nodes, CompletableFuture<Answers> here, Supplier<MetadataImage> metadata) {
-        this.metadata = metadata;
+    public PeerRequests(int nodeId, PeerRpc nodes, CompletableFuture<Answers> here) {
         this.nodeId = nodeId;
         this.here = here;
         this.nodes = nodes;

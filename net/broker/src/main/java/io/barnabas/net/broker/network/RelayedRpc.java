@@ -29,6 +29,7 @@ public final class RelayedRpc implements PeerRpc {
     private final Supplier<NetworkState> network;
 
     /** The direct requests that have no answer yet, each with its node. */
+    @SuppressWarnings("UndefinedEquals") // The same instance is meant.
     private final Map<CompletableFuture<ByteBuffer>, Integer> unanswered = new ConcurrentHashMap<>();
 
     public RelayedRpc(PeerRpc direct, Supplier<MetadataImage> image, Supplier<NetworkState> network) {

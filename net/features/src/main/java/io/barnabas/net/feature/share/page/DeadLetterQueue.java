@@ -39,7 +39,6 @@ import org.apache.kafka.common.utils.Utils;
 final class DeadLetterQueue {
 
     private static final short FETCH_VERSION = 8;
-    private static final short COMMIT_VERSION = 8;
 
     private final ReplicaAccess broker;
     private final Questions questions;
