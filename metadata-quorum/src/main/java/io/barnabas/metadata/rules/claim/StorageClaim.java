@@ -187,9 +187,14 @@ public record StorageClaim(
      * @param isConfirmed whether it has renewed since this node's start
      */
     public boolean mayBeOldCopy(boolean isConfirmed) {
-        return phase instanceof Owner
-                ? !isConfirmed
-                : conflict().filter(known -> !known.wasRunning()).isPresent();
+        return switch (phase) {
+            case Owner _ -> !isConfirmed;
+            // The replicas learn only a moment later that they continue after the uploads.
+            case Taking taking -> taking.keepsUploads();
+            case Settling settling -> settling.keepsUploads();
+            case Overtaken _, Forking _ ->
+                conflict().filter(known -> !known.wasRunning()).isPresent();
+        };
     }
 
     /** Returns a value that changes whenever leaders have to read their manifests again. */

@@ -34,4 +34,14 @@ class StorageClaimTest {
         assertThat(own.standing(new OwnerRecord(3, "other", 0, 0, "", 0, List.of(), null)))
                 .isEqualTo(Renewals.Standing.FOREIGN);
     }
+
+    @Test
+    void anOldCopyStaysOneUntilItHasKeptTheUploads() {
+        StorageClaim keeping = after(Optional.empty()).taking(List.of(), true);
+        StorageClaim settling = keeping.with(keeping.renewals(), new StorageClaim.Settling(List.of(), true));
+
+        assertThat(List.of(keeping, settling)).allMatch(claim -> claim.mayBeOldCopy(true));
+        assertThat(settling.settled(1).mayBeOldCopy(true)).isFalse();
+        assertThat(keeping.taking(List.of(), false).mayBeOldCopy(false)).isFalse();
+    }
 }

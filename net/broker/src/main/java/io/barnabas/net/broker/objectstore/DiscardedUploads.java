@@ -73,8 +73,8 @@ record DiscardedUploads(ObjectStore objects) {
                                     .filter(manifest ->
                                             manifest.stamp().writtenMs() > ownedUntilMs && manifest.endOffset() > 0)
                                     .map(manifest -> partition.getKey().name() + ":" + partition.getValue()
-                                            + ": the offsets up to " + (manifest.endOffset() - 1)
-                                            + " that this cluster's log lacks")))
+                                            + ": those of the offsets up to " + (manifest.endOffset() - 1)
+                                            + " that this cluster's log lacks, if any")))
                     .flatMap(Optional::stream)
                     .sorted()
                     .toList();
