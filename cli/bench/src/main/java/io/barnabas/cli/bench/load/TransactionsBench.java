@@ -83,6 +83,7 @@ public final class TransactionsBench {
         shown.put("producers", Integer.toString(settings.producers()));
         shown.put("partitions of a transaction", Integer.toString(topic.partitions()));
         shown.put("record size", settings.recordSize() + " B");
+        shown.put("rate", settings.perSecond() > 0 ? settings.perSecond() + " transactions/s" : "flat out");
         shown.put("offsets", Boolean.toString(settings.offsets()));
         return shown;
     }
