@@ -51,6 +51,7 @@ final class UpgradeApis implements UpdateFeaturesHandler.Cluster {
     private final NodeConfig config;
     private final MetadataQuorum quorum;
     private final ReleaseProbe probe;
+    private final RunningOriginal original = new RunningOriginal();
 
     UpgradeApis(NodeConfig config, MetadataQuorum quorum, ReleaseProbe probe) {
         this.config = config;
@@ -167,6 +168,9 @@ final class UpgradeApis implements UpdateFeaturesHandler.Cluster {
                     "from level " + image().featureLevel() + ", the only next level is " + FeatureLevels.NEWEST));
         }
         MetadataCommand raise = new MetadataCommand.RaiseFeatureLevel(level);
-        return Proposals.answer(raise, quorum.propose(raise));
+        return CompletableFuture.supplyAsync(() -> original.refusal(image()), Thread::startVirtualThread)
+                .thenCompose(refusal -> refusal.map(why -> CompletableFuture.<Proposals.Answer>completedFuture(
+                                new Proposals.Answer.Failed(Errors.FEATURE_UPDATE_FAILED, why)))
+                        .orElseGet(() -> Proposals.answer(raise, quorum.propose(raise))));
     }
 }
