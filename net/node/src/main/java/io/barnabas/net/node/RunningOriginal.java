@@ -27,7 +27,7 @@ final class RunningOriginal {
     private long seenMs;
 
     /** Returns why the upgrade must wait. Blocks. A store that fails cannot stop an upgrade. */
-    Optional<String> refusal(MetadataImage image) {
+    Optional<String> refusal(MetadataImage image, long nowMs) {
         Optional<ObjectStore> store = new ClusterStorage().at(image);
         try {
             if (store.isEmpty() || store.get().get(OwnerRecord.KEY).isPresent()) {
@@ -38,7 +38,7 @@ final class RunningOriginal {
                             .flatMap(listed -> BackupName.parse(listed.name()).stream())
                             .max(Comparator.naturalOrder()),
                     DynamicKeys.STORAGE_BACKUP_INTERVAL_MS.in(NodeOverrides.ofAll(image)),
-                    System.currentTimeMillis());
+                    nowMs);
         } catch (IOException e) {
             return Optional.empty();
         }
