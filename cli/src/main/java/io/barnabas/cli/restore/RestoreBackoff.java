@@ -25,27 +25,32 @@ final class RestoreBackoff implements Waits.Backoff {
 
     @Override
     public Optional<Duration> after(Exception failure, int attempts, Duration failingFor) {
-        return after(Causes.message(failure), failingFor);
+        report(Causes.message(failure), failingFor);
+        return after(failingFor);
     }
 
     /** Waits before the next attempt; returns false to give up. */
     boolean pause(String cause, Duration failingFor) {
-        Optional<Duration> pause = after(cause, failingFor);
+        report(cause, failingFor);
+        Optional<Duration> pause = after(failingFor);
         pause.ifPresent(Pause::of);
         return pause.isPresent();
     }
 
-    private Optional<Duration> after(String cause, Duration failingFor) {
-        if (failingFor.compareTo(ProgressWait.USUAL) > 0) {
-            return Optional.empty();
-        }
+    private static Optional<Duration> after(Duration failingFor) {
+        return failingFor.compareTo(ProgressWait.USUAL) > 0
+                ? Optional.empty()
+                : Optional.of(Duration.ofMillis(Math.clamp(failingFor.toMillis() / 2, 50, 2_000)));
+    }
+
+    private void report(String cause, Duration failingFor) {
         long last = reportedNs.get();
         if (failingFor.compareTo(SILENCE) > 0
+                && after(failingFor).isPresent()
                 && System.nanoTime() - last > REPORT_NS
                 && reportedNs.compareAndSet(last, System.nanoTime())) {
             notes.progress("retrying: " + cause);
         }
-        return Optional.of(Duration.ofMillis(Math.clamp(failingFor.toMillis() / 2, 50, 2_000)));
     }
 
     /** Returns the result of calls to the cluster, which may be repeated. */
