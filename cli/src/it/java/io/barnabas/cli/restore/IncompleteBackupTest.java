@@ -6,9 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.barnabas.cli.Run;
 import io.barnabas.cli.follow.Copies;
+import io.barnabas.net.broker.objectstore.rules.BackupName;
 import io.barnabas.net.feature.backup.rules.BackupEntry;
 import io.barnabas.net.feature.backup.rules.BackupFormat;
-import io.barnabas.net.feature.backup.rules.BackupName;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Files;

@@ -4,8 +4,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.barnabas.cli.Run;
 import io.barnabas.cli.local.ReservedPorts;
+import io.barnabas.net.broker.objectstore.rules.BackupName;
 import io.barnabas.net.common.kafkaclient.KafkaConnection;
-import io.barnabas.net.feature.backup.rules.BackupName;
 import io.barnabas.net.node.TestCluster;
 import java.io.IOException;
 import java.io.StringWriter;

@@ -2,13 +2,13 @@ package io.barnabas.cli.restore;
 
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.net.broker.objectstore.StorageLayout;
+import io.barnabas.net.broker.objectstore.rules.BackupName;
 import io.barnabas.net.common.config.RestoreMark;
 import io.barnabas.net.common.config.ScheduleNames;
 import io.barnabas.net.feature.backup.MetadataBackup;
 import io.barnabas.net.feature.backup.read.StoredCluster;
 import io.barnabas.net.feature.backup.read.StoredTopic;
 import io.barnabas.net.feature.backup.rules.BackupEntry;
-import io.barnabas.net.feature.backup.rules.BackupName;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

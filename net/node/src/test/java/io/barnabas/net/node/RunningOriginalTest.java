@@ -2,7 +2,7 @@ package io.barnabas.net.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.net.feature.backup.rules.BackupName;
+import io.barnabas.net.broker.objectstore.rules.BackupName;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 

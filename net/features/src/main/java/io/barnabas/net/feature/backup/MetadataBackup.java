@@ -1,9 +1,9 @@
 package io.barnabas.net.feature.backup;
 
 import io.barnabas.metadata.rules.image.GroupShards;
+import io.barnabas.net.broker.objectstore.rules.BackupName;
 import io.barnabas.net.feature.backup.rules.BackupEntry;
 import io.barnabas.net.feature.backup.rules.BackupFormat;
-import io.barnabas.net.feature.backup.rules.BackupName;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

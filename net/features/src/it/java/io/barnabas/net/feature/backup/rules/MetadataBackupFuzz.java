@@ -3,6 +3,7 @@ package io.barnabas.net.feature.backup.rules;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.net.broker.objectstore.rules.BackupName;
 import io.barnabas.net.common.config.Follows;
 import io.barnabas.net.common.config.RestoreMark;
 import io.barnabas.net.testing.Cost;

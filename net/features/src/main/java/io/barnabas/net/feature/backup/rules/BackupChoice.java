@@ -1,5 +1,6 @@
 package io.barnabas.net.feature.backup.rules;
 
+import io.barnabas.net.broker.objectstore.rules.BackupName;
 import java.util.ArrayList;
 import java.util.List;
 

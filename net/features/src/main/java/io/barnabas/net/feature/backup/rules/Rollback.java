@@ -1,6 +1,7 @@
 package io.barnabas.net.feature.backup.rules;
 
 import io.barnabas.metadata.rules.QuorumRecoveryRules;
+import io.barnabas.net.broker.objectstore.rules.BackupName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

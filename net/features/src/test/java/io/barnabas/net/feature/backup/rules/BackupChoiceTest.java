@@ -2,6 +2,7 @@ package io.barnabas.net.feature.backup.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.net.broker.objectstore.rules.BackupName;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;

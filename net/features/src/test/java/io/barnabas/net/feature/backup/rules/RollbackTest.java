@@ -4,6 +4,7 @@ import static io.barnabas.metadata.rules.QuorumRecoveryRules.SKIPPED_INDEXES;
 import static io.barnabas.metadata.rules.QuorumRecoveryRules.SKIPPED_TERMS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.net.broker.objectstore.rules.BackupName;
 import io.barnabas.net.feature.backup.rules.Rollback.Point;
 import java.util.ArrayList;
 import java.util.Comparator;

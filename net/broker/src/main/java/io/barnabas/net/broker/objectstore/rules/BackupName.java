@@ -1,4 +1,4 @@
-package io.barnabas.net.feature.backup.rules;
+package io.barnabas.net.broker.objectstore.rules;
 
 import java.time.DateTimeException;
 import java.time.Instant;
