@@ -39,7 +39,7 @@ public final class DeletionHold {
     /** Whether the hold may cover other topics in one image than in another. */
     public static boolean differs(MetadataImage before, MetadataImage after) {
         return coversCluster(before) != coversCluster(after)
-                || !StuckLetters.all(before).equals(StuckLetters.all(after))
+                || !before.safety().stuckLetters().equals(after.safety().stuckLetters())
                 || !reversingTopics(before).equals(reversingTopics(after));
     }
 

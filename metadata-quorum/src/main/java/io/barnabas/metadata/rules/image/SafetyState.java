@@ -14,6 +14,7 @@ import java.util.stream.Stream;
  *
  * @param differingReplicas by partition id, how its replicas are known to differ
  * @param redrives the unsettled batches of redrives, by their producer ids
+ * @param stuckLetters sorted by their topic ids
  * @param claim the claim to the directory in the remote storage
  */
 public record SafetyState(
@@ -29,7 +30,10 @@ public record SafetyState(
     public SafetyState {
         differingReplicas = Map.copyOf(differingReplicas);
         redrives = Map.copyOf(redrives);
-        stuckLetters = List.copyOf(stuckLetters);
+        stuckLetters = stuckLetters.stream()
+                .distinct()
+                .sorted(Comparator.comparing(StuckLetters::topicId).thenComparing(StuckLetters::partition))
+                .toList();
     }
 
     public SafetyState withDifferingReplicas(Map<UUID, String> next) {
@@ -41,14 +45,7 @@ public record SafetyState(
     }
 
     public SafetyState withStuckLetters(Stream<StuckLetters> next) {
-        return new SafetyState(
-                differingReplicas,
-                redrives,
-                next.distinct()
-                        .sorted(Comparator.comparing(StuckLetters::topicId).thenComparing(StuckLetters::partition))
-                        .toList(),
-                claim,
-                recovery);
+        return new SafetyState(differingReplicas, redrives, next.toList(), claim, recovery);
     }
 
     public SafetyState withClaim(Optional<StorageClaim> next) {

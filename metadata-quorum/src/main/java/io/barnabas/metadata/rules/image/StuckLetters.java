@@ -1,6 +1,8 @@
 package io.barnabas.metadata.rules.image;
 
 import io.barnabas.metadata.rules.codec.Tag;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.Set;
 import java.util.UUID;
 
@@ -12,6 +14,10 @@ public record StuckLetters(@Tag(1) UUID topicId, @Tag(2) int partition) {
     }
 
     static boolean covers(MetadataImage image, UUID topicId) {
-        return image.safety().stuckLetters().stream().anyMatch(stuck -> stuck.topicId.equals(topicId));
+        return Collections.binarySearch(
+                        image.safety().stuckLetters(),
+                        new StuckLetters(topicId, 0),
+                        Comparator.comparing(StuckLetters::topicId))
+                >= 0;
     }
 }

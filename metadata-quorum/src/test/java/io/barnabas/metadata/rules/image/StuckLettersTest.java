@@ -2,6 +2,8 @@ package io.barnabas.metadata.rules.image;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -17,5 +19,19 @@ class StuckLettersTest {
         assertThat(DeletionHold.covers(held, hold.topicId())).isTrue();
         assertThat(DeletionHold.covers(held, new UUID(1, 2))).isFalse();
         assertThat(DeletionHold.differs(held, MetadataImage.EMPTY)).isTrue();
+    }
+
+    @Test
+    void eachOfManyHoldsIsFound() {
+        SplittableRandom random = new SplittableRandom(1);
+        List<UUID> topics = Stream.generate(() -> new UUID(random.nextLong(), random.nextLong()))
+                .limit(20_000)
+                .toList();
+        List<UUID> stuck = topics.subList(0, 10_000);
+        MetadataImage held = MetadataImage.EMPTY.withSafety(SafetyState.NONE.withStuckLetters(
+                stuck.stream().flatMap(id -> Stream.of(new StuckLetters(id, 7), new StuckLetters(id, 2)))));
+
+        assertThat(topics.stream().filter(id -> DeletionHold.covers(held, id)).toList())
+                .isEqualTo(stuck);
     }
 }
