@@ -7,6 +7,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.barnabas.log.directory.SetAsideLog.Reason;
 import io.barnabas.log.rules.LogConfig;
+import io.barnabas.log.store.ObjectStore.Ancestry;
+import io.barnabas.log.tier.OldManifests;
 import io.barnabas.log.tier.rules.Manifest;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -228,5 +230,49 @@ class TieredOldDiskTest {
         start();
 
         assertThat(partition.readAll()).isEqualTo(partition.written.subList(0, 5));
+    }
+
+    private void awaitRefusal(String cause) {
+        until(() -> assertThat(partition.send(Batches.of("new")).toString()).contains(cause));
+    }
+
+    /** Starts a copy that is not stopped, as one of several replicas is not, while the bucket fails. */
+    private void startDuringOutage() throws IOException {
+        partition.store.ancestry(Ancestry.UNCONFIRMED);
+        partition.store.fail("get", "put", "replace");
+        start();
+        partition.write(1);
+    }
+
+    @Test
+    void aLogThatCouldNotBeComparedAtItsStartAcceptsNoWritesOnceTheDirectoryIsDisputed() throws Exception {
+        putBackCopy(5, FlushMode.ASYNC);
+        startDuringOutage();
+
+        partition.store.ancestry(Ancestry.DISPUTED);
+        assertThat(partition.send(Batches.of("new")).toString()).contains("cannot be read");
+        partition.store.fail("put", "replace");
+        awaitRefusal("its uploads go beyond its log");
+        assertThat(partition.leader().offsets().logEndOffset()).isEqualTo(6);
+
+        partition.store.ancestry(Ancestry.OWN);
+        partition.write(1);
+        partition.store.ancestry(Ancestry.DISPUTED);
+        partition.write(1);
+    }
+
+    @Test
+    void aCloneThatUploadsAfterTheStartOfTheOriginalDoesNotStopIt() throws Exception {
+        putBackCopy(5, FlushMode.ASYNC);
+        Manifest before = partition.manifest();
+        startDuringOutage();
+        Manifest later = before.stamped(
+                before.stamp().leaderEpoch(), System.currentTimeMillis() + 60_000, before.endOffset(), false);
+        partition.store.objects().put(TieredPartition.MANIFEST, OldManifests.withoutPages(later));
+
+        partition.store.ancestry(Ancestry.DISPUTED);
+        partition.store.fail("put", "replace");
+
+        until(() -> assertThat(partition.send(Batches.of("new"))).isInstanceOf(AppendOutcome.Appended.class));
     }
 }

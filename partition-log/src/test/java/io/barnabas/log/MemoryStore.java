@@ -31,9 +31,19 @@ public final class MemoryStore implements ObjectStore {
     private final List<String> calls = new CopyOnWriteArrayList<>();
     private volatile Hook before = (call, key) -> {};
     private volatile Hook after = (call, key) -> {};
+    private volatile Ancestry ancestry = Ancestry.OWN;
 
     public MemoryStore() {
         objects.put(MARKER, new byte[1]);
+    }
+
+    @Override
+    public Ancestry ancestry() {
+        return ancestry;
+    }
+
+    void ancestry(Ancestry next) {
+        ancestry = next;
     }
 
     public Map<String, byte[]> objects() {

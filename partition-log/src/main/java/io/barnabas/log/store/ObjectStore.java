@@ -107,9 +107,19 @@ public interface ObjectStore {
         return true;
     }
 
-    /** Whether the cluster may run on an old copy of its disks, and no operator has decided about the newer objects. Does not block. */
-    default boolean mayBeAheadOfCluster() {
-        return false;
+    /** Returns whether the objects may be newer than the cluster's disks. Does not block. */
+    default Ancestry ancestry() {
+        return Ancestry.OWN;
+    }
+
+    /** What a cluster knows about the writer of the newest objects. */
+    enum Ancestry {
+        /** It is this cluster, a later clone, or one about whose objects an operator has decided. */
+        OWN,
+        /** The cluster has not renewed its ownership since this node's start. */
+        UNCONFIRMED,
+        /** Another copy has continued the history of this cluster's disks, and its uploads may be kept. */
+        DISPUTED
     }
 
     /** The bytes of an object to be written, which may be read several times. */

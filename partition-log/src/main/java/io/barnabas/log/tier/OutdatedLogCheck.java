@@ -5,6 +5,7 @@ import io.barnabas.log.PartitionReplica.EpochEnd;
 import io.barnabas.log.PartitionReplica.Offsets;
 import io.barnabas.log.RemoteStorageConfig;
 import io.barnabas.log.rules.LogConfig;
+import io.barnabas.log.store.ObjectStore;
 import io.barnabas.log.tier.rules.Manifest;
 import java.io.IOException;
 import java.util.Optional;
@@ -18,7 +19,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Compares a replica's log with the manifest, before its first election. As the leader of an old copy it would give up the newer
  * uploads, and use their offsets again. A partition's only voter is stopped, because no other replica can show that its disk is old.
- * Any replica also notes where the uploads end while the whole cluster may be an old copy, for {@link RemoteLog#refusal}.
+ * Any replica also notes where the uploads end while the whole cluster may be an old copy, for {@link UploadsAtStart}.
  *
  * @param knownEpoch the highest leader epoch that the replica or the metadata knows
  * @param mayStop whether the replica must have all uploaded records
@@ -41,14 +42,14 @@ public record OutdatedLogCheck(LocalLog local, RemoteLog remote, TieredStorage n
                 || config.filter(this::isNeeded).isEmpty()) {
             return CompletableFuture.completedFuture(null);
         }
+        UploadsAtStart uploads = remote.uploadsAtStart();
+        uploads.begin();
         return node.checkTimeout()
-                .limit(CompletableFuture.supplyAsync(() -> read(config.get(), tiering.directory()), node.downloads()))
-                .thenAccept(found -> found.ifPresent(manifest -> {
-                    remote.noteUploadsAtStart(manifest.endOffset());
-                    if (mayStop && continuesLog(manifest)) {
-                        stop(manifest);
-                    }
-                }))
+                .limit(CompletableFuture.supplyAsync(() -> read(config.get()), node.downloads()))
+                .thenAccept(found -> {
+                    uploads.found(found);
+                    found.filter(manifest -> mayStop && continuesLog(manifest)).ifPresent(this::stop);
+                })
                 .exceptionally(error -> {
                     Throwable cause = error.getCause();
                     LOG.warn(
@@ -60,20 +61,16 @@ public record OutdatedLogCheck(LocalLog local, RemoteLog remote, TieredStorage n
     }
 
     private boolean isNeeded(RemoteStorageConfig config) {
-        return mayStop || config.store().mayBeAheadOfCluster();
+        return mayStop || config.store().ancestry() != ObjectStore.Ancestry.OWN;
     }
 
-    /** Returns the manifest, unless it may belong to a history that the operator has given up. */
-    private Optional<Manifest> read(RemoteStorageConfig config, String directory) {
+    private Optional<Manifest> read(RemoteStorageConfig config) {
         // The cluster has usually renewed its claim while this check waited for its turn.
         if (!isNeeded(config)) {
             return Optional.empty();
         }
         try {
-            return StoredPartition.of(config.store(), directory, local.partition())
-                    .manifestWithoutSegments()
-                    .filter(manifest ->
-                            manifest.stamp().writtenMs() >= config.starts().rivalGivenUpMs());
+            return remote.uploadsAtStart().read(config);
         } catch (IOException e) {
             throw new CompletionException(e);
         }

@@ -54,13 +54,11 @@ public final class RemoteLog {
     private final LocalLog local;
     private final TieredStorage node;
     private final SeenUploads seen;
+    private final UploadsAtStart atStart;
     private final AtomicBoolean isPolling = new AtomicBoolean();
     private volatile @Nullable Term term;
     private volatile Known known = new Known("", 0, 0);
     private volatile long polledMs;
-
-    /** The end of the uploads at this replica's start, until it is known that the cluster is no old copy; else 0. */
-    private volatile long uploadedAtStart;
 
     // Of the thread that ticks.
     private long polledOffset;
@@ -84,6 +82,7 @@ public final class RemoteLog {
         this.local = local;
         this.node = node;
         this.seen = new SeenUploads(local, node);
+        this.atStart = new UploadsAtStart(local, node);
     }
 
     /** Whether the partition is tiered. */
@@ -189,37 +188,16 @@ public final class RemoteLog {
         return isEnabled() ? known().cleanedTo() : Long.MAX_VALUE;
     }
 
-    void noteUploadsAtStart(long endOffset) {
-        uploadedAtStart = endOffset;
-    }
-
-    /** Whether new records would take offsets that the store already had for others when this replica started. */
-    private boolean isBehindUploads() {
-        if (uploadedAtStart == 0) {
-            return false;
-        }
-        boolean isBehind = isEnabled()
-                && local.offsets().logEndOffset() < uploadedAtStart
-                && node.config()
-                        .filter(config -> config.store().mayBeAheadOfCluster())
-                        .isPresent();
-        if (!isBehind) {
-            // A later clone must not stop this partition.
-            uploadedAtStart = 0;
-        }
-        return isBehind;
+    UploadsAtStart uploadsAtStart() {
+        return atStart;
     }
 
     /** Why appends are refused; empty when they are not. */
     public Optional<String> refusal() {
-        if (isBehindUploads()) {
-            return Optional.of(
-                    local.name() + " rejects writes, because its uploads go beyond its log: these disks may be"
-                            + " old copies or clones; run 'barnabas status'");
-        }
+        Optional<String> behind = atStart.refusal();
         Term present = term;
-        return present == null || !isEnabled()
-                ? Optional.empty()
+        return behind.isPresent() || present == null || !isEnabled()
+                ? behind
                 : present.archiver().refusal();
     }
 
@@ -479,6 +457,7 @@ public final class RemoteLog {
         seen.tick(config);
         Optional<Term> present = term();
         if (present.isPresent()) {
+            atStart.tick(config);
             present.get().archiver().tick(config);
             return;
         }

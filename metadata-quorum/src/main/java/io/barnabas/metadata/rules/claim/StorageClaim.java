@@ -181,14 +181,10 @@ public record StorageClaim(
                 && last().undoPeriods().isEmpty();
     }
 
-    /**
-     * Whether the cluster's disks may be older than the uploads.
-     *
-     * @param isConfirmed whether it has renewed since this node's start
-     */
-    public boolean mayBeOldCopy(boolean isConfirmed) {
+    /** Whether another copy had continued this cluster's history before its start, and its uploads may still be kept. */
+    public boolean mayBeOldCopy() {
         return switch (phase) {
-            case Owner _ -> !isConfirmed;
+            case Owner _ -> false;
             // The replicas learn only a moment later that they continue after the uploads.
             case Taking taking -> taking.keepsUploads();
             case Settling settling -> settling.keepsUploads();

@@ -40,8 +40,8 @@ class StorageClaimTest {
         StorageClaim keeping = after(Optional.empty()).taking(List.of(), true);
         StorageClaim settling = keeping.with(keeping.renewals(), new StorageClaim.Settling(List.of(), true));
 
-        assertThat(List.of(keeping, settling)).allMatch(claim -> claim.mayBeOldCopy(true));
-        assertThat(settling.settled(1).mayBeOldCopy(true)).isFalse();
-        assertThat(keeping.taking(List.of(), false).mayBeOldCopy(false)).isFalse();
+        assertThat(List.of(keeping, settling)).allMatch(StorageClaim::mayBeOldCopy);
+        assertThat(settling.settled(1).mayBeOldCopy()).isFalse();
+        assertThat(keeping.taking(List.of(), false).mayBeOldCopy()).isFalse();
     }
 }

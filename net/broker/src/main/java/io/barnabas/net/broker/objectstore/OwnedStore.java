@@ -61,11 +61,18 @@ final class OwnedStore implements ObjectStore {
     }
 
     @Override
-    public boolean mayBeAheadOfCluster() {
+    public Ancestry ancestry() {
         try {
-            return ownership.claim().mayBeOldCopy(ownership.isConfirmed());
+            StorageClaim claim = ownership.claim();
+            if (claim.mayBeOldCopy()) {
+                return Ancestry.DISPUTED;
+            }
+            return claim.state() == StorageClaim.State.OWNER && !ownership.isConfirmed()
+                    ? Ancestry.UNCONFIRMED
+                    : Ancestry.OWN;
         } catch (IOException hasMoved) {
-            return false;
+            // This instance is being replaced by that of the new directory, which decides.
+            return Ancestry.UNCONFIRMED;
         }
     }
 
