@@ -25,6 +25,9 @@ public final class ClaimRules {
     /** Commit {@link #overtaken}, and leave an objection in the store. */
     public record Objection() implements Step {}
 
+    /** Commit {@link #adopting}, and then decide again. */
+    public record Adoption() implements Step {}
+
     /** Renew, but only when it is known that the writer of a record no longer does. */
     public record RenewalAfter(OwnerRecord watched) implements Step {}
 
@@ -54,6 +57,8 @@ public final class ClaimRules {
             return new Renewal();
         } else if (claim.phase() instanceof Overtaken) {
             return new Objection();
+        } else if (!claim.last().exists() && found.exists() && !found.wasWritten()) {
+            return new Adoption();
         }
         // A cluster that has just started may be a clone, whose original renews that very record in a moment.
         boolean mayHaveTwin =
@@ -64,6 +69,14 @@ public final class ClaimRules {
             case UNCHANGED, MISSING -> mayHaveTwin ? new RenewalAfter(claim.last()) : new Renewal();
             case RENEWED -> new Renewal();
         };
+    }
+
+    /**
+     * Returns the claim of a cluster that comes from a release before 0.4.0, and takes the backups that it finds for its last renewal.
+     * It writes none before its first renewal, so any further one is that of another copy.
+     */
+    public static StorageClaim adopting(StorageClaim claim, OwnerRecord implied) {
+        return claim.with(new Renewals(implied, claim.renewals().pending(), List.of()), claim.phase());
     }
 
     /** A cluster that has just started may be an old copy, so it must see the newer uploads. A running one keeps seeing its own. */

@@ -35,6 +35,7 @@ public record OwnerRecord(
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Descent descent) {
 
     public static final String KEY = "owner";
+    public static final String UNKNOWN_ADDRESS = "an unknown address";
     public static final OwnerRecord NONE = new OwnerRecord(0, "", 0, 0, "", -1, List.of(), null);
 
     /** The time by which a renewal may be late. */
@@ -67,13 +68,29 @@ public record OwnerRecord(
         undoPeriods = List.copyOf(undoPeriods);
     }
 
+    /**
+     * Returns the record that stands for the owner of a directory that a release before 0.4.0 has used. Those releases write no
+     * record, but a backup of the metadata at each interval.
+     *
+     * @param token changes whenever the directory gets another backup
+     */
+    public static OwnerRecord impliedByBackups(String token, long newestMs, long intervalMs) {
+        return new OwnerRecord(0, token, newestMs, intervalMs, UNKNOWN_ADDRESS, 0, List.of(), null);
+    }
+
     public boolean exists() {
+        return !token.isEmpty();
+    }
+
+    /** Whether a cluster has written this record, as opposed to {@link #NONE} and one that {@link #impliedByBackups backups imply}. */
+    public boolean wasWritten() {
         return counter > 0;
     }
 
     /** Returns how long this record must stay unchanged to show that its cluster has stopped. */
     public long msUntilSilent(long nowMs) {
-        return nowMs - renewedMs > OLD_MS ? 0 : 2 * periodMs + LATE_MS;
+        long silenceMs = 2 * Math.min(periodMs, Long.MAX_VALUE / 4) + LATE_MS;
+        return nowMs - renewedMs > OLD_MS + silenceMs ? 0 : silenceMs;
     }
 
     Optional<String> run() {

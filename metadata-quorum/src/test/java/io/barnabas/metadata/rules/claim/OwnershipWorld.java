@@ -14,7 +14,7 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
 /**
- * An original, two clones, a bucket and its copy, in which each step checks the invariants of {@link StorageClaim}. Beside the
+ * An original, which may begin with a release before 0.4.0, two clones, a bucket and its copy, in which each step checks the invariants of {@link StorageClaim}. Beside the
  * claims it knows the truth: which records are of each cluster's history, and which cluster has made each upload.
  */
 final class OwnershipWorld {
@@ -70,6 +70,9 @@ final class OwnershipWorld {
 
         boolean isConfirmed;
 
+        /** Whether it still runs a release before 0.4.0, which writes backups instead of records. */
+        boolean isOld;
+
         Disks disks() {
             return new Disks(claim, Set.copyOf(history));
         }
@@ -78,6 +81,7 @@ final class OwnershipWorld {
             claim = disks.claim();
             history = new HashSet<>(disks.history());
             isRunning = true;
+            isOld = false;
             isConfirmed = false;
             drawn.clear();
         }
@@ -90,6 +94,9 @@ final class OwnershipWorld {
         }
 
         boolean mayWrite() {
+            if (isOld) {
+                return isRunning && !directory.owner.wasWritten();
+            }
             return isRunning
                     && isConfirmed
                     && claim.phase() instanceof StorageClaim.Owner
@@ -120,6 +127,7 @@ final class OwnershipWorld {
         this.random = random;
         this.trustsCounters = trustsCounters;
         clusters.add(new Cluster());
+        clusters.getFirst().isOld = random.nextInt(4) == 0;
         renew(clusters.getFirst(), 0);
         copyBucket();
     }
@@ -214,9 +222,19 @@ final class OwnershipWorld {
             return;
         }
         OwnerRecord found = cluster.directory.owner;
+        if (cluster.isOld) {
+            if (cluster.mayWrite()) {
+                cluster.directory.owner = OwnerRecord.impliedByBackups("backups " + ++draws, 1, 1);
+            }
+            return;
+        }
         switch (ClaimRules.next(cluster.judged(), found, cluster.isConfirmed)) {
             case ClaimRules.Objection _ ->
                 cluster.commit(ClaimRules.overtaken(cluster.claim, found, "objection", cluster.isConfirmed));
+            case ClaimRules.Adoption _ -> {
+                cluster.commit(ClaimRules.adopting(cluster.claim, found));
+                cluster.history.add(found.token());
+            }
             case ClaimRules.RenewalAfter(OwnerRecord watched)
             when !trustsCounters && isRenewedByAnother(watched, cluster) -> {}
             case ClaimRules.RenewalAfter _, ClaimRules.Renewal _ -> write(cluster, found, lost);
@@ -255,6 +273,9 @@ final class OwnershipWorld {
                         .isFalse();
             }
             directory.left.put(found.token(), directory.uploads);
+            if (!found.wasWritten()) {
+                directory.left.put(OwnerRecord.NONE.token(), directory.uploads);
+            }
             directory.owner = next;
         }
         if (lost == 0) {
@@ -268,7 +289,7 @@ final class OwnershipWorld {
     private void takeOver(Cluster cluster, boolean keeps) {
         boolean isUndecided = cluster.claim.phase() instanceof StorageClaim.Owner
                 || cluster.claim.phase() instanceof StorageClaim.Overtaken;
-        if (cluster.isRunning && isUndecided) {
+        if (cluster.isRunning && !cluster.isOld && isUndecided) {
             cluster.commit(
                     cluster.claim.taking(keeps ? List.of() : cluster.claim.undoable(cluster.directory.owner), keeps));
         }

@@ -245,7 +245,7 @@ final class ClientParts {
         KafkaEventLoops loops = new KafkaEventLoops(List.of(thread.next()));
         closing.add("the event loops", loops::close);
         ApiTable apis = new ApiTable(
-                new UpgradeApis(config, quorum, probe, context.clock()).all(loops.logins()),
+                new UpgradeApis(config, quorum, probe).all(context.clock(), loops.logins()),
                 new RequestLatencies(),
                 new EventLog(config.nodeId(), context.clock()::nowMs));
         Function<ProtectedListener, ListenerSecurity> security = security(

@@ -51,17 +51,14 @@ final class UpgradeApis implements UpdateFeaturesHandler.Cluster {
     private final NodeConfig config;
     private final MetadataQuorum quorum;
     private final ReleaseProbe probe;
-    private final ClusterClock clock;
-    private final RunningOriginal original = new RunningOriginal();
 
-    UpgradeApis(NodeConfig config, MetadataQuorum quorum, ReleaseProbe probe, ClusterClock clock) {
+    UpgradeApis(NodeConfig config, MetadataQuorum quorum, ReleaseProbe probe) {
         this.config = config;
         this.quorum = quorum;
         this.probe = probe;
-        this.clock = clock;
     }
 
-    List<Api<?, ?>> all(Executor logins) {
+    List<Api<?, ?>> all(ClusterClock clock, Executor logins) {
         List<Api<?, ?>> served = new ArrayList<>(List.of(
                 api(ApiKeys.METADATA, 0, 13, Gate.open(), this::metadata),
                 api(ApiKeys.DESCRIBE_CLUSTER, 0, 2, Gate.open(), this::describeCluster),
@@ -170,9 +167,6 @@ final class UpgradeApis implements UpdateFeaturesHandler.Cluster {
                     "from level " + image().featureLevel() + ", the only next level is " + FeatureLevels.NEWEST));
         }
         MetadataCommand raise = new MetadataCommand.RaiseFeatureLevel(level);
-        return CompletableFuture.supplyAsync(() -> original.refusal(image(), clock.nowMs()), Thread::startVirtualThread)
-                .thenCompose(refusal -> refusal.map(why -> CompletableFuture.<Proposals.Answer>completedFuture(
-                                new Proposals.Answer.Failed(Errors.FEATURE_UPDATE_FAILED, why)))
-                        .orElseGet(() -> Proposals.answer(raise, quorum.propose(raise))));
+        return Proposals.answer(raise, quorum.propose(raise));
     }
 }

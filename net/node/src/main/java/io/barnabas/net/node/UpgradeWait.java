@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Holds the start of a node back while its cluster's feature level is below {@link FeatureLevels#PREVIOUS}. Until then the node
- * runs only the metadata quorum and the {@link UpgradeApis}, opens no logs, changes nothing in the remote storage, and connects only with nodes
+ * runs only the metadata quorum and the {@link UpgradeApis}, opens neither logs nor the remote storage, and connects only with nodes
  * of its own release.
  */
 final class UpgradeWait {

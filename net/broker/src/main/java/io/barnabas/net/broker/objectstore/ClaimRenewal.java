@@ -8,8 +8,6 @@ import io.barnabas.metadata.rules.claim.StorageClaim;
 import io.barnabas.metadata.rules.claim.StorageClaim.State;
 import io.barnabas.metadata.rules.claim.StoredJson;
 import io.barnabas.metadata.rules.image.NodeInfo;
-import io.barnabas.metadata.rules.image.NodeOverrides;
-import io.barnabas.net.common.config.DynamicKeys;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,7 +29,6 @@ final class ClaimRenewal {
     private static final long LONGEST_PERIOD_MS = 15_000;
     private static final Duration WATCH_EVERY = Duration.ofSeconds(1);
     private static final int MOST_NAMED = 3;
-    private static final String UNKNOWN_ADDRESS = "an unknown address";
 
     private final Ownership ownership;
     private final ObjectStore objects;
@@ -72,9 +69,13 @@ final class ClaimRenewal {
                 || ownership.registration().isEmpty()) {
             return;
         }
-        Ownership.Found found = Ownership.Found.in(objects);
+        Ownership.Found found = ownership.find();
         switch (ClaimRules.next(claim, found.owner(), isConfirmed)) {
             case ClaimRules.Objection _ -> object(claim, found.owner(), isConfirmed);
+            case ClaimRules.Adoption _ -> {
+                ownership.commit(claim, ClaimRules.adopting(claim, found.owner()));
+                return;
+            }
             case ClaimRules.RenewalAfter(OwnerRecord watched)
             when mayRunElsewhere(watched, claim, isConfirmed) -> {
                 dueNs = nowNs + WATCH_EVERY.toNanos();
@@ -119,8 +120,7 @@ final class ClaimRenewal {
     }
 
     private long periodMs() {
-        return Math.min(
-                LONGEST_PERIOD_MS, DynamicKeys.STORAGE_BACKUP_INTERVAL_MS.in(NodeOverrides.ofAll(ownership.image())));
+        return Math.min(LONGEST_PERIOD_MS, StorageLayout.backupIntervalMs(ownership.image()));
     }
 
     private void renew(StorageClaim claim, Ownership.Found found, boolean isConfirmed) throws IOException {
@@ -146,9 +146,7 @@ final class ClaimRenewal {
                 periodMs(),
                 address(),
                 ownership.image().index(),
-                !isConfirmed
-                        && (claim.last().exists()
-                                || !objects.list(StorageLayout.BACKUPS).isEmpty()),
+                !isConfirmed && claim.last().exists(),
                 clockNs.getAsLong() - undoPeriodsSeenNs >= UNDO_PERIOD.toNanos(),
                 objectors());
     }
@@ -162,7 +160,7 @@ final class ClaimRenewal {
             objectors.add(objects.get(key)
                     .flatMap(stored -> StoredJson.read(stored.bytes(), OwnerObjection.class))
                     .map(OwnerObjection::nodes)
-                    .orElse(UNKNOWN_ADDRESS));
+                    .orElse(OwnerRecord.UNKNOWN_ADDRESS));
         }
         return objectors;
     }
@@ -190,6 +188,6 @@ final class ClaimRenewal {
 
     /** Names only this node, because a clone's metadata lists the original's nodes until their copies have registered. */
     private String address() {
-        return ownership.registration().map(NodeInfo::metadataAddress).orElse(UNKNOWN_ADDRESS);
+        return ownership.registration().map(NodeInfo::metadataAddress).orElse(OwnerRecord.UNKNOWN_ADDRESS);
     }
 }

@@ -22,11 +22,11 @@ public record OwnerWatch(OwnerRecord owner, boolean isRunning) {
     private static final long POLL_MS = 500;
 
     /** Waits for the next renewal, or until it is overdue. */
-    static OwnerWatch of(ObjectStore objects, long nowMs) throws IOException {
-        OwnerRecord first = Ownership.Found.in(objects).owner();
+    static OwnerWatch of(ObjectStore objects, MetadataImage image, long nowMs) throws IOException {
+        OwnerRecord first = Ownership.Found.in(objects, image).owner();
         for (long leftMs = first.msUntilSilent(nowMs); leftMs > 0; leftMs -= POLL_MS) {
             Waits.IO.pause(Duration.ofMillis(POLL_MS));
-            OwnerRecord next = Ownership.Found.in(objects).owner();
+            OwnerRecord next = Ownership.Found.in(objects, image).owner();
             if (!next.equals(first)) {
                 return new OwnerWatch(next, true);
             }
@@ -38,7 +38,7 @@ public record OwnerWatch(OwnerRecord owner, boolean isRunning) {
     public static OwnerWatch beforeRecovery(MetadataImage image, long nowMs) {
         Optional<ObjectStore> objects = new ClusterStorage().at(image);
         try {
-            return objects.isPresent() ? of(objects.get(), nowMs) : UNKNOWN;
+            return objects.isPresent() ? of(objects.get(), image, nowMs) : UNKNOWN;
         } catch (IOException e) {
             return UNKNOWN;
         }

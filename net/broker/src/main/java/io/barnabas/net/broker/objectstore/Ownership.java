@@ -12,13 +12,17 @@ import io.barnabas.metadata.rules.claim.StorageClaim.State;
 import io.barnabas.metadata.rules.claim.StoredJson;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
+import io.barnabas.net.broker.objectstore.rules.BackupName;
 import io.barnabas.net.common.text.Causes;
 import io.barnabas.tasks.Waits;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -40,18 +44,36 @@ final class Ownership {
     private volatile boolean isConfirmed;
     private volatile long leaseEndNs = System.nanoTime();
 
-    /** The record in the store; a damaged one counts as missing. */
+    /** The record in the store; a damaged one counts as missing. Until a cluster's first renewal, the backups stand in for a missing one. */
     record Found(OwnerRecord owner, Optional<String> version) {
 
-        static Found in(ObjectStore objects) throws IOException {
+        static Found in(ObjectStore objects, MetadataImage image) throws IOException {
             Optional<ObjectStore.Versioned> stored = objects.get(OwnerRecord.KEY);
             if (stored.isEmpty()) {
                 ObjectStore.requireMarker(objects);
             }
+            OwnerRecord owner = stored.flatMap(object -> StoredJson.read(object.bytes(), OwnerRecord.class))
+                    .orElse(OwnerRecord.NONE);
             return new Found(
-                    stored.flatMap(object -> StoredJson.read(object.bytes(), OwnerRecord.class))
-                            .orElse(OwnerRecord.NONE),
+                    owner.exists() || StorageLayout.claim(image).last().wasWritten()
+                            ? owner
+                            : impliedByBackups(objects, image),
                     stored.map(ObjectStore.Versioned::version));
+        }
+
+        private static OwnerRecord impliedByBackups(ObjectStore objects, MetadataImage image) throws IOException {
+            List<BackupName> backups = objects.list(StorageLayout.BACKUPS).stream()
+                    .flatMap(listed -> BackupName.parse(listed.name()).stream())
+                    .sorted()
+                    .toList();
+            if (backups.isEmpty()) {
+                return OwnerRecord.NONE;
+            }
+            // The newest name alone would hide the later backups if a wrong clock has made it.
+            String token = UUID.nameUUIDFromBytes(backups.toString().getBytes(StandardCharsets.UTF_8))
+                    .toString();
+            return OwnerRecord.impliedByBackups(
+                    token, backups.getLast().timeMs(), StorageLayout.backupIntervalMs(image));
         }
     }
 
@@ -65,6 +87,11 @@ final class Ownership {
     /** The directory's objects, without any check of the ownership. */
     ObjectStore objects() {
         return objects;
+    }
+
+    /** Reads the record in the store. */
+    Found find() throws IOException {
+        return Found.in(objects, image());
     }
 
     StorageUrl root() {
@@ -116,21 +143,28 @@ final class Ownership {
         firstWriteNs.compareAndSet(null, System.nanoTime());
         while (claim().state() == State.OWNER && !isConfirmed()) {
             if (System.nanoTime() - Objects.requireNonNull(firstWriteNs.get()) > FIRST_RENEWAL.toNanos()) {
-                Found.in(objects);
-                throw new IOException(
-                        "the cluster has not been able to write " + storageId + "/" + OwnerRecord.KEY
-                                + " since this node started. After a change of its address that takes up to 35 s; see the log of the quorum's leader");
+                throw notRenewed(find().owner());
             }
             Waits.IO.pause(POLL);
         }
         return require(State.OWNER, asksStore);
     }
 
+    private IOException notRenewed(OwnerRecord found) {
+        return new IOException(
+                found.exists() && !found.wasWritten()
+                        ? "after the upgrade, the cluster watches for up to "
+                                + Math.ceilDiv(found.msUntilSilent(nowMs()), 1_000)
+                                + " s whether another copy of it still uses the directory " + storageId
+                        : "the cluster has not been able to write " + storageId + "/" + OwnerRecord.KEY
+                                + " since this node started. After a change of its address that takes up to 35 s; see the log of the quorum's leader");
+    }
+
     /** Fails unless the cluster is in a state, and the store has its record. */
     StorageClaim require(State state, boolean asksStore) throws IOException {
         long beginNs = System.nanoTime();
         if (claim().state() == state && (asksStore || beginNs - leaseEndNs >= 0)) {
-            OwnerRecord found = Found.in(objects).owner();
+            OwnerRecord found = find().owner();
             if (!claim().allowsWrites(found)) {
                 leaseEndNs = beginNs;
                 requireOwnRecord();
@@ -147,7 +181,7 @@ final class Ownership {
     /** Looks again, because this node may not have applied the last renewal yet, or a renewal may have overtaken its read. */
     private void requireOwnRecord() throws IOException {
         StorageClaim before = claim();
-        OwnerRecord found = Found.in(objects).owner();
+        OwnerRecord found = find().owner();
         propose(MetadataCommand.NOTHING);
         StorageClaim after = claim();
         if (!before.allowsWrites(found) && !after.allowsWrites(found)) {

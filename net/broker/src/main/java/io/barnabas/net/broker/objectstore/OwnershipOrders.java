@@ -32,8 +32,7 @@ public record OwnershipOrders(ClusterStorage storage) {
             StorageClaim claim = ownership.claim();
             boolean owns = claim.state() == State.OWNER
                     && ownership.isConfirmed()
-                    && claim.allowsWrites(
-                            Ownership.Found.in(ownership.objects()).owner());
+                    && claim.allowsWrites(ownership.find().owner());
             return new OwnershipMessages.Status(
                     claim.storageId(),
                     reported(claim),
@@ -56,7 +55,7 @@ public record OwnershipOrders(ClusterStorage storage) {
             synchronized (ownership) {
                 ownership.propose(MetadataCommand.NOTHING);
                 StorageClaim claim = ownership.claim();
-                OwnerRecord found = Ownership.Found.in(ownership.objects()).owner();
+                OwnerRecord found = ownership.find().owner();
                 if (!claim.storageId().equals(order.storageId())) {
                     return new OwnershipMessages.Effects(List.of());
                 }
@@ -119,7 +118,8 @@ public record OwnershipOrders(ClusterStorage storage) {
                 : claim.conflict().filter(StorageClaim.Conflict::wasRunning).isPresent();
         if (isForeign
                 && !wasRunning
-                && OwnerWatch.of(ownership.objects(), ownership.nowMs()).isRunning()) {
+                && OwnerWatch.of(ownership.objects(), ownership.image(), ownership.nowMs())
+                        .isRunning()) {
             throw AdminException.refused(
                     "the owner of " + claim.storageId() + " is still running at " + found.nodes()
                             + ". If this cluster is a clone, run 'barnabas storage fork'. Otherwise stop the other cluster first");

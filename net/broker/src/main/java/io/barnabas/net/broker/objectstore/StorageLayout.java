@@ -164,4 +164,9 @@ public final class StorageLayout {
         }
         return all;
     }
+
+    /** Returns the time between two backups of the metadata. */
+    static long backupIntervalMs(MetadataImage image) {
+        return DynamicKeys.STORAGE_BACKUP_INTERVAL_MS.in(NodeOverrides.ofAll(image));
+    }
 }

@@ -18,6 +18,7 @@ import io.barnabas.metadata.rules.image.Endpoint;
 import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.net.broker.connection.testing.FakeQuorum;
+import io.barnabas.net.broker.objectstore.rules.BackupName;
 import io.barnabas.seeds.Seeds;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -31,6 +32,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Copies of a one-node cluster that share a store. */
 class OwnershipTest {
@@ -122,7 +125,7 @@ class OwnershipTest {
     }
 
     private OwnerRecord owner() throws IOException {
-        return Ownership.Found.in(bucket).owner();
+        return Ownership.Found.in(bucket, MetadataImage.EMPTY).owner();
     }
 
     private Map<String, String> objectsIn(String directory) {
@@ -282,12 +285,56 @@ class OwnershipTest {
         assertThat(objectsIn("earlier/")).isEmpty();
     }
 
-    @Test
-    void aCloneThatRehearsesTheUpgradeOfADirectoryWithoutAnOwnerCanBeUndone() throws IOException {
-        Cluster original = new Cluster("", 0);
-        bucket.texts.putAll(Map.of(MANIFEST, "a", SEGMENT + "a", "a", "metadata/backup", "x"));
+    /** Writes what a release before 0.4.0 leaves in the directory at each interval. */
+    private void backUp(long timeMs) {
+        bucket.texts.putAll(
+                Map.of(MANIFEST, "a", SEGMENT + "a", "a", StorageLayout.BACKUPS + new BackupName(timeMs, 1, 0), "x"));
+    }
 
-        original.copy().tick().upload("b");
+    /** Lets two intervals of the backups pass, and a little more. */
+    private static Cluster afterWatch(Cluster cluster) throws IOException {
+        for (int i = 0; i < 11; i++) {
+            assertThat(cluster.owns()).isFalse();
+            cluster.tick();
+        }
+        return cluster;
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 4_000_000_000_000L})
+    void anUpgradedCloneNeverTakesTheDirectoryOfAnOriginalThatWritesBackups(long firstBackupMs) throws IOException {
+        backUp(firstBackupMs);
+        Cluster clone = new Cluster("", 0).tick().tick().tick();
+        // A restart, or another leader of the quorum, remembers which backups there were.
+        clone = clone.copy();
+        backUp(2);
+
+        Cluster later = afterWatch(afterWatch(clone));
+
+        assertThat(later.claim().state()).isEqualTo(State.OVERTAKEN);
+        assertThatThrownBy(() -> later.upload("b")).hasMessageContaining("another copy");
+        assertThat(bucket.texts).doesNotContainKey(OwnerRecord.KEY);
+    }
+
+    @Test
+    void theWatchAfterAnUpgradeBeginsOnlyWhenTheStoreAnswers() throws IOException {
+        backUp(1);
+        Cluster upgraded = new Cluster("", 0);
+        bucket.losesRequest = () -> true;
+        for (int i = 0; i < 20; i++) {
+            assertThatThrownBy(upgraded::tick).hasMessage("no response");
+        }
+        bucket.losesRequest = () -> false;
+
+        assertThat(afterWatch(upgraded).owns()).isTrue();
+    }
+
+    @Test
+    void aCloneThatRehearsesTheUpgradeWhileItsOriginalIsStoppedCanBeUndone() throws IOException {
+        Cluster original = new Cluster("", 0);
+        backUp(1);
+
+        afterWatch(original.copy()).upload("b");
         original.tick().takeBack();
 
         assertThat(objectsIn("topics/")).isEqualTo(Map.of(MANIFEST, "a", SEGMENT + "a", "a"));
