@@ -16,7 +16,7 @@ import io.barnabas.net.common.security.AclBindings;
 import io.barnabas.net.common.security.QuotaKey;
 import io.barnabas.net.feature.copy.link.sync.rules.Administrators;
 import io.barnabas.net.feature.copy.link.sync.rules.ItemKind;
-import io.barnabas.net.feature.copy.link.sync.rules.ItemPlan;
+import io.barnabas.net.feature.copy.mirror.rules.ItemPlan;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

@@ -7,7 +7,7 @@ import io.barnabas.net.admin.message.link.LinkProblem.Kind;
 import io.barnabas.net.common.compare.ClusterException;
 import io.barnabas.net.common.config.GroupConfigs;
 import io.barnabas.net.feature.copy.link.sync.rules.ItemKind;
-import io.barnabas.net.feature.copy.link.sync.rules.ItemPlan;
+import io.barnabas.net.feature.copy.mirror.rules.ItemPlan;
 import io.barnabas.net.feature.copy.mirror.rules.SettingChanges;
 import java.util.HashMap;
 import java.util.HashSet;

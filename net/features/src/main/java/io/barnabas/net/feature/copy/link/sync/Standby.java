@@ -13,7 +13,7 @@ import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.feature.copy.link.sync.rules.ItemKind;
-import io.barnabas.net.feature.copy.link.sync.rules.ItemPlan;
+import io.barnabas.net.feature.copy.mirror.rules.ItemPlan;
 import io.barnabas.tasks.ExpectedFailure;
 import java.time.Duration;
 import java.util.Collection;

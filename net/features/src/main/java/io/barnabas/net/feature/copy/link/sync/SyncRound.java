@@ -3,7 +3,7 @@ package io.barnabas.net.feature.copy.link.sync;
 import io.barnabas.net.admin.message.link.LinkProblem.Kind;
 import io.barnabas.net.common.compare.ClusterException;
 import io.barnabas.net.common.compare.ClusterReader;
-import io.barnabas.net.feature.copy.link.sync.rules.ItemPlan;
+import io.barnabas.net.feature.copy.mirror.rules.ItemPlan;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -11,6 +11,7 @@ import io.barnabas.net.admin.message.link.LinkProblem;
 import io.barnabas.net.admin.message.link.LinkStatus;
 import io.barnabas.net.common.compare.rules.GroupPosition;
 import io.barnabas.net.feature.copy.link.sync.rules.OffsetPlan.Sides;
+import io.barnabas.net.feature.copy.mirror.rules.ItemPlan;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package io.barnabas.net.feature.copy.link.sync.rules;
+package io.barnabas.net.feature.copy.mirror.rules;
 
 import java.util.Map;
 import java.util.Set;
