@@ -110,6 +110,7 @@ class ClusterRestoreTest {
 
         try (OneNode fresh = new OneNode(directory.resolve("new"), false)) {
             fresh.addUser("ben", "new");
+            limit(fresh, 2e9);
             fresh.admin()
                     .createTopics(List.of(
                             new NewTopic("_schemas", 1, (short) 1).configs(Map.of("cleanup.policy", "compact"))))
@@ -124,9 +125,17 @@ class ClusterRestoreTest {
                     .contains(
                             "without records: scratch",
                             "keep their current passwords: ben",
+                            "keep their current values: user",
                             "the ACLs were not restored");
             assertThat(unsecured.out()).contains("Restored 5 topics, 2 groups, 3 users, 1 quota, 0 ACLs");
             assertThat(unsecured.exit()).isOne();
+
+            assertThat(fresh.admin()
+                            .describeClientQuotas(ClientQuotaFilter.all())
+                            .entities()
+                            .get())
+                    .isEqualTo(Map.of(ANY_USER, Map.of("producer_byte_rate", 2e9)));
+            limit(fresh, null);
 
             fresh.close();
             fresh.nodes().changeAll(OneNode.AUTHORIZER);
@@ -154,6 +163,14 @@ class ClusterRestoreTest {
                     .contains("several clusters", "--cluster " + source.getFileName());
             refusesAnInvalidCredential(fresh);
         }
+    }
+
+    private static void limit(OneNode cluster, Double bytesPerSecond) throws Exception {
+        cluster.admin()
+                .alterClientQuotas(List.of(new ClientQuotaAlteration(
+                        ANY_USER, List.of(new ClientQuotaAlteration.Op("producer_byte_rate", bytesPerSecond)))))
+                .all()
+                .get();
     }
 
     private static void fill(OneNode old) throws Exception {
@@ -213,11 +230,7 @@ class ClusterRestoreTest {
         old.addUser("anna", "geheim ü");
         old.addUser("ben", "old");
         old.admin().createAcls(List.of(ACL)).all().get();
-        old.admin()
-                .alterClientQuotas(List.of(new ClientQuotaAlteration(
-                        ANY_USER, List.of(new ClientQuotaAlteration.Op("producer_byte_rate", 1e9)))))
-                .all()
-                .get();
+        limit(old, 1e9);
         assertThat(register(old, "first", "string")).contains("\"id\":1");
         assertThat(register(old, "second", "long")).contains("\"id\":2");
     }

@@ -16,10 +16,13 @@ import io.barnabas.net.common.rules.HistoryNotes;
 import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.feature.backup.MetadataBackup;
 import io.barnabas.net.feature.backup.rules.BackupEntry;
+import io.barnabas.net.feature.copy.link.sync.rules.ItemKind;
+import io.barnabas.net.feature.copy.mirror.rules.ItemPlan;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -46,10 +49,12 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
+import org.apache.kafka.common.quota.ClientQuotaFilter;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.security.scram.ScramCredential;
+import org.jspecify.annotations.Nullable;
 
 /** The dynamic settings, users, quotas and ACLs of a whole cluster's backup. What the target refuses is noted and left out. */
 final class RestoredSettings {
@@ -119,9 +124,12 @@ final class RestoredSettings {
             switch (settings.resource()) {
                 case BackupEntry.Settings.NODES -> {
                     values.remove(URL);
-                    Map<String, String> given = target.nodeSettings();
-                    noteKept(values, given);
-                    values.keySet().removeAll(given.keySet());
+                    values.keySet()
+                            .retainAll(
+                                    lacking(
+                                            values,
+                                            target.nodeSettings(),
+                                            "the nodes already have different values for these settings, so the values in the backup are not applied"));
                     set(TargetCluster.ALL_NODES, values, "the nodes");
                 }
                 case BackupEntry.Settings.GROUP ->
@@ -167,14 +175,13 @@ final class RestoredSettings {
         }
     }
 
-    private void noteKept(Map<String, String> old, Map<String, String> given) {
-        List<String> kept = old.keySet().stream()
-                .filter(key -> given.containsKey(key) && !given.get(key).equals(old.get(key)))
-                .toList();
-        if (!kept.isEmpty()) {
-            notes.add("the nodes already have different values for these settings, so the values in the"
-                    + " backup are not applied: " + Notes.named(kept));
+    /** Returns the items that the target lacks, and notes those that it has with other values, which stay. */
+    private <V> Set<String> lacking(Map<String, V> old, Map<String, V> present, String kept) {
+        ItemPlan plan = ItemPlan.once(old, present);
+        if (!plan.conflicts().isEmpty()) {
+            notes.add(kept + ": " + Notes.named(plan.conflicts()));
         }
+        return plan.written();
     }
 
     /** Sets all values at once, since some hold only together, or else each that is accepted. */
@@ -265,18 +272,40 @@ final class RestoredSettings {
         }
     }
 
+    /** Sets the quotas of the users, clients and addresses that have none in the target. */
     void quotas() {
+        Map<String, ClientQuotaEntity> entities = new HashMap<>();
+        Map<String, Map<String, Double>> old = new HashMap<>();
         for (BackupEntry.Quota quota : backup.all(BackupEntry.Quota.class)) {
+            entities.put(nameOf(quota.entity()), new ClientQuotaEntity(quota.entity()));
+            old.put(nameOf(quota.entity()), quota.limits());
+        }
+        if (old.isEmpty()) {
+            return;
+        }
+        Map<String, Map<String, Double>> present = new HashMap<>();
+        Optional<String> unread = refusal(() -> target.ask(admin ->
+                        admin.describeClientQuotas(ClientQuotaFilter.all()).entities())
+                .forEach((entity, limits) -> present.put(nameOf(entity.entries()), limits)));
+        if (unread.isPresent()) {
+            notes.failed("the quotas were not restored: " + unread.get());
+            return;
+        }
+        for (String name : lacking(old, present, "these quotas already exist and keep their current values")) {
             ClientQuotaAlteration alteration = new ClientQuotaAlteration(
-                    new ClientQuotaEntity(quota.entity()),
-                    quota.limits().entrySet().stream()
+                    entities.get(name),
+                    Objects.requireNonNull(old.get(name)).entrySet().stream()
                             .map(limit -> new ClientQuotaAlteration.Op(limit.getKey(), limit.getValue()))
                             .toList());
             refusal(() -> target.ask(admin -> admin.alterClientQuotas(
                                     List.of(alteration), new AlterClientQuotasOptions().validateOnly(validateOnly))
                             .all()))
-                    .ifPresent(why -> notes.failed("the quota of " + quota.entity() + " was not restored: " + why));
+                    .ifPresent(why -> notes.failed("the quota of " + name + " was not restored: " + why));
         }
+    }
+
+    private static String nameOf(Map<String, @Nullable String> entity) {
+        return ItemKind.name(ItemKind.quotaEntity(entity));
     }
 
     /** Adds the ACLs in one request, after which this user may be locked out; returns whether the target has them. */

@@ -235,9 +235,7 @@ record AccessTasks(Standby standby, Set<String> echoed) {
                         .describeClientQuotas(ClientQuotaFilter.all())
                         .entities())
                 .forEach((described, limits) -> {
-                    Map<String, Optional<String>> parts = new HashMap<>();
-                    described.entries().forEach((type, name) -> parts.put(type, Optional.ofNullable(name)));
-                    QuotaEntity entity = new QuotaEntity(parts);
+                    QuotaEntity entity = ItemKind.quotaEntity(described.entries());
                     Map<String, Double> valid = validLimits(entity, limits, round.problems());
                     if (!valid.isEmpty()) {
                         entities.put(ItemKind.name(entity), entity);

@@ -6,14 +6,14 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * The changes that give the standby the source's items of one kind, such as its users. A link changes or removes only what it has
+ * The changes that give a cluster the source's items of one kind, such as its users. A link or a restore changes or removes only what it has
  * brought itself.
  *
  * @param written the items that get the source's value
  * @param removed the items that the source no longer has
  * @param claimed the items that belong to the link from now on
  * @param released the items that no longer belong to it
- * @param conflicts the standby's own items that have another value in the source
+ * @param conflicts the cluster's own items that have another value in the source
  */
 public record ItemPlan(
         SortedSet<String> written,
@@ -55,6 +55,11 @@ public record ItemPlan(
             }
         }
         return plan;
+    }
+
+    /** Returns the plan of a single copy, which has brought nothing yet. */
+    public static <V> ItemPlan once(Map<String, V> source, Map<String, V> here) {
+        return of(source, here, Set.of(), Set.of());
     }
 
     /** Returns the items that are written, removed or released. */

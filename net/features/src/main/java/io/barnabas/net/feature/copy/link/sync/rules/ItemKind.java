@@ -3,10 +3,14 @@ package io.barnabas.net.feature.copy.link.sync.rules;
 import io.barnabas.metadata.rules.access.AccessRule;
 import io.barnabas.metadata.rules.access.QuotaEntity;
 import io.barnabas.metadata.rules.image.Link;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The kinds of items that a link owns because it has brought them. The metadata store the key of each item, and clusters exchange
@@ -63,6 +67,13 @@ public enum ItemKind {
                 .entrySet().stream()
                         .map(part -> part.getKey()
                                 + part.getValue().map(name -> "=" + name).orElse("")));
+    }
+
+    /** Returns the entity whose parts Kafka's clients give with null for a default. */
+    public static QuotaEntity quotaEntity(Map<String, @Nullable String> described) {
+        Map<String, Optional<String>> parts = new HashMap<>();
+        described.forEach((type, name) -> parts.put(type, Optional.ofNullable(name)));
+        return new QuotaEntity(parts);
     }
 
     private static String joined(Stream<String> parts) {
