@@ -6,7 +6,7 @@ import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 public enum Cause {
     NODES_DOWN("too many replicas are on nodes that are down"),
     DISK_FULL("replicas have stopped for lack of disk space"),
-    REPLICAS_STOPPED("too many replicas have stopped because their files are damaged or missing"),
+    REPLICAS_STOPPED("too many replicas have stopped because their files are damaged, missing or outdated"),
     REPLICAS_LOST("too many replicas were lost with their disks"),
     MIN_INSYNC_REPLICAS("fewer replicas are available than min.insync.replicas requires"),
     STALLED("the leader has not committed any pending record for 10 s"),
