@@ -4,6 +4,7 @@ import io.barnabas.cli.local.LocalCluster;
 import io.barnabas.cli.local.LocalNode;
 import io.barnabas.cli.local.ReservedPorts;
 import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.tasks.Waits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,8 +61,11 @@ final class NodeTraining {
 
     private static void use(ClusterClient cluster) throws ExecutionException, InterruptedException {
         try (Admin admin = cluster.adminWithTimeout(TIMEOUT)) {
-            while (admin.describeCluster().nodes().get().size() < NODES) {
-                Thread.sleep(Duration.ofMillis(200));
+            if (!Waits.INTERRUPTIBLE.until(
+                    TIMEOUT,
+                    Duration.ofMillis(200),
+                    () -> cluster.get(admin.describeCluster().nodes()).size() >= NODES)) {
+                throw new IllegalStateException("not all nodes have registered");
             }
             admin.createTopics(List.of(new NewTopic(TOPIC, Optional.of(1), Optional.empty())))
                     .all()

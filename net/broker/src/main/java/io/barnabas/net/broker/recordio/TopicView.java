@@ -16,6 +16,7 @@ import io.barnabas.metadata.rules.image.Truncation;
 import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.common.config.TopicConfigs;
 import io.barnabas.net.common.text.Causes;
+import io.barnabas.tasks.Waits;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -26,7 +27,6 @@ import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -287,10 +287,8 @@ public final class TopicView<S> {
                     AppendRefusal.OUT_OF_ORDER_SEQUENCE, "this node no longer leads " + topic.name());
         }
         // A restore may just have opened the topic, which the replica applies a moment later.
-        long deadlineNs = System.nanoTime() + APPEND_TIMEOUT.toNanos();
-        while (replica.get().isCopy() && deadlineNs - System.nanoTime() > 0) {
-            LockSupport.parkNanos(WRITE_POLL.toNanos());
-        }
+        Waits.INTERRUPTIBLE.until(
+                APPEND_TIMEOUT, WRITE_POLL, () -> !replica.get().isCopy());
         ByteBuffer batch = MemoryRecords.withRecords(Compression.NONE, records.toArray(SimpleRecord[]::new))
                 .buffer();
         try {
