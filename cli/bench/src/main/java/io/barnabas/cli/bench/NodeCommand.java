@@ -9,9 +9,9 @@ import java.io.IOException;
  *
  * @param option the option that gave the command, for messages
  */
-record NodeCommand(String option, String line) {
+public record NodeCommand(String option, String line) {
 
-    void run(int node) {
+    public void run(int node) {
         ProcessBuilder command = new ProcessBuilder("sh", "-c", line)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .redirectError(ProcessBuilder.Redirect.INHERIT);

@@ -27,7 +27,7 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.KafkaFuture;
 
 /** The running nodes of one system. Once closed, none runs and none can be started. */
-final class ComparedCluster
+public final class ComparedCluster
         implements FailoverBench.NodeFaults, RestartBench.AllNodes, RecoveryBench.Nodes, AutoCloseable {
 
     private static final ProgressWait TIMEOUT = new ProgressWait(ProgressWait.USUAL, report -> {});
@@ -57,7 +57,15 @@ final class ComparedCluster
         this.directory = directory;
     }
 
-    ClusterClient client() {
+    /** Sets up nodes on consecutive ports of this machine, and does not start them yet. */
+    public static ComparedCluster onLoopback(ComparedSystem system, int size, int firstPort, Path directory) {
+        List<Integer> ports =
+                IntStream.range(firstPort, firstPort + size).boxed().toList();
+        return new ComparedCluster(
+                system.layOut(directory, ports, Hosts.LOOPBACK), size, ports, directory, Hosts.LOOPBACK);
+    }
+
+    public ClusterClient client() {
         return new ClusterClient(IntStream.range(0, ports.size())
                 .mapToObj(i -> hosts.host(i + 1) + ":" + ports.get(i))
                 .collect(Collectors.joining(",")));
@@ -83,7 +91,7 @@ final class ComparedCluster
     }
 
     /** Starts all nodes and waits until each knows all others and a topic with a replica on each has a leader. */
-    void start() {
+    public void start() {
         List<NodeProcess> all =
                 IntStream.rangeClosed(1, size).mapToObj(this::launch).toList();
         Admin admin = client().admin();

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 
 /** The clusters that a measurement starts in one directory. They end with it, also on Ctrl-C. */
 final class OwnClusters {
@@ -41,12 +40,9 @@ final class OwnClusters {
     ComparedCluster start(String name, int nodes, int port) {
         int first = FreePorts.run(port, nodes)
                 .orElseThrow(() -> new CommandFailedException("found no free ports above " + port));
-        List<Integer> ports = IntStream.range(first, first + nodes).boxed().toList();
-        Path home = directory.resolve(name);
         // The balancer would move a leader in the middle of a measurement.
         BarnabasSystem system = new BarnabasSystem(Map.of("balance.mode", "off"), false);
-        ComparedCluster cluster =
-                new ComparedCluster(system.layOut(home, ports, Hosts.LOOPBACK), nodes, ports, home, Hosts.LOOPBACK);
+        ComparedCluster cluster = ComparedCluster.onLoopback(system, nodes, first, directory.resolve(name));
         alsoKill(cluster::close);
         cluster.start();
         return cluster;

@@ -9,7 +9,7 @@ import java.util.Collection;
 import java.util.Optional;
 
 /** Counts and times acknowledgements. Each sender has its own instance, so its lock is nearly always free. */
-final class Acknowledgements implements BenchSender.Listener {
+public final class Acknowledgements implements BenchSender.Listener {
 
     private final long begun;
     private final Slices latencies = new Slices();
@@ -18,7 +18,7 @@ final class Acknowledgements implements BenchSender.Listener {
     private Optional<Exception> firstFailure = Optional.empty();
 
     /** Creates a counter for a measurement that began at that {@link System#nanoTime}. */
-    Acknowledgements(long begun) {
+    public Acknowledgements(long begun) {
         this.begun = begun;
     }
 
@@ -51,7 +51,7 @@ final class Acknowledgements implements BenchSender.Listener {
         firstFailure = firstFailure.or(() -> Optional.of(failure));
     }
 
-    synchronized void requireNoneFailed() {
+    public synchronized void requireNoneFailed() {
         firstFailure.ifPresent(failure -> {
             throw new CommandFailedException(
                     failed + " of " + (failed + rates.records()) + " records were not acknowledged: "
@@ -60,7 +60,7 @@ final class Acknowledgements implements BenchSender.Listener {
         });
     }
 
-    Latencies latencies() {
+    public Latencies latencies() {
         return latencies.all();
     }
 

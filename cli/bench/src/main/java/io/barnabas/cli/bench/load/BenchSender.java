@@ -9,17 +9,17 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
 /** A stock producer that sends by a schedule and reports each acknowledgement. */
-final class BenchSender implements AutoCloseable {
+public final class BenchSender implements AutoCloseable {
 
     private final Producer<byte[], byte[]> producer;
 
-    BenchSender(ClusterClient cluster, Map<String, Object> config) {
+    public BenchSender(ClusterClient cluster, Map<String, Object> config) {
         this.producer = cluster.producer(config);
     }
 
     /** Creates the records to send. */
     @FunctionalInterface
-    interface Records {
+    public interface Records {
         /**
          * Returns the record to send next.
          *
@@ -30,7 +30,7 @@ final class BenchSender implements AutoCloseable {
     }
 
     /** Receives the outcome of each record. */
-    interface Listener {
+    public interface Listener {
 
         /** A record that was due at {@code dueNanos} was acknowledged at {@code nowNanos}. */
         void acknowledged(long dueNanos, long nowNanos, int size);
@@ -44,7 +44,7 @@ final class BenchSender implements AutoCloseable {
      * @param schedule when each record is due; without a rate a record is due when its turn comes
      * @param proceed whether to send the record of that number
      */
-    void send(Schedule schedule, LongPredicate proceed, Records records, Listener listener) {
+    public void send(Schedule schedule, LongPredicate proceed, Records records, Listener listener) {
         for (long number = 0; proceed.test(number); number++) {
             long due = schedule.isFlatOut() ? System.nanoTime() : await(schedule.timeOf(number));
             ProducerRecord<byte[], byte[]> record = records.record(number, due);
@@ -69,7 +69,7 @@ final class BenchSender implements AutoCloseable {
     }
 
     /** Waits until that {@link System#nanoTime}, and returns it. */
-    static long await(long due) {
+    public static long await(long due) {
         for (long left = due - System.nanoTime(); left > 0; left = due - System.nanoTime()) {
             LockSupport.parkNanos(left);
         }

@@ -147,7 +147,8 @@ public final class FailoverBench {
                 settings.requestTimeout().toMillis());
         return switch (settings.victim()) {
             case LEADER -> new SteadyRecords(cluster, topic, settings.interval(), DELIVERY, config);
-            case COORDINATOR -> new TransactionSender(cluster, topic, RECORD_SIZE, DELIVERY, config);
+            case COORDINATOR ->
+                new TransactionSender(cluster, topic, TransactionSender.sameValue(RECORD_SIZE), DELIVERY, config);
         };
     }
 

@@ -73,7 +73,7 @@ public final class Payload {
     }
 
     /** Returns a record's key. Keys differ, so the producer spreads consecutive records over all partitions. */
-    static byte @Nullable [] key(boolean keyed, long number) {
+    public static byte @Nullable [] key(boolean keyed, long number) {
         return keyed ? ByteBuffer.allocate(Integer.BYTES).putInt((int) number).array() : null;
     }
 
@@ -83,13 +83,13 @@ public final class Payload {
      * @param number the record's number; negative for a record that is not timed
      * @param dueNanos when the record was due, by this process' {@link System#nanoTime}
      */
-    static byte[] stamped(int size, long number, long dueNanos) {
+    public static byte[] stamped(int size, long number, long dueNanos) {
         byte[] bytes = value(size, Math.abs(number));
         ByteBuffer.wrap(bytes).putLong(number).putLong(dueNanos);
         return bytes;
     }
 
-    static long number(byte[] value) {
+    public static long number(byte[] value) {
         return ByteBuffer.wrap(value).getLong();
     }
 

@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import java.util.stream.Gatherers;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
@@ -41,8 +41,13 @@ public final class PlainCommitters implements AutoCloseable {
 
     /** Connects all groups, so that this takes no part of the warm-up or the measurement. */
     public PlainCommitters(ClusterClient cluster, BenchTopic topic, int count) {
+        this(cluster, topic, count, _ -> true);
+    }
+
+    /** @param mayCoordinate selects the nodes that receive the commits, by id; it must accept a running node */
+    public PlainCommitters(ClusterClient cluster, BenchTopic topic, int count, IntPredicate mayCoordinate) {
         this.topic = topic;
-        List<Coordinator> coordinators = coordinators(cluster, count);
+        List<Coordinator> coordinators = coordinators(cluster, count, mayCoordinate);
         this.connections = new PlainConnections(cluster);
         try {
             List<PlainConnections.Connection> opened = connections.open(coordinators.stream()
@@ -57,17 +62,18 @@ public final class PlainCommitters implements AutoCloseable {
         }
     }
 
-    private static List<Coordinator> coordinators(ClusterClient cluster, int count) {
-        List<List<String>> chunks = Stream.generate(() -> "bench-" + UUID.randomUUID())
-                .limit(count)
-                .gather(Gatherers.windowFixed(GROUPS_PER_FIND))
-                .toList();
+    private static List<Coordinator> coordinators(ClusterClient cluster, int count, IntPredicate mayCoordinate) {
         List<Coordinator> all = new ArrayList<>();
         try (Admin admin = cluster.admin();
                 KafkaConnection any = cluster.connect(
                         cluster.get(admin.describeCluster().nodes()).iterator().next(), PlainRetries.TIMEOUT)) {
-            for (List<String> chunk : chunks) {
-                all.addAll(find(any, new FindCoordinatorRequestData().setCoordinatorKeys(chunk)));
+            while (all.size() < count) {
+                List<String> ids = Stream.generate(() -> "bench-" + UUID.randomUUID())
+                        .limit(Math.min(GROUPS_PER_FIND, count - all.size()))
+                        .toList();
+                find(any, new FindCoordinatorRequestData().setCoordinatorKeys(ids)).stream()
+                        .filter(found -> mayCoordinate.test(found.nodeId()))
+                        .forEach(all::add);
             }
             return all;
         } catch (IOException e) {

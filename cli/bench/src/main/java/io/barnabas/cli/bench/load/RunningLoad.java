@@ -33,23 +33,23 @@ public final class RunningLoad implements AutoCloseable {
 
     /** Works for as long as {@link Tally#isRunning}. */
     @FunctionalInterface
-    interface Worker {
+    public interface Worker {
         void run(Tally tally) throws IOException;
     }
 
     /** Counts and times the work of one worker. As a listener, it counts each acknowledgement as a unit. */
-    final class Tally implements BenchSender.Listener {
+    public final class Tally implements BenchSender.Listener {
 
         private Latencies latencies = new Latencies();
         private long units;
         private volatile boolean hasBegun;
 
-        boolean isRunning() {
+        public boolean isRunning() {
             return !isStopping && failure.get() == null;
         }
 
         /** Counts units that were completed together, after that time. */
-        synchronized void add(int count, long latencyNanos) {
+        public synchronized void add(int count, long latencyNanos) {
             units += count;
             latencies.record(latencyNanos);
             hasBegun = true;
@@ -66,7 +66,7 @@ public final class RunningLoad implements AutoCloseable {
         }
 
         /** Returns a listener that counts nothing, for a producer whose records are counted by their consumers. */
-        BenchSender.Listener uncounted() {
+        public BenchSender.Listener uncounted() {
             return new BenchSender.Listener() {
                 @Override
                 public void acknowledged(long dueNanos, long nowNanos, int size) {
@@ -90,7 +90,7 @@ public final class RunningLoad implements AutoCloseable {
         }
     }
 
-    RunningLoad(BenchNodes nodes, List<Worker> workers) {
+    public RunningLoad(BenchNodes nodes, List<Worker> workers) {
         this.nodes = nodes;
         for (Worker worker : workers) {
             Tally tally = new Tally();
@@ -153,7 +153,7 @@ public final class RunningLoad implements AutoCloseable {
     }
 
     /** Returns the latencies of the work that was completed since the last call. */
-    Latencies drain() {
+    public Latencies drain() {
         requireNoFailure();
         Latencies latencies = new Latencies();
         drainTo(latencies);

@@ -2,6 +2,7 @@ package io.barnabas.cli.bench.load;
 
 import io.barnabas.cli.bench.rules.Allocations;
 import io.barnabas.cli.shared.CommandFailedException;
+import io.barnabas.cli.shared.Pause;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -12,7 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads from outside how much JVMs have allocated and retain, with the {@code jcmd} of this JVM. */
-final class ThreadDumps {
+public final class ThreadDumps {
 
     private static final Pattern HISTOGRAM_TOTAL = Pattern.compile("(?m)^Total +\\d+ +(\\d+)");
 
@@ -30,9 +31,8 @@ final class ThreadDumps {
     }
 
     /** Has a JVM collect its garbage, and returns the size of the objects that remain. */
-    static long liveHeapBytes(long pid) {
-        String histogram = Parallel.run(List.<Callable<String>>of(() -> jcmd(pid, "GC.class_histogram")))
-                .getFirst();
+    public static long liveHeapBytes(long pid) {
+        String histogram = jcmd(pid, "GC.class_histogram");
         Matcher total = HISTOGRAM_TOTAL.matcher(histogram);
         if (!total.find()) {
             throw new CommandFailedException(
@@ -41,7 +41,8 @@ final class ThreadDumps {
         return Long.parseLong(total.group(1));
     }
 
-    private static String jcmd(long pid, String command) throws InterruptedException {
+    /** Returns the output of a command; an empty text if it has failed. */
+    public static String jcmd(long pid, String command) {
         String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
         try {
             Process process = new ProcessBuilder(jcmd, "-J-XX:TieredStopAtLevel=1", Long.toString(pid), command)
@@ -51,6 +52,8 @@ final class ThreadDumps {
             return process.waitFor() == 0 ? dump : "";
         } catch (IOException e) {
             return "";
+        } catch (InterruptedException e) {
+            throw Pause.WAITS.interrupted(e);
         }
     }
 }

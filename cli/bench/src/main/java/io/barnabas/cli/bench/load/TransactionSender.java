@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
-import java.util.stream.IntStream;
+import java.util.function.LongFunction;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
 import org.apache.kafka.clients.producer.Producer;
@@ -17,31 +17,39 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
 
 /** A stock producer that commits one transaction after the other, each with a record for every partition of a topic. */
-final class TransactionSender implements SilenceProbe.Load {
+public final class TransactionSender implements SilenceProbe.Load {
 
     private final Producer<byte[], byte[]> producer;
     private final BenchTopic topic;
     private final String id = "bench-" + UUID.randomUUID();
-    private final List<ProducerRecord<byte[], byte[]>> records;
+    private final LongFunction<byte[]> values;
 
     /**
      * Creates a producer.
      *
+     * @param values returns the value of the record with that number, from 0
      * @param timeout the timeout of a call
      * @param overrides more settings of the producer
      */
-    TransactionSender(
-            ClusterClient cluster, BenchTopic topic, int recordSize, Duration timeout, Map<String, Object> overrides) {
+    public TransactionSender(
+            ClusterClient cluster,
+            BenchTopic topic,
+            LongFunction<byte[]> values,
+            Duration timeout,
+            Map<String, Object> overrides) {
         Map<String, Object> config = new HashMap<>(overrides);
         config.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, id);
         config.put(ProducerConfig.LINGER_MS_CONFIG, 0);
         config.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, (int) timeout.toMillis());
         this.producer = cluster.producer(config);
         this.topic = topic;
-        byte[] payload = Payload.value(recordSize, 0);
-        this.records = IntStream.range(0, topic.partitions())
-                .mapToObj(partition -> new ProducerRecord<byte[], byte[]>(topic.name(), partition, null, payload))
-                .toList();
+        this.values = values;
+    }
+
+    /** Returns values that are all the same array, so that a sender at full speed creates none. */
+    static LongFunction<byte[]> sameValue(int size) {
+        byte[] value = Payload.value(size, 0);
+        return _ -> value;
     }
 
     @Override
@@ -62,7 +70,7 @@ final class TransactionSender implements SilenceProbe.Load {
             producer.initTransactions();
             for (long offset = 0; proceed.getAsBoolean(); offset++) {
                 producer.beginTransaction();
-                records.forEach(producer::send);
+                sendRecords(offset * topic.partitions());
                 producer.flush();
                 long asked = System.nanoTime();
                 if (group.isPresent()) {
@@ -73,6 +81,12 @@ final class TransactionSender implements SilenceProbe.Load {
             }
         } catch (KafkaException e) {
             listener.failed(e);
+        }
+    }
+
+    private void sendRecords(long firstNumber) {
+        for (int partition = 0; partition < topic.partitions(); partition++) {
+            producer.send(new ProducerRecord<>(topic.name(), partition, null, values.apply(firstNumber + partition)));
         }
     }
 

@@ -57,8 +57,8 @@ public final class TransactionsBench {
         Optional<ConsumerGroupMetadata> group = settings.offsets() ? Optional.of(newGroup()) : Optional.empty();
         AtomicLong number = new AtomicLong();
         AtomicLong begun = new AtomicLong();
-        try (TransactionSender sender =
-                new TransactionSender(cluster, topic, settings.recordSize(), TIMEOUT, Map.of())) {
+        try (TransactionSender sender = new TransactionSender(
+                cluster, topic, TransactionSender.sameValue(settings.recordSize()), TIMEOUT, Map.of())) {
             sender.send(
                     () -> {
                         begun.compareAndSet(0, System.nanoTime());

@@ -86,6 +86,11 @@ public record NodeUsage(
                 switches + other.switches);
     }
 
+    /** Returns the CPU time since {@code before} without that of the JIT compilers. */
+    public double cpuSecondsWithoutCompilingSince(NodeUsage before) {
+        return cpuSeconds - before.cpuSeconds - (compilingSeconds - before.compilingSeconds);
+    }
+
     /** Returns the share of the CPU time since {@code before} that went into compiling; 0 if no time was used. */
     public double compilingPercentSince(NodeUsage before) {
         double cpu = cpuSeconds - before.cpuSeconds;

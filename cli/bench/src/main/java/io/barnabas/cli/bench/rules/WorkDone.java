@@ -24,8 +24,7 @@ public record WorkDone(List<Slice> slices) {
 
         /** Returns the CPU time without that of the JIT compilers, which a node that has run for long does not need. */
         public double cpuMicrosPerUnit() {
-            double compiling = after.compilingSeconds() - before.compilingSeconds();
-            return (after.cpuSeconds() - before.cpuSeconds() - compiling) * MICROS / units;
+            return after.cpuSecondsWithoutCompilingSince(before) * MICROS / units;
         }
 
         public double switchesPerUnit() {
