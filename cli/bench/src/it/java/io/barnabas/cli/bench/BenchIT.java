@@ -20,6 +20,7 @@ import io.barnabas.cli.local.LocalCluster;
 import io.barnabas.cli.local.LocalNode;
 import io.barnabas.cli.local.NodeProcess;
 import io.barnabas.cli.local.ReservedPorts;
+import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.ProgressWait;
 import io.barnabas.net.node.TestCluster;
 import java.io.IOException;
@@ -34,6 +35,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListGroupsOptions;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -182,6 +185,12 @@ class BenchIT {
         assertThat(figures.get("taken records/s")).isPositive();
         assertThat(figures.get("end to end p50 ms")).isBetween(0.001, figures.get("end to end max ms"));
         assertThat(figures.get("after a consumer's death ms")).isPositive();
+        try (Admin admin = new ClusterClient(cluster.bootstrap()).admin()) {
+            assertThat(admin.listGroups(ListGroupsOptions.forShareGroups())
+                            .all()
+                            .get())
+                    .isEmpty();
+        }
     }
 
     @Test

@@ -14,14 +14,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.AlterConfigOp;
-import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.config.ConfigResource;
 
 /**
  * Measures a share group: how fast its members empty a topic, how long a record takes to one of them, and how long after a
@@ -65,8 +60,12 @@ public final class QueueBench {
     }
 
     public Measurement run() {
-        String group = "bench-" + UUID.randomUUID();
-        readFromTheBeginning(group);
+        try (BenchShareGroup group = new BenchShareGroup(cluster, Map.of())) {
+            return measure(group.id());
+        }
+    }
+
+    private Measurement measure(String group) {
         Measurement measurement;
         try (QueueCrew crew = new QueueCrew(cluster, group, topic, settings.consumers(), settings.perPoll())) {
             // The timed records come first, so that their warm-up also serves the backlog.
@@ -81,16 +80,6 @@ public final class QueueBench {
         return settings.handOver()
                 ? measurement.with(List.of(Figure.low("after a consumer's death", "ms", handOver(group) / MILLISECOND)))
                 : measurement;
-    }
-
-    private void readFromTheBeginning(String group) {
-        ConfigResource resource = new ConfigResource(ConfigResource.Type.GROUP, group);
-        AlterConfigOp earliest =
-                new AlterConfigOp(new ConfigEntry("share.auto.offset.reset", "earliest"), AlterConfigOp.OpType.SET);
-        try (Admin admin = cluster.admin()) {
-            cluster.get(admin.incrementalAlterConfigs(Map.of(resource, List.of(earliest)))
-                    .all());
-        }
     }
 
     private LoadResult time(QueueCrew crew) {
