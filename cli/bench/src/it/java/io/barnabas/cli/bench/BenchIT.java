@@ -194,6 +194,19 @@ class BenchIT {
     }
 
     @Test
+    void aReportShowsTheOptionsOfItsRun() throws Exception {
+        bench("transactions", "--producers", "1", "--replication-factor", "2", "--seconds", "2", "--warm-up", "1");
+
+        JsonNode settings = new ObjectMapper()
+                .readTree(scratch.resolve("figures.json").toFile())
+                .get("settings");
+
+        assertThat(settings.get("replication factor").asText()).isEqualTo("2");
+        assertThat(settings.get("time").asText()).isEqualTo("2 s");
+        assertThat(settings.get("warm-up").asText()).isEqualTo("1 s");
+    }
+
+    @Test
     void partitionsAreMadeWrittenAndLeftAlone() throws Exception {
         Map<String, Double> figures =
                 bench("partitions", "--partitions", "5", "--topics", "2", "--rest", "1s", "--pids", pids());

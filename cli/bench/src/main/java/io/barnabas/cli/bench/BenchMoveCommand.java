@@ -72,6 +72,7 @@ final class BenchMoveCommand implements Runnable {
                 recordSize,
                 (cluster, topic, _) -> new MoveBench(
                                 cluster, topic, settings, () -> new NodeCommand("--change", change).run(-1))
-                        .run());
+                        .run()
+                        .showing("filled with", fill + " records"));
     }
 }

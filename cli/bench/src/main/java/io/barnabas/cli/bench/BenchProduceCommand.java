@@ -116,6 +116,8 @@ final class BenchProduceCommand implements Runnable {
                 "codec",
                 compression));
         byte[] prefix = schemaId.map(id -> new SchemaId.Numeric(id).bytes()).orElse(new byte[0]);
-        bench.tell(workloads -> workloads.produce(Workload.of(Workload.Kind.PRODUCE, parameters), prefix));
+        bench.tell(workloads -> workloads
+                .produce(Workload.of(Workload.Kind.PRODUCE, parameters), prefix)
+                .showing("schema id", schemaId.map(String::valueOf).orElse("none")));
     }
 }

@@ -11,6 +11,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.TopicPartitionInfo;
 
 /**
  * A topic for one measurement. All its leaders serve when it is returned. It is deleted when closed, unless it existed before
@@ -27,6 +28,7 @@ public final class BenchTopic implements AutoCloseable {
     private final ClusterClient cluster;
     private final String name;
     private final int partitions;
+    private final short replicationFactor;
     private final boolean kept;
 
     public BenchTopic(ClusterClient cluster, int partitions, short replicationFactor) {
@@ -34,15 +36,15 @@ public final class BenchTopic implements AutoCloseable {
     }
 
     public BenchTopic(ClusterClient cluster, int partitions, short replicationFactor, Map<String, String> config) {
-        this(cluster, newName(), partitions, false);
-        create(replicationFactor, config);
+        this(cluster, newName(), partitions, replicationFactor, false);
+        create(config);
         Leaders.await(cluster, all());
     }
 
     /** Creates a topic without waiting for its leaders, for a caller that waits for those of several topics at once. */
     static BenchTopic requested(ClusterClient cluster, int partitions, short replicationFactor, boolean kept) {
-        BenchTopic topic = new BenchTopic(cluster, newName(), partitions, kept);
-        topic.create(replicationFactor, Map.of());
+        BenchTopic topic = new BenchTopic(cluster, newName(), partitions, replicationFactor, kept);
+        topic.create(Map.of());
         return topic;
     }
 
@@ -55,10 +57,11 @@ public final class BenchTopic implements AutoCloseable {
         return new BenchTopic(other.cluster, other.partitions, DEFAULT_REPLICATION);
     }
 
-    private BenchTopic(ClusterClient cluster, String name, int partitions, boolean kept) {
+    private BenchTopic(ClusterClient cluster, String name, int partitions, short replicationFactor, boolean kept) {
         this.cluster = cluster;
         this.name = name;
         this.partitions = partitions;
+        this.replicationFactor = replicationFactor;
         this.kept = kept;
     }
 
@@ -66,17 +69,18 @@ public final class BenchTopic implements AutoCloseable {
     public static BenchTopic named(ClusterClient cluster, String name, int partitions, short replicationFactor) {
         try (Admin admin = cluster.admin()) {
             if (cluster.get(admin.listTopics().names()).contains(name)) {
-                int present = cluster.topic(admin, name).partitions().size();
-                return new BenchTopic(cluster, name, present, true);
+                List<TopicPartitionInfo> present = cluster.topic(admin, name).partitions();
+                short replicas = (short) present.getFirst().replicas().size();
+                return new BenchTopic(cluster, name, present.size(), replicas, true);
             }
         }
-        BenchTopic topic = new BenchTopic(cluster, name, partitions, true);
-        topic.create(replicationFactor, Map.of());
+        BenchTopic topic = new BenchTopic(cluster, name, partitions, replicationFactor, true);
+        topic.create(Map.of());
         Leaders.await(cluster, topic.all());
         return topic;
     }
 
-    private void create(short replicationFactor, Map<String, String> config) {
+    private void create(Map<String, String> config) {
         try (Admin admin = cluster.adminWithTimeout(TIMEOUT)) {
             cluster.get(
                     admin.createTopics(List.of(new NewTopic(name, partitions, replicationFactor).configs(config)))
@@ -91,6 +95,14 @@ public final class BenchTopic implements AutoCloseable {
 
     int partitions() {
         return partitions;
+    }
+
+    /** Adds the topic's settings to those that a report shows. */
+    void show(Map<String, String> shown) {
+        shown.put("partitions", Integer.toString(partitions));
+        shown.put(
+                "replication factor",
+                replicationFactor == DEFAULT_REPLICATION ? "the cluster's default" : Short.toString(replicationFactor));
     }
 
     List<TopicPartition> all() {

@@ -70,7 +70,7 @@ public final class ConsumeBench {
             figures.addAll(nodes.usage().since(before, all.bytes()));
         }
         Map<String, String> shown = new LinkedHashMap<>();
-        shown.put("partitions", Integer.toString(topic.partitions()));
+        topic.show(shown);
         shown.put("records", Long.toString(all.records() / scans));
         shown.put("consumers", Integer.toString(consumers));
         shown.put("warm-up", warmUp + " scans");

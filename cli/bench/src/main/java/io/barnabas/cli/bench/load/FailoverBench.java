@@ -104,6 +104,7 @@ public final class FailoverBench {
         shown.put("killed", "the " + settings.victim());
         shown.put("kills", Integer.toString(settings.kills()));
         shown.put("a record each", settings.interval().toMillis() + " ms");
+        shown.put("calm", settings.calm().toMillis() + " ms");
         shown.put("request timeout", settings.requestTimeout().toMillis() + " ms");
         return new Measurement(
                 "failover",

@@ -63,7 +63,8 @@ public final class FindBench {
             timeProducer(topic.name(), other.name(), figures);
         }
         Map<String, String> settings = Map.of("records", 2 * keys + " of " + value.length + " bytes");
-        return new Measurement("find", settings, figures, List.of(), List.of());
+        return new Measurement("find", settings, figures, List.of(), List.of())
+                .showing("partitions", Integer.toString(partitions));
     }
 
     private static String key(long number) {

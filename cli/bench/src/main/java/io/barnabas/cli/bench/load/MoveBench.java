@@ -188,8 +188,9 @@ public final class MoveBench {
         figures.add(Figure.plain("acknowledged", "records", acknowledged.size()));
         Map<String, String> shown = new LinkedHashMap<>();
         shown.put("rate", settings.perSecond() + " records/s");
-        shown.put("partitions", Integer.toString(topic.partitions()));
+        topic.show(shown);
         shown.put("record size", settings.recordSize() + " B");
+        shown.put("calm", settings.calm().toMillis() + " ms");
         return new Measurement("move", shown, figures, curves, List.of());
     }
 

@@ -58,7 +58,7 @@ public final class ProduceBench {
 
         private Map<String, String> shown(BenchTopic topic) {
             Map<String, String> shown = new LinkedHashMap<>();
-            shown.put("partitions", Integer.toString(topic.partitions()));
+            topic.show(shown);
             if (isTimed()) {
                 shown.put("time", time.toSeconds() + " s");
             } else {
@@ -68,7 +68,7 @@ public final class ProduceBench {
             shown.put("keyed", Boolean.toString(keyed));
             shown.put("rate", perSecond > 0 ? perSecond + " records/s" : "flat out");
             shown.put("producers", Integer.toString(producers));
-            shown.put("warm-up", warmUp.minimum().toSeconds() + " s");
+            shown.put("warm-up", warmUp.shown());
             producer.show(shown);
             return shown;
         }

@@ -168,10 +168,13 @@ public final class QueueBench {
     private Map<String, String> shown() {
         Map<String, String> shown = new LinkedHashMap<>();
         shown.put("consumers", Integer.toString(settings.consumers()));
-        shown.put("partitions", Integer.toString(topic.partitions()));
+        topic.show(shown);
         shown.put("records", Integer.toString(settings.records()));
         shown.put("record size", settings.recordSize() + " B");
         shown.put("rate of timed records", settings.timed().perSecond() + " records/s");
+        shown.put("max.poll.records", Integer.toString(settings.perPoll()));
+        shown.put("warm-up", settings.timed().warmUp().shown());
+        shown.put("time", settings.timed().time().toSeconds() + " s");
         return shown;
     }
 }

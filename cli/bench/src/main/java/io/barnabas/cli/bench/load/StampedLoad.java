@@ -59,10 +59,10 @@ public final class StampedLoad {
             Map<String, String> shown = new LinkedHashMap<>();
             shown.put("producers", Integer.toString(producers));
             shown.put("rate", perSecond + " records/s");
-            shown.put("partitions", Integer.toString(topic.partitions()));
+            topic.show(shown);
             shown.put("record size", recordSize + " B");
             shown.put("keyed", Boolean.toString(keyed));
-            shown.put("warm-up", warmUp.minimum().toSeconds() + " s");
+            shown.put("warm-up", warmUp.shown());
             shown.put("time", time.toSeconds() + " s");
             producer.show(shown);
             return shown;

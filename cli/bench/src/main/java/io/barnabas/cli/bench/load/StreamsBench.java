@@ -90,7 +90,8 @@ public final class StreamsBench {
         }
         Map<String, String> shown = new LinkedHashMap<>();
         shown.put("guarantee", settings.guarantee());
-        shown.put("partitions", Integer.toString(source.partitions()));
+        shown.put("threads", Integer.toString(settings.threads()));
+        source.show(shown);
         shown.put("records", Integer.toString(settings.records()));
         shown.put("record size", settings.recordSize() + " B");
         return new Measurement("streams", shown, figures, List.of(), List.of());

@@ -82,9 +82,12 @@ public final class TransactionsBench {
         Map<String, String> shown = new LinkedHashMap<>();
         shown.put("producers", Integer.toString(settings.producers()));
         shown.put("partitions of a transaction", Integer.toString(topic.partitions()));
+        topic.show(shown);
         shown.put("record size", settings.recordSize() + " B");
         shown.put("rate", settings.perSecond() > 0 ? settings.perSecond() + " transactions/s" : "flat out");
         shown.put("offsets", Boolean.toString(settings.offsets()));
+        shown.put("warm-up", settings.warmUp().shown());
+        shown.put("time", settings.time().toSeconds() + " s");
         return shown;
     }
 }

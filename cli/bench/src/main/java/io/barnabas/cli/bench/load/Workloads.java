@@ -95,7 +95,8 @@ public record Workloads(ClusterClient client, BenchNodes nodes, Function<Workloa
                             workload.integer("consumers"),
                             workload.integer("warm-up"),
                             workload.integer("scans"))
-                    .run();
+                    .run()
+                    .showing("filled with", filling(workload));
         }
     }
 
@@ -109,6 +110,10 @@ public record Workloads(ClusterClient client, BenchNodes nodes, Function<Workloa
                         nodes,
                         ProduceBench.Settings.flatOut((long) workload.number("records"), workload.integer("size")))
                 .run();
+    }
+
+    private static String filling(Workload workload) {
+        return (long) workload.number("records") + " records of " + workload.integer("size") + " B";
     }
 
     public static Measurement failover(ClusterClient client, Workload workload, FailoverBench.NodeFaults faults) {
@@ -256,7 +261,8 @@ public record Workloads(ClusterClient client, BenchNodes nodes, Function<Workloa
                             topic,
                             nodes,
                             load(workload, workload.integer("producers"), workload.number("rate")))
-                    .run();
+                    .run()
+                    .showing("filled with", filling(workload));
         }
     }
 }

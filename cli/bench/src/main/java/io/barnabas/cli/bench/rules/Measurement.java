@@ -61,6 +61,13 @@ public record Measurement(
         return new Measurement(name, settings, figures, curves, series, notes);
     }
 
+    /** Returns the same results with another setting at the end. */
+    public Measurement showing(String setting, String value) {
+        Map<String, String> all = new LinkedHashMap<>(settings);
+        all.put(setting, value);
+        return new Measurement(workload, all, figures, curves, series, notes);
+    }
+
     /** Returns the same results with more figures at the end. */
     public Measurement with(List<Figure> more) {
         List<Figure> all = new ArrayList<>(figures);

@@ -36,6 +36,11 @@ public record WarmUp(Duration minimum, Duration limit) {
         return isNone() || limit.compareTo(minimum) < 0 ? minimum : limit;
     }
 
+    /** Describes the duration, for the settings of a report. */
+    public String shown() {
+        return minimum.toSeconds() + (longest().equals(minimum) ? "" : " to " + limit.toSeconds()) + " s";
+    }
+
     /** @param bySecond the nodes' usage at the start, and after each second since */
     public boolean isOver(List<NodeUsage> bySecond) {
         int elapsed = bySecond.size() - 1;
