@@ -1,44 +1,42 @@
+import io.barnabas.cli.bench.NodeCommand;
+import io.barnabas.cli.bench.load.BenchNodes;
+import io.barnabas.cli.bench.load.BenchTopic;
+import io.barnabas.cli.bench.load.PlainCommitters;
+import io.barnabas.cli.bench.load.RunningLoad;
+import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.Pause;
+import io.barnabas.cli.shared.ProgressWait;
 import io.barnabas.net.common.kafkaclient.KafkaConnection;
-import java.io.BufferedInputStream;
-import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.Socket;
-import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.Node;
-import org.apache.kafka.common.message.FindCoordinatorRequestData;
-import org.apache.kafka.common.message.FindCoordinatorResponseData;
 import org.apache.kafka.common.message.MetadataRequestData;
+import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponsePartition;
-import org.apache.kafka.common.message.OffsetCommitRequestData;
-import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
-import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;
 import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.requests.OffsetCommitRequest;
-import org.apache.kafka.common.requests.RequestHeader;
 
-/** Times the failover and the return of a frozen node under each kind of load. The flood goes to the two other nodes. */
+/**
+ * Times the failover and the return of a frozen node under each kind of load. The flood goes to the two other nodes.
+ *
+ * <p>Arguments: the port of node 1, the process id of node 3, and the number of rounds.
+ */
 public final class CommitFlood {
 
-    private static final String TOPIC = "flooded";
+    private static final int PERCENT = Integer.getInteger("percent");
+    private static final int GROUPS = 30 * PERCENT;
+    private static final Duration FIRST_WARM_UP = Duration.ofMillis(450L * PERCENT);
+    private static final Duration WARM_UP = Duration.ofMillis(50L * PERCENT);
     private static final int FROZEN = 3;
-    private static final int GROUPS = 3_000;
-    /** The last version whose response ends with the partition's error code. */
-    private static final short COMMIT_VERSION = 7;
+    private static final BenchNodes UNMETERED = new BenchNodes(List.of());
+    private static final ProgressWait TIMEOUT = new ProgressWait(Duration.ofMinutes(2), _ -> {});
 
     private enum Load {
         IDLE,
@@ -46,140 +44,109 @@ public final class CommitFlood {
         COMMITS
     }
 
+    private final ClusterClient cluster;
     private final Admin admin;
     private final KafkaConnection observer;
-    private final String pid;
-    private final LongAdder commits = new LongAdder();
-    private volatile boolean isLoaded;
+    private final BenchTopic observed;
+    private final BenchTopic committed;
+    private final NodeCommand freeze;
+    private final NodeCommand resume;
 
-    private CommitFlood(Admin admin, KafkaConnection observer, String pid) {
+    private CommitFlood(ClusterClient cluster, Admin admin, KafkaConnection observer, String pid) {
+        this.cluster = cluster;
         this.admin = admin;
         this.observer = observer;
-        this.pid = pid;
+        this.observed = new BenchTopic(cluster, 30, (short) 3);
+        this.committed = new BenchTopic(cluster, 1, (short) 3);
+        this.freeze = new NodeCommand("the freeze", "kill -STOP " + pid);
+        this.resume = new NodeCommand("the resumption", "kill -CONT " + pid);
     }
 
-    public static void main(String[] args) throws Exception {
+    public static void main(String[] args) throws IOException {
         Node first = new Node(1, "localhost", Integer.parseInt(args[0]));
-        try (Admin admin = Admin.create(Map.of("bootstrap.servers", first.host() + ":" + first.port()));
-                KafkaConnection observer = new KafkaConnection(first, Map.of(), Duration.ofMinutes(1))) {
-            admin.createTopics(List.of(new NewTopic(TOPIC, 30, (short) 3))).all().get();
-            CommitFlood flood = new CommitFlood(admin, observer, args[1]);
-            System.out.println("warm-up " + flood.measure(Load.COMMITS, Duration.ofSeconds(45)));
+        ClusterClient cluster = new ClusterClient(first.host() + ":" + first.port());
+        try (Admin admin = cluster.admin();
+                KafkaConnection observer = cluster.connect(first, Duration.ofMinutes(1))) {
+            CommitFlood flood = new CommitFlood(cluster, admin, observer, args[1]);
+            System.out.println("warm-up " + Load.COMMITS + ": " + flood.underCommits(FIRST_WARM_UP));
             for (int round = 1; round <= Integer.parseInt(args[2]); round++) {
                 for (Load load : Load.values()) {
-                    System.out.println("round " + round + " " + flood.measure(load, Duration.ofSeconds(5)));
+                    System.out.println("round " + round + " " + load + ": " + flood.measure(load));
                 }
             }
         }
     }
 
-    private String measure(Load load, Duration warmUp) throws Exception {
-        List<Future<?>> tasks;
-        String result;
-        isLoaded = true;
-        try (ExecutorService threads =
-                load == Load.COMMITS ? Executors.newVirtualThreadPerTaskExecutor() : Executors.newCachedThreadPool()) {
-            try {
-                tasks = start(load, threads);
-                Thread.sleep(warmUp);
-                admin.electLeaders(ElectionType.PREFERRED, null).partitions().get();
-                await(partition -> partition.replicaNodes().getFirst() != FROZEN || partition.leaderId() == FROZEN);
-                result = load + ": " + freezeAndResume();
-            } finally {
-                isLoaded = false;
-                signal("CONT");
-            }
-        }
-        for (Future<?> task : tasks) {
-            task.get();
-        }
-        return result;
+    private String measure(Load load) {
+        return switch (load) {
+            case IDLE -> besideBusyThreads(0);
+            case BUSY_PROCESSORS -> besideBusyThreads(4 * Runtime.getRuntime().availableProcessors());
+            case COMMITS -> underCommits(WARM_UP);
+        };
     }
 
-    private List<Future<?>> start(Load load, ExecutorService threads) throws IOException {
-        List<Future<?>> tasks = new ArrayList<>();
-        // About as many threads as the flood keeps ready to run.
-        while (load == Load.BUSY_PROCESSORS && tasks.size() < 4 * Runtime.getRuntime().availableProcessors()) {
-            tasks.add(threads.submit(() -> {
-                while (isLoaded) {
-                    Thread.onSpinWait();
-                }
-            }));
-        }
-        List<Runnable> committers = new ArrayList<>();
-        for (int number = 0; load == Load.COMMITS && committers.size() < GROUPS; number++) {
-            String group = "flood-" + number;
-            var request = new FindCoordinatorRequestData().setKey(group);
-            var found = observer.call(ApiKeys.FIND_COORDINATOR, (short) 3, request, FindCoordinatorResponseData.class);
-            if (found.errorCode() == 0 && found.nodeId() != FROZEN) {
-                committers.add(() -> commit(group, found.host(), found.port()));
+    private String besideBusyThreads(int count) {
+        RunningLoad.Worker busy = tally -> {
+            while (tally.isRunning()) {
+                Thread.onSpinWait();
             }
-        }
-        committers.forEach(committer -> tasks.add(threads.submit(committer)));
-        return tasks;
-    }
-
-    private void commit(String group, String host, int port) {
-        var topic = new OffsetCommitRequestTopic().setName(TOPIC).setPartitions(List.of(new OffsetCommitRequestPartition()));
-        ByteBuffer body = new OffsetCommitRequest(
-                        new OffsetCommitRequestData().setGroupId(group).setTopics(List.of(topic)), COMMIT_VERSION)
-                .serializeWithHeader(new RequestHeader(ApiKeys.OFFSET_COMMIT, COMMIT_VERSION, "flood", 0));
-        byte[] request = ByteBuffer.allocate(4 + body.remaining()).putInt(body.remaining()).put(body).array();
-        try (Socket socket = new Socket(host, port);
-                DataInputStream in = new DataInputStream(new BufferedInputStream(socket.getInputStream(), 256))) {
-            socket.setSoTimeout(60_000);
-            while (isLoaded) {
-                socket.getOutputStream().write(request);
-                in.skipNBytes(in.readInt() - Short.BYTES);
-                if (in.readShort() == 0) {
-                    commits.increment();
-                } else {
-                    Thread.sleep(100);
-                }
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+        };
+        try (RunningLoad load = new RunningLoad(UNMETERED, Collections.nCopies(count, busy))) {
+            return freezeAndResume(load, WARM_UP);
         }
     }
 
-    private String freezeAndResume() throws Exception {
-        signal("STOP");
-        commits.reset();
-        double elected = await(partition -> partition.leaderId() > 0 && partition.leaderId() != FROZEN);
-        double left = elected + await(partition -> !partition.isrNodes().contains(FROZEN));
-        signal("CONT");
-        double rejoined = await(partition -> partition.isrNodes().contains(FROZEN));
+    private String underCommits(Duration warmUp) {
+        try (PlainCommitters committers = new PlainCommitters(cluster, committed, GROUPS, node -> node != FROZEN);
+                RunningLoad load = committers.start(UNMETERED)) {
+            return freezeAndResume(load, warmUp);
+        }
+    }
+
+    private String freezeAndResume(RunningLoad load, Duration warmUp) {
+        Pause.of(warmUp);
+        cluster.get(admin.electLeaders(ElectionType.PREFERRED, null).partitions());
+        secondsUntil("the preferred leaders", partition -> partition.replicaNodes().getFirst() != FROZEN || partition.leaderId() == FROZEN);
+        double elected;
+        double left;
+        freeze.run(FROZEN);
+        try {
+            load.drain();
+            elected = secondsUntil("new leaders", partition -> partition.leaderId() > 0 && partition.leaderId() != FROZEN);
+            left = elected + secondsUntil("the node to leave the ISR", partition -> !partition.isrNodes().contains(FROZEN));
+        } finally {
+            resume.run(FROZEN);
+        }
+        double rejoined = secondsUntil("the node to rejoin the ISR", partition -> partition.isrNodes().contains(FROZEN));
         return String.format(
                 Locale.ROOT,
                 "new leaders %.2f s, left the ISR %.2f s, rejoined %.2f s, %.0f commits/s",
                 elected,
                 left,
                 rejoined,
-                commits.sum() / (left + rejoined));
+                load.drain().count() / (left + rejoined));
     }
 
-    private void signal(String name) throws Exception {
-        if (new ProcessBuilder("kill", "-" + name, pid).inheritIO().start().waitFor() != 0) {
-            throw new IOException("cannot send SIG" + name + " to " + pid);
-        }
-    }
-
-    /** Returns the seconds until a condition holds for all partitions. */
-    private double await(Predicate<MetadataResponsePartition> condition) throws Exception {
-        var request = new MetadataRequestData().setTopics(List.of(new MetadataRequestData.MetadataRequestTopic().setName(TOPIC)));
+    /** Returns the time until a condition holds for all partitions. */
+    private double secondsUntil(String subject, Predicate<MetadataResponsePartition> condition) {
         long begun = System.nanoTime();
-        while (System.nanoTime() - begun < Duration.ofMinutes(2).toNanos()) {
-            List<MetadataResponsePartition> partitions = observer.call(ApiKeys.METADATA, (short) 9, request, MetadataResponseData.class)
+        TIMEOUT.require(subject, () -> {
+            List<MetadataResponsePartition> partitions = partitions();
+            return !partitions.isEmpty() && partitions.stream().allMatch(condition);
+        });
+        return (System.nanoTime() - begun) / 1e9;
+    }
+
+    /** Asks node 1, because an {@link Admin} might ask the frozen node. */
+    private List<MetadataResponsePartition> partitions() {
+        var request = new MetadataRequestData().setTopics(List.of(new MetadataRequestTopic().setName(observed.name())));
+        try {
+            return observer.call(ApiKeys.METADATA, (short) 9, request, MetadataResponseData.class)
                     .topics()
-                    .find(TOPIC)
+                    .find(observed.name())
                     .partitions();
-            if (!partitions.isEmpty() && partitions.stream().allMatch(condition)) {
-                return (System.nanoTime() - begun) / 1e9;
-            }
-            Thread.sleep(20);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
-        throw new IOException("the partitions have not changed as expected within two minutes");
     }
 }
