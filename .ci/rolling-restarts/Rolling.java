@@ -1,188 +1,182 @@
+import io.barnabas.cli.bench.load.BenchNodes;
+import io.barnabas.cli.bench.load.BenchSender;
+import io.barnabas.cli.bench.load.BenchTopic;
+import io.barnabas.cli.bench.load.Payload;
+import io.barnabas.cli.bench.load.RunningLoad;
+import io.barnabas.cli.bench.load.TransactionSender;
+import io.barnabas.cli.bench.rules.Schedule;
+import io.barnabas.cli.bench.rules.WarmUp;
+import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.Pause;
+import io.barnabas.cli.shared.ProgressWait;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collection;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.serialization.StringDeserializer;
-import org.apache.kafka.common.serialization.StringSerializer;
+import org.apache.kafka.common.config.ConfigDef;
 
 /**
- * Measures the effects on applications while nodes restart: stock clients at their defaults write, commit transactions and read in groups until
- * the standard input ends. The topic of pairs has two replicas, the others three. Prints the longest wait of each client then, and
- * exits with 1 if an error reached any of them or a record is missing.
+ * Measures the effects on applications while nodes restart: stock clients at their defaults write, commit transactions and read in
+ * groups until the standard input ends. Prints the longest wait of each client then, and fails if an error has reached any of them
+ * or a record is missing.
  *
- * <p>Argument: bootstrap servers.
+ * <p>Arguments: the bootstrap servers, and a file to create when all clients work.
  */
-public class Rolling {
+public final class Rolling {
 
     private static final int PARTITIONS = 6;
+    private static final int RECORDS_PER_SECOND = 50;
+    private static final Duration BETWEEN_TRANSACTIONS = Duration.ofMillis(20);
     private static final Duration POLL = Duration.ofMillis(200);
+    private static final Duration DEFAULT_MAX_BLOCK = Duration.ofMinutes(1);
+    private static final ProgressWait LAST_RECORDS = new ProgressWait(Duration.ofSeconds(10), _ -> {});
 
-    private final Map<String, AtomicLong> longestMs = new ConcurrentSkipListMap<>();
-    private final Map<String, String> errors = new ConcurrentSkipListMap<>();
-    private final Set<String> written = ConcurrentHashMap.newKeySet();
-    private final String servers;
-    private volatile boolean ends;
+    private final ClusterClient cluster;
+    private final Map<String, RunningLoad> writers = new TreeMap<>();
+    private final Map<String, Reader> readers = new TreeMap<>();
 
-    private interface Step {
-        void run(int number) throws Exception;
-    }
+    /** A topic whose records are numbered from 0. */
+    private record Topic(String label, BenchTopic stored, AtomicLong sent) {
 
-    private Rolling(String servers) {
-        this.servers = servers;
-    }
-
-    public static void main(String[] arguments) throws Exception {
-        System.exit(new Rolling(arguments[0]).run() ? 0 : 1);
-    }
-
-    private boolean run() throws Exception {
-        try (Admin admin = Admin.create(config())) {
-            admin.createTopics(List.of(
-                            new NewTopic("plain", PARTITIONS, (short) 3),
-                            // With the default, its writes would wait for each restart.
-                            new NewTopic("pairs", PARTITIONS, (short) 2).configs(Map.of("min.insync.replicas", "1")),
-                            new NewTopic("transactions", PARTITIONS, (short) 3)))
-                    .all()
-                    .get();
+        byte[] nextValue() {
+            return Payload.stamped(Payload.STAMP, sent.getAndIncrement(), 0);
         }
-        List<Thread> writers = List.of(
-                new Thread(() -> write("plain")), new Thread(() -> write("pairs")), new Thread(this::commit));
-        Map<String, Set<String>> read = new TreeMap<>();
-        Map<String, Thread> readers = new HashMap<>();
+    }
+
+    /** A group of one consumer, with the numbers of the records that it has read. */
+    private record Reader(Topic topic, Set<Long> numbers, RunningLoad load) {}
+
+    private Rolling(ClusterClient cluster) {
+        this.cluster = cluster;
+    }
+
+    public static void main(String[] arguments) throws IOException {
+        Rolling rolling = new Rolling(new ClusterClient(arguments[0]));
+        rolling.start();
+        Files.createFile(Path.of(arguments[1]));
+        System.in.readAllBytes();
+        rolling.finish();
+    }
+
+    private void start() {
+        Topic plain = topic("plain", 3, Map.of());
+        // With the default, its writes would wait for each restart.
+        Topic pairs = topic("pairs", 2, Map.of("min.insync.replicas", "1"));
+        Topic transactions = topic("transactions", 3, Map.of());
+        writers.put("a record of plain", client(tally -> write(plain, tally)));
+        writers.put("a record of pairs", client(tally -> write(pairs, tally)));
+        writers.put("a transaction", client(tally -> commit(transactions, tally)));
         for (String protocol : List.of("classic", "consumer")) {
-            for (String topic : List.of("plain", "pairs", "transactions")) {
-                String name = protocol + " group of " + topic;
-                Set<String> seen = ConcurrentHashMap.newKeySet();
-                read.put(topic + " " + name, seen);
-                readers.put(name, new Thread(() -> read(topic, protocol, name, seen)));
+            for (Topic topic : List.of(plain, pairs, transactions)) {
+                Set<Long> numbers = ConcurrentHashMap.newKeySet();
+                RunningLoad load = client(tally -> read(topic, protocol, numbers, tally));
+                readers.put("a " + protocol + " group of " + topic.label(), new Reader(topic, numbers, load));
             }
         }
-        writers.forEach(Thread::start);
-        readers.values().forEach(Thread::start);
-        while (System.in.read() >= 0) {
-            // Until it is told to end.
-        }
-        ends = true;
-        for (Thread writer : writers) {
-            writer.join();
-        }
-        for (Thread reader : readers.values()) {
-            reader.join();
-        }
-        read.forEach((name, seen) -> {
-            String topic = name.substring(0, name.indexOf(' '));
-            long missing = written.stream()
-                    .filter(value -> value.startsWith(topic) && !seen.contains(value))
-                    .count();
-            if (missing > 0) {
-                errors.put(name, missing + " records were not read");
+        readers.values().forEach(reader -> reader.load().warmUp(WarmUp.NONE));
+        // The waits of the start do not count.
+        writers.values().forEach(RunningLoad::drain);
+        readers.values().forEach(reader -> reader.load().drain());
+    }
+
+    /** Closing a load throws the error of its client. So each record that was sent has been acknowledged or committed. */
+    private void finish() {
+        writers.values().forEach(RunningLoad::close);
+        writers.forEach(Rolling::printLongestWait);
+        readers.forEach((name, reader) -> {
+            long sent = reader.topic().sent().get();
+            try (RunningLoad load = reader.load()) {
+                LAST_RECORDS.require(name + " to read all " + sent + " records", () -> reader.numbers().size() == sent);
+                printLongestWait(name + ", which has read all " + sent + " records", load);
             }
         });
-        System.out.println(written.size() + " records written, and read by each group");
-        longestMs.forEach((what, ms) -> System.out.println("longest wait of " + what + ": " + ms + " ms"));
-        errors.forEach((what, error) -> System.out.println("ERROR of " + what + ": " + error));
-        return errors.isEmpty();
     }
 
-    private void write(String topic) {
-        try (Producer<String, String> producer = producer(Map.of())) {
-            repeat("a record of " + topic, number -> {
-                String value = topic + " " + number;
-                producer.send(new ProducerRecord<>(topic, "k" + number, value)).get();
-                written.add(value);
-            });
+    private static void printLongestWait(String name, RunningLoad load) {
+        System.out.printf(Locale.ROOT, "longest wait of %s: %.0f ms%n", name, load.drain().millis(100));
+    }
+
+    private Topic topic(String label, int replicas, Map<String, String> config) {
+        return new Topic(label, new BenchTopic(cluster, PARTITIONS, (short) replicas, config), new AtomicLong());
+    }
+
+    private static RunningLoad client(RunningLoad.Worker worker) {
+        return new RunningLoad(new BenchNodes(List.of()), List.of(worker));
+    }
+
+    /** A wait lasts from when a record is due until its acknowledgement. */
+    private void write(Topic topic, RunningLoad.Tally tally) {
+        try (BenchSender sender = new BenchSender(cluster, stockDefaults(ProducerConfig.configDef()))) {
+            sender.send(
+                    new Schedule(System.nanoTime(), RECORDS_PER_SECOND),
+                    _ -> tally.isRunning(),
+                    (number, _) -> new ProducerRecord<>(topic.stored().name(), Payload.key(true, number), topic.nextValue()),
+                    tally);
         }
     }
 
-    private void commit() {
-        try (Producer<String, String> producer = producer(Map.of("transactional.id", "payments"))) {
-            producer.initTransactions();
-            repeat("a transaction", number -> {
-                producer.beginTransaction();
-                for (int i = 0; i < PARTITIONS; i++) {
-                    producer.send(new ProducerRecord<>("transactions", i, "k", "transactions " + number + " " + i));
-                }
-                producer.commitTransaction();
-                for (int i = 0; i < PARTITIONS; i++) {
-                    written.add("transactions " + number + " " + i);
-                }
-            });
+    /** A wait is a whole transaction, whereas the sender times only its commit. */
+    private void commit(Topic topic, RunningLoad.Tally tally) {
+        Map<String, Object> config = stockDefaults(ProducerConfig.configDef());
+        AtomicLong begun = new AtomicLong(System.nanoTime());
+        try (var sender = new TransactionSender(cluster, topic.stored(), _ -> topic.nextValue(), DEFAULT_MAX_BLOCK, config)) {
+            sender.send(
+                    () -> {
+                        tally.add(1, System.nanoTime() - begun.get());
+                        Pause.of(BETWEEN_TRANSACTIONS);
+                        begun.set(System.nanoTime());
+                        return tally.isRunning();
+                    },
+                    tally.uncounted());
         }
     }
 
-    private void repeat(String what, Step step) {
-        AtomicLong longest = longestMs.computeIfAbsent(what, name -> new AtomicLong());
-        try {
-            for (int number = 0; !ends; number++) {
-                long begun = System.nanoTime();
-                step.run(number);
-                longest.accumulateAndGet((System.nanoTime() - begun) / 1_000_000, Math::max);
-                Thread.sleep(20);
-            }
-        } catch (Exception e) {
-            errors.put(what, String.valueOf(e));
-        }
-    }
-
-    /** Reads until it has all that was written; the longest wait is that between two polls that bring something. */
-    private void read(String topic, String protocol, String name, Set<String> seen) {
-        Map<String, Object> config = config();
-        config.put("group.id", protocol + "-" + topic);
+    /** A wait is the time between two polls that return records. */
+    private void read(Topic topic, String protocol, Set<Long> numbers, RunningLoad.Tally tally) {
+        Map<String, Object> config = stockDefaults(ConsumerConfig.configDef());
+        config.put("group.id", protocol + "-" + topic.label());
         config.put("group.protocol", protocol);
         config.put("auto.offset.reset", "earliest");
         config.put("isolation.level", "read_committed");
-        AtomicLong longest = longestMs.computeIfAbsent("a " + name, key -> new AtomicLong());
-        try (KafkaConsumer<String, String> consumer =
-                new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
-            Collection<String> topics = Collections.singleton(topic);
-            consumer.subscribe(topics);
-            long broughtNs = 0;
-            long endedNs = 0;
-            while (endedNs == 0 || System.nanoTime() - endedNs < 10_000_000_000L) {
-                if (ends && endedNs == 0) {
-                    endedNs = System.nanoTime();
-                }
-                boolean any = false;
-                for (ConsumerRecord<String, String> record : consumer.poll(POLL)) {
-                    any = true;
-                    seen.add(record.value());
-                }
-                if (any && endedNs == 0) {
+        try (Consumer<byte[], byte[]> consumer = cluster.consumer(config)) {
+            consumer.subscribe(List.of(topic.stored().name()));
+            long previous = System.nanoTime();
+            while (tally.isRunning()) {
+                ConsumerRecords<byte[], byte[]> records = consumer.poll(POLL);
+                if (!records.isEmpty()) {
                     long now = System.nanoTime();
-                    if (broughtNs != 0) {
-                        longest.accumulateAndGet((now - broughtNs) / 1_000_000, Math::max);
-                    }
-                    broughtNs = now;
+                    tally.add(records.count(), now - previous);
+                    previous = now;
+                    records.forEach(record -> numbers.add(Payload.number(record.value())));
                 }
             }
-        } catch (RuntimeException e) {
-            errors.put(name, String.valueOf(e));
         }
     }
 
-    private Producer<String, String> producer(Map<String, Object> more) {
-        Map<String, Object> config = config();
-        config.putAll(more);
-        return new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
-    }
-
-    private Map<String, Object> config() {
-        Map<String, Object> config = new HashMap<>();
-        config.put("bootstrap.servers", servers);
-        return config;
+    /** Returns Kafka's defaults for the settings that {@link ClusterClient} changes. Its shorter backoffs would shorten the waits. */
+    private static Map<String, Object> stockDefaults(ConfigDef client) {
+        Map<String, Object> defaults = new HashMap<>(client.defaultValues());
+        defaults.keySet().retainAll(Set.of(
+                "reconnect.backoff.ms",
+                "reconnect.backoff.max.ms",
+                "retry.backoff.ms",
+                "retry.backoff.max.ms",
+                "socket.connection.setup.timeout.ms",
+                "default.api.timeout.ms",
+                "enable.auto.commit"));
+        return defaults;
     }
 }
