@@ -1,66 +1,74 @@
+import io.barnabas.cli.bench.load.Acknowledgements;
+import io.barnabas.cli.bench.load.BenchSender;
+import io.barnabas.cli.bench.load.ThreadDumps;
+import io.barnabas.cli.bench.rules.Latencies;
+import io.barnabas.cli.bench.rules.Schedule;
+import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.ProgressWait;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.LongConsumer;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
-import org.apache.kafka.common.serialization.ByteArraySerializer;
 
-/** Fills the topic "large" with records of zeros, two to a segment, or times reads of it. Record N has timestamp N. */
+/**
+ * Fills the topic "large" with records of zeros, two to a segment, or times reads of it. Record N has timestamp N.
+ *
+ * <p>Arguments: the bootstrap servers, and {@code fill GB}, {@code read GB} or {@code heap PID}.
+ */
 final class Scale {
     private static final TopicPartition LARGE = new TopicPartition("large", 0);
     private static final int RECORD_BYTES = 500_000;
     private static final int SEEKS = 21;
+    private static final ProgressWait TIMEOUT = new ProgressWait(ProgressWait.USUAL, System.err::println);
 
-    public static void main(String[] arguments) throws Exception {
-        long records = Long.parseLong(arguments[2]) * 1_000_000_000 / RECORD_BYTES;
-        if (arguments[1].equals("fill")) {
-            fill(arguments[0], records);
-        } else {
-            read(arguments[0], records);
+    public static void main(String[] arguments) {
+        ClusterClient cluster = new ClusterClient(arguments[0]);
+        switch (arguments[1]) {
+            case "fill" -> fill(cluster, records(arguments[2]));
+            case "read" -> read(cluster, records(arguments[2]));
+            case "heap" -> System.out.printf(Locale.ROOT, "live heap: %.1f MB%n", ThreadDumps.liveHeapBytes(Long.parseLong(arguments[2])) / 1e6);
+            default -> throw new IllegalArgumentException("expected fill, read or heap, not " + arguments[1]);
         }
     }
 
-    private static void fill(String servers, long records) throws Exception {
+    private static long records(String gigabytes) {
+        return Math.round(Double.parseDouble(gigabytes) * 1e9 / RECORD_BYTES);
+    }
+
+    private static void fill(ClusterClient cluster, long records) {
         byte[] zeros = new byte[RECORD_BYTES];
-        try (Admin admin = Admin.create(Map.of("bootstrap.servers", servers));
-                var producer = new KafkaProducer<>(
-                        Map.of("bootstrap.servers", servers, "batch.size", RECORD_BYTES + 200, "delivery.timeout.ms", 900_000, "max.block.ms", 900_000),
-                        new ByteArraySerializer(),
-                        new ByteArraySerializer())) {
-            long first = offset(admin, OffsetSpec.latest());
+        Map<String, Object> config = Map.of("batch.size", RECORD_BYTES + 200, "delivery.timeout.ms", 900_000, "max.block.ms", 900_000);
+        try (Admin admin = cluster.admin();
+                BenchSender sender = new BenchSender(cluster, config)) {
+            long first = offset(cluster, admin, OffsetSpec.latest());
             long begun = System.nanoTime();
-            for (long i = first; i < records; i++) {
-                producer.send(new ProducerRecord<>(LARGE.topic(), 0, i, null, zeros));
-            }
-            producer.flush();
-            if (offset(admin, OffsetSpec.latest()) != records) {
-                throw new IllegalStateException("records were refused");
-            }
-            while (offset(admin, OffsetSpec.earliestLocal()) < records - 2) {
-                Thread.sleep(200);
-            }
+            Acknowledgements acknowledgements = new Acknowledgements(begun);
+            sender.send(
+                    new Schedule(begun, -1),
+                    number -> first + number < records,
+                    (number, _) -> new ProducerRecord<>(LARGE.topic(), 0, first + number, null, zeros),
+                    acknowledgements);
+            acknowledgements.requireNoneFailed();
+            expect(records, offset(cluster, admin, OffsetSpec.latest()));
+            TIMEOUT.require("the upload", () -> offset(cluster, admin, OffsetSpec.earliestLocal()) >= records - 2);
             System.out.printf("written and uploaded at %d MB/s%n", (records - first) * RECORD_BYTES * 1_000 / (System.nanoTime() - begun));
         }
     }
 
-    private static long offset(Admin admin, OffsetSpec spec) throws Exception {
-        return admin.listOffsets(Map.of(LARGE, spec)).partitionResult(LARGE).get().offset();
+    private static long offset(ClusterClient cluster, Admin admin, OffsetSpec spec) {
+        return cluster.offsets(admin, List.of(LARGE), spec).get(LARGE);
     }
 
-    private static void read(String servers, long records) {
-        try (var consumer = new KafkaConsumer<>(
-                Map.of("bootstrap.servers", servers, "auto.offset.reset", "none", "fetch.max.wait.ms", 50),
-                new ByteArrayDeserializer(),
-                new ByteArrayDeserializer())) {
+    private static void read(ClusterClient cluster, long records) {
+        try (Consumer<byte[], byte[]> consumer = cluster.consumer(Map.of("fetch.max.wait.ms", 50, "default.api.timeout.ms", 60_000))) {
             consumer.assign(List.of(LARGE));
             consumer.endOffsets(List.of(LARGE));
             long begun = System.nanoTime();
@@ -79,16 +87,13 @@ final class Scale {
     }
 
     private static void time(String what, long records, LongConsumer seek) {
-        long[] millis = new SplittableRandom(what.hashCode())
-                .longs(SEEKS, 0, records - 2)
-                .map(offset -> {
-                    long begun = System.nanoTime();
-                    seek.accept(offset);
-                    return (System.nanoTime() - begun) / 1_000_000;
-                })
-                .toArray();
-        Arrays.sort(millis);
-        System.out.printf("%s: median %d ms, longest %d ms%n", what, millis[SEEKS / 2], millis[SEEKS - 1]);
+        Latencies latencies = new Latencies();
+        new SplittableRandom(what.hashCode()).longs(SEEKS, 0, records - 2).forEach(offset -> {
+            long begun = System.nanoTime();
+            seek.accept(offset);
+            latencies.record(System.nanoTime() - begun);
+        });
+        System.out.printf("%s: median %.0f ms, longest %.0f ms%n", what, latencies.millis(50), latencies.millis(100));
     }
 
     private static void expect(long wanted, long got) {
