@@ -1,8 +1,18 @@
-import io.barnabas.cli.bench.compare.Hosts;
+import io.barnabas.cli.bench.compare.ComparedCluster;
 import io.barnabas.cli.bench.compare.KafkaJars;
 import io.barnabas.cli.bench.compare.KafkaSystem;
+import io.barnabas.cli.bench.load.Acknowledgements;
 import io.barnabas.cli.bench.load.BenchNodes;
-import io.barnabas.cli.bench.rules.NodeUsage;
+import io.barnabas.cli.bench.load.BenchSender;
+import io.barnabas.cli.bench.load.BenchShareGroup;
+import io.barnabas.cli.bench.load.BenchTopic;
+import io.barnabas.cli.bench.load.RunningLoad;
+import io.barnabas.cli.bench.load.ThreadDumps;
+import io.barnabas.cli.bench.rules.Schedule;
+import io.barnabas.cli.bench.rules.WorkDone;
+import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.Pause;
+import io.barnabas.cli.shared.ProgressWait;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -10,153 +20,137 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SplittableRandom;
-import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.AlterConfigOp;
-import org.apache.kafka.clients.admin.ConfigEntry;
-import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.serialization.ByteArraySerializer;
-import org.apache.kafka.common.serialization.StringSerializer;
 
-/** Runs the rows of one system. The topics are written in advance, with records of 100 bytes and 10,000 random keys. */
+/**
+ * Runs the rows of one system. The topics are written in advance, with records of 100 bytes and 10,000 random keys.
+ *
+ * <p>Arguments: {@code kafka PORT DIRECTORY CACHE VERSION}, {@code barnabas PORT PID...} or {@code heap PORT PID...}.
+ */
 public final class OrderedQueue {
 
+    private static final int PERCENT = Integer.getInteger("percent");
+    private static final int RECORDS = 12_000 * PERCENT;
+    private static final int ROUNDS = Math.max(1, 3 * PERCENT / 100);
+    private static final Duration SETTLING = Duration.ofMillis(60L * PERCENT);
+    private static final Duration MEASURED = Duration.ofSeconds(Math.max(2, PERCENT / 10));
     private static final Map<String, Object> TEN_AT_A_TIME = Map.of("share.acquire.mode", "record_limit", "max.poll.records", 10);
-    private static final Map<String, Object> EARLIEST = Map.of("auto.offset.reset", "earliest");
-    private static final int RECORDS = 1_200_000;
-    private static final int ROUNDS = 3;
-    private static final Duration SETTLING = Duration.ofSeconds(6);
-    private static final Duration MEASURED = Duration.ofSeconds(10);
+    private static final ProgressWait TIMEOUT = new ProgressWait(Duration.ofMinutes(5), _ -> {});
 
-    private final String servers;
-    private final Admin admin;
-    private final List<Long> pids;
+    private final ClusterClient cluster;
+    private final BenchNodes nodes;
 
-    private OrderedQueue(String servers, Admin admin, List<Long> pids) {
-        this.servers = servers;
-        this.admin = admin;
-        this.pids = pids;
+    private OrderedQueue(ClusterClient cluster, BenchNodes nodes) {
+        this.cluster = cluster;
+        this.nodes = nodes;
     }
 
-    public static void main(String[] args) throws Exception {
+    public static void main(String[] args) {
         int port = Integer.parseInt(args[1]);
-        String servers = "localhost:" + port;
-        try (Admin admin = Admin.create(Map.of("bootstrap.servers", servers, "default.api.timeout.ms", 180_000))) {
-            OrderedQueue run = new OrderedQueue(servers, admin, "kafka".equals(args[0])
-                    ? startKafka(port, Path.of(args[2]), Path.of(args[3]), args[4])
-                    : Stream.of(args).skip(2).map(Long::valueOf).toList());
-            for (int second = 0; second < 120 && admin.describeCluster().nodes().get().size() < 3; second++) {
-                Thread.sleep(1_000);
-            }
-            switch (args[0]) {
-                case "kafka" -> run.kafka();
-                case "barnabas" -> run.barnabas();
-                case "heap" -> run.heap();
-                default -> throw new IllegalArgumentException("expected kafka, barnabas or heap, not " + args[0]);
-            }
-        } finally {
-            ProcessHandle.current().children().forEach(ProcessHandle::destroyForcibly);
+        if ("kafka".equals(args[0])) {
+            onKafka(port, Path.of(args[2]), Path.of(args[3]), args[4]);
+            return;
+        }
+        List<Long> pids = Stream.of(args).skip(2).map(Long::valueOf).toList();
+        OrderedQueue run = new OrderedQueue(new ClusterClient("localhost:" + port), new BenchNodes(pids));
+        switch (args[0]) {
+            case "barnabas" -> run.barnabas();
+            case "heap" -> run.heap(pids);
+            default -> throw new IllegalArgumentException("expected kafka, barnabas or heap, not " + args[0]);
         }
     }
 
-    private static List<Long> startKafka(int port, Path directory, Path cache, String version) {
-        var layout = new KafkaSystem(version, KafkaJars.fetch(cache, version), List.of("-Xmx1g"), Map.of(), false)
-                .layOut(directory, List.of(port, port + 1, port + 2), Hosts.LOOPBACK);
-        return Stream.of(1, 2, 3).map(node -> layout.start(node).handle().pid()).toList();
+    private static void onKafka(int port, Path directory, Path cache, String version) {
+        KafkaSystem system = new KafkaSystem(version, KafkaJars.fetch(cache, version), List.of("-Xmx1g"), Map.of(), false);
+        try (ComparedCluster kafka = ComparedCluster.onLoopback(system, 3, port, directory)) {
+            kafka.start();
+            new OrderedQueue(kafka.client(), kafka.nodes()).kafka();
+        }
     }
 
-    private void kafka() throws Exception {
-        fill("plain", 1, false);
-        fill("stuck", 1, true);
-        measure("warm-up", new Workers(servers, "plain", "warm-up", EARLIEST).parallelConsumer(), 300_000, 1, true);
-        measure("Kafka, consumer group", new Workers(servers, "plain", "a", EARLIEST).consumerGroup(), 0, 1, true);
-        measure("Kafka, Parallel Consumer", new Workers(servers, "plain", "b", EARLIEST).parallelConsumer(), 0, ROUNDS, true);
-        measure("Kafka, Parallel Consumer, stuck key", new Workers(servers, "stuck", "c", EARLIEST).parallelConsumer(), 0, ROUNDS, true);
+    private void kafka() {
+        BenchTopic plain = filled(1, false);
+        BenchTopic stuck = filled(1, true);
+        measure("warm-up", workers(plain, 3_000 * PERCENT), Workers::startParallelConsumer, 1, true);
+        measure("Kafka, consumer group", workers(plain, 0), Workers::startConsumerGroup, 1, true);
+        measure("Kafka, Parallel Consumer", workers(plain, 0), Workers::startParallelConsumer, ROUNDS, true);
+        measure("Kafka, Parallel Consumer, stuck key", workers(stuck, 0), Workers::startParallelConsumer, ROUNDS, true);
     }
 
-    private void barnabas() throws Exception {
-        fill("plain", 1, false);
-        fill("stuck", 1, true);
-        measure("warm-up", queue("plain", "none", TEN_AT_A_TIME), 800_000, 0, false);
-        measure("warm-up", queue("plain", "key", TEN_AT_A_TIME), 800_000, 0, true);
-        measure("ordered, stuck key with 88,000 to 99,000 waiting", queue("stuck", "key", TEN_AT_A_TIME), 860_000, ROUNDS, true);
-        measure("ordered, stuck key", queue("stuck", "key", TEN_AT_A_TIME), 0, ROUNDS, true);
+    private void barnabas() {
+        BenchTopic plain = filled(1, false);
+        BenchTopic stuck = filled(1, true);
+        measureQueue("warm-up", workers(plain, 8_000 * PERCENT), "none", TEN_AT_A_TIME, 0);
+        measureQueue("warm-up", workers(plain, 8_000 * PERCENT), "key", TEN_AT_A_TIME, 0);
+        String waiting = String.format(Locale.ROOT, "ordered, stuck key with %,d to %,d waiting", 880 * PERCENT, 990 * PERCENT);
+        measureQueue(waiting, workers(stuck, 8_600 * PERCENT), "key", TEN_AT_A_TIME, ROUNDS);
+        measureQueue("ordered, stuck key", workers(stuck, 0), "key", TEN_AT_A_TIME, ROUNDS);
         for (int round = 0; round < ROUNDS; round++) {
-            measure("without order", queue("plain", "none", TEN_AT_A_TIME), 0, 1, false);
-            measure("ordered", queue("plain", "key", TEN_AT_A_TIME), 0, 1, true);
+            measureQueue("without order", workers(plain, 0), "none", TEN_AT_A_TIME, 1);
+            measureQueue("ordered", workers(plain, 0), "key", TEN_AT_A_TIME, 1);
         }
-        measure("without order, the client's defaults", queue("plain", "none", Map.of()), 0, 1, false);
-        measure("ordered, the client's defaults", queue("plain", "key", Map.of()), 0, 1, true);
+        measureQueue("without order, the client's defaults", workers(plain, 0), "none", Map.of(), 1);
+        measureQueue("ordered, the client's defaults", workers(plain, 0), "key", Map.of(), 1);
     }
 
-    private void heap() throws Exception {
-        fill("many", 1_000, true);
-        printHeaps("1,000 partitions without a group");
-        try (Workers workers = queue("many", "key", Map.of("share.acquire.mode", "record_limit", "max.poll.records", 100))) {
-            workers.instantBelow = Long.MAX_VALUE;
+    private void heap(List<Long> pids) {
+        int partitions = 10 * PERCENT;
+        Workers workers = workers(filled(partitions, true), Long.MAX_VALUE);
+        printHeaps(partitions + " partitions without a group", pids);
+        try (BenchShareGroup group = shareGroup("key");
+                RunningLoad _ = workers.startShareGroup(group.id(), Map.of("share.acquire.mode", "record_limit", "max.poll.records", 100))) {
             await(workers, RECORDS / 2);
-            printHeaps("ordered, each with a stuck key, half of the records finished");
+            printHeaps("ordered, each with a stuck key, half of the records finished", pids);
             await(workers, RECORDS * 9 / 10);
-            printHeaps("all other records finished, 120,000 waiting");
+            printHeaps("all other records finished, " + RECORDS / 10 + " waiting", pids);
         }
     }
 
-    private void printHeaps(String name) throws Exception {
-        StringBuilder line = new StringBuilder(name).append(", live heap in MB:");
-        for (long pid : pids) {
-            Process jcmd = new ProcessBuilder(System.getProperty("java.home") + "/bin/jcmd", Long.toString(pid), "GC.class_histogram").start();
-            String histogram = new String(jcmd.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-            line.append(' ').append(Long.parseLong(histogram.substring(histogram.lastIndexOf(' ') + 1)) / 1_000_000);
-        }
-        System.out.println(line);
+    private static void printHeaps(String name, List<Long> pids) {
+        System.out.println(name + ", live heap in MB: " + pids.stream().map(pid -> ThreadDumps.liveHeapBytes(pid) / 1_000_000).toList());
     }
 
-    private void fill(String topic, int partitions, boolean hasStuckKey) throws Exception {
-        admin.createTopics(List.of(new NewTopic(topic, partitions, (short) 3))).all().get();
+    private BenchTopic filled(int partitions, boolean hasStuckKey) {
+        BenchTopic topic = new BenchTopic(cluster, partitions, (short) 3);
         SplittableRandom random = new SplittableRandom(1);
-        Map<String, Object> settings = Map.of("bootstrap.servers", servers, "max.in.flight.requests.per.connection", 1);
-        try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new ByteArraySerializer())) {
-            for (int i = 0; i < RECORDS; i++) {
-                String key = hasStuckKey && i % 10 == 0 ? Workers.STUCK_KEY : "customer-" + random.nextInt(10_000);
-                producer.send(new ProducerRecord<>(topic, i / (RECORDS / partitions), key, new byte[100]));
-            }
+        BenchSender.Records records = (number, _) -> {
+            String key = hasStuckKey && number % 10 == 0 ? Workers.STUCK_KEY : "customer-" + random.nextInt(10_000);
+            int partition = (int) (number / (RECORDS / partitions));
+            return new ProducerRecord<>(topic.name(), partition, key.getBytes(StandardCharsets.UTF_8), new byte[100]);
+        };
+        Acknowledgements acknowledgements = new Acknowledgements(System.nanoTime());
+        try (BenchSender sender = new BenchSender(cluster, Map.of("max.in.flight.requests.per.connection", 1))) {
+            sender.send(new Schedule(0, -1), number -> number < RECORDS, records, acknowledgements);
+        }
+        acknowledgements.requireNoneFailed();
+        return topic;
+    }
+
+    private Workers workers(BenchTopic topic, long instantBelow) {
+        return new Workers(cluster, nodes, topic, instantBelow);
+    }
+
+    private BenchShareGroup shareGroup(String order) {
+        return new BenchShareGroup(cluster, Map.of("share.order", order, "share.retry.backoff.ms", "3600000"));
+    }
+
+    private void measureQueue(String name, Workers workers, String order, Map<String, Object> client, int periods) {
+        try (BenchShareGroup group = shareGroup(order)) {
+            measure(name, workers, members -> members.startShareGroup(group.id(), client), periods, "key".equals(order));
         }
     }
 
-    private Workers queue(String topic, String order, Map<String, Object> client) throws Exception {
-        String group = UUID.randomUUID().toString();
-        List<AlterConfigOp> changes = Stream.of(
-                        new ConfigEntry("share.order", order),
-                        new ConfigEntry("share.auto.offset.reset", "earliest"),
-                        new ConfigEntry("share.retry.backoff.ms", "3600000"))
-                .map(entry -> new AlterConfigOp(entry, AlterConfigOp.OpType.SET))
-                .toList();
-        admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.GROUP, group), changes)).all().get();
-        return new Workers(servers, topic, group, client).shareGroup();
-    }
-
-    /** Prints the rate, and the nodes' CPU time without compiling, in some periods after an offset. */
-    private void measure(String name, Workers workers, long offset, int periods, boolean isOrdered) throws Exception {
-        BenchNodes nodes = new BenchNodes(pids);
-        try (workers) {
-            workers.instantBelow = offset;
-            await(workers, offset * 9 / 10 + 1);
-            Thread.sleep(SETTLING);
+    /** Prints the rate, and the nodes' CPU time without compiling, in some periods after the records that take no time. */
+    private static void measure(String name, Workers workers, Function<Workers, RunningLoad> start, int periods, boolean isOrdered) {
+        try (RunningLoad load = start.apply(workers)) {
+            await(workers, workers.instantBelow * 9 / 10 + 1);
+            Pause.of(SETTLING);
             for (int period = 0; period < periods; period++) {
-                NodeUsage before = nodes.usage();
-                long begunNs = System.nanoTime();
-                long earlier = workers.finished.sum();
-                Thread.sleep(MEASURED);
-                long records = workers.finished.sum() - earlier;
-                double seconds = (System.nanoTime() - begunNs) / 1e9;
-                NodeUsage after = nodes.usage();
-                double cpu = after.cpuSeconds() - before.cpuSeconds() - after.compilingSeconds() + before.compilingSeconds();
+                WorkDone.Slice done = load.measure(MEASURED).total();
                 System.out.printf(Locale.ROOT, "%s: %.0f records/s, %.0f us of CPU time each, %.0f%% compiling, %d out of order%n",
-                        name, records / seconds, cpu * 1e6 / records, after.compilingPercentSince(before), workers.overtaken.sum());
+                        name, done.perSecond(), done.cpuMicrosPerUnit(), done.after().compilingPercentSince(done.before()), workers.overtaken.sum());
             }
             if (isOrdered && workers.overtaken.sum() > 0) {
                 throw new IllegalStateException(name + ": records were processed out of order");
@@ -164,13 +158,7 @@ public final class OrderedQueue {
         }
     }
 
-    private static void await(Workers workers, long records) throws InterruptedException {
-        long deadlineNs = System.nanoTime() + Duration.ofMinutes(5).toNanos();
-        while (workers.finished.sum() < records) {
-            if (System.nanoTime() - deadlineNs > 0) {
-                throw new IllegalStateException("only " + workers.finished + " of " + records + " records were finished in time");
-            }
-            Thread.sleep(50);
-        }
+    private static void await(Workers workers, long records) {
+        TIMEOUT.require(records + " records to be finished", () -> workers.finished.sum() >= records);
     }
 }
