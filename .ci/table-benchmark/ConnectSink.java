@@ -1,17 +1,17 @@
 import com.fasterxml.jackson.databind.JsonNode;
-import io.barnabas.cli.bench.compare.Hosts;
+import io.barnabas.cli.bench.compare.ComparedCluster;
 import io.barnabas.cli.bench.compare.KafkaJars;
 import io.barnabas.cli.bench.compare.KafkaSystem;
 import io.barnabas.cli.bench.load.BenchNodes;
+import io.barnabas.cli.bench.load.BenchTopic;
 import io.barnabas.cli.bench.rules.NodeUsage;
+import io.barnabas.cli.shared.ClusterClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.NewTopic;
 
 /**
  * The Iceberg sink with one task, a Hadoop catalog in a local directory, and zstd like the converter. It reads from Apache Kafka,
@@ -21,7 +21,6 @@ final class ConnectSink {
 
     private static final Path HOME = Path.of(System.getProperty("work"), "connect");
     private static final int PORT = Integer.getInteger("port");
-    private static final String SERVERS = "127.0.0.1:" + PORT;
     private static final String REST = "http://127.0.0.1:" + (PORT + 1);
 
     private final TableBenchmark benchmark;
@@ -31,16 +30,19 @@ final class ConnectSink {
     }
 
     TableBenchmark.Cost measure() throws Exception {
-        startKafka();
-        Process worker;
-        try (Admin admin = Admin.create(Map.of("bootstrap.servers", SERVERS, "default.api.timeout.ms", 180_000))) {
-            admin.createTopics(List.of(new NewTopic("control-iceberg", 1, (short) 1))).all().get();
-            worker = startWorker();
-            for (TableBenchmark.Backlog backlog : List.of(TableBenchmark.WARM_UP, TableBenchmark.MEASURED)) {
-                admin.createTopics(List.of(new NewTopic(backlog.topic(), TableBenchmark.PARTITIONS, (short) 1))).all().get();
-                benchmark.register(backlog.topic());
-                benchmark.fill(SERVERS, backlog);
-            }
+        try (ComparedCluster kafka = ComparedCluster.onLoopback(kafka(), 1, PORT, HOME.resolveSibling("kafka"))) {
+            kafka.start();
+            return measure(kafka.client());
+        }
+    }
+
+    private TableBenchmark.Cost measure(ClusterClient kafka) throws Exception {
+        BenchTopic.named(kafka, "control-iceberg", 1, (short) 1);
+        Process worker = startWorker(kafka.bootstrap());
+        for (TableBenchmark.Backlog backlog : List.of(TableBenchmark.WARM_UP, TableBenchmark.MEASURED)) {
+            BenchTopic.named(kafka, backlog.topic(), TableBenchmark.PARTITIONS, (short) 1);
+            benchmark.register(backlog.topic());
+            benchmark.fill(kafka, backlog);
         }
         TableBenchmark.await("the Connect worker", () -> {
             TableBenchmark.require(worker.isAlive(), "the Connect worker has ended");
@@ -54,7 +56,7 @@ final class ConnectSink {
         return convert(TableBenchmark.MEASURED, worker.pid());
     }
 
-    private static void startKafka() {
+    private static KafkaSystem kafka() {
         String version = System.getProperty("kafka.version");
         Map<String, String> oneNode = Map.of(
                 "default.replication.factor", "1",
@@ -64,13 +66,11 @@ final class ConnectSink {
                 "transaction.state.log.num.partitions", "1",
                 "transaction.state.log.min.isr", "1",
                 "group.initial.rebalance.delay.ms", "0");
-        new KafkaSystem(version, KafkaJars.fetch(Path.of(System.getProperty("cache")), version), List.of("-Xmx1g", "-XX:TieredStopAtLevel=1"), oneNode, false)
-                .layOut(HOME.resolveSibling("kafka"), List.of(PORT), Hosts.LOOPBACK)
-                .start(1);
+        return new KafkaSystem(version, KafkaJars.fetch(Path.of(System.getProperty("cache")), version), List.of("-Xmx1g", "-XX:TieredStopAtLevel=1"), oneNode, false);
     }
 
     /** Starts a worker with the heap and collector of Kafka's connect-distributed.sh. */
-    private Process startWorker() throws IOException {
+    private Process startWorker(String servers) throws IOException {
         // An idle task answers the sink's coordinator only once in offset.flush.interval.ms.
         Path settings = Files.writeString(HOME.resolve("worker.properties"), """
                 bootstrap.servers=%s
@@ -87,7 +87,7 @@ final class ConnectSink {
                 key.converter=org.apache.kafka.connect.converters.ByteArrayConverter
                 value.converter=org.apache.pulsar.kafka.shade.io.confluent.connect.avro.AvroConverter
                 value.converter.schema.registry.url=%s
-                """.formatted(SERVERS, REST, HOME.resolve("plugins"), benchmark.registry()));
+                """.formatted(servers, REST, HOME.resolve("plugins"), benchmark.registry()));
         return new ProcessBuilder(System.getProperty("java.home") + "/bin/java", "-Xms256M", "-Xmx2G", "-XX:+UseG1GC", "-XX:MaxGCPauseMillis=20",
                         "-XX:InitiatingHeapOccupancyPercent=35", "-XX:+ExplicitGCInvokesConcurrent", "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",
                         "-cp", HOME + "/lib/*", "org.apache.kafka.connect.cli.ConnectDistributed", settings.toString())

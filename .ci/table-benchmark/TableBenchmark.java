@@ -1,15 +1,22 @@
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.barnabas.cli.bench.load.Acknowledgements;
 import io.barnabas.cli.bench.load.BenchNodes;
+import io.barnabas.cli.bench.load.BenchSender;
+import io.barnabas.cli.bench.load.ThreadDumps;
+import io.barnabas.cli.bench.rules.Latencies;
 import io.barnabas.cli.bench.rules.NodeUsage;
+import io.barnabas.cli.bench.rules.Schedule;
+import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.Pause;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,10 +32,7 @@ import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
-import org.HdrHistogram.ConcurrentHistogram;
-import org.HdrHistogram.Histogram;
 import org.apache.avro.SchemaBuilder;
 import org.apache.avro.io.BinaryEncoder;
 import org.apache.avro.io.EncoderFactory;
@@ -37,11 +41,9 @@ import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
-import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /** Measures the aims for tables. Node 1 leads partition 0 of every topic, so that one converter writes all tables. */
 public final class TableBenchmark {
@@ -58,6 +60,7 @@ public final class TableBenchmark {
     private static final Backlog LARGE = new Backlog("large", 100_000 * PERCENT);
 
     private static final int RECORDS_PER_SECOND = 50 * PERCENT;
+    private static final int FLAT_OUT = -1;
     private static final int ROUNDS = Math.max(1, 3 * PERCENT / 100);
     private static final int MEASURED_SECONDS = 12;
 
@@ -74,7 +77,7 @@ public final class TableBenchmark {
             .requiredDouble("price").requiredBoolean("paid").requiredLong("created").optionalString("note")
             .endRecord().toString();
 
-    private final String servers;
+    private final ClusterClient cluster;
     private final String console;
     private final Admin admin;
     private final List<Long> pids;
@@ -87,8 +90,8 @@ public final class TableBenchmark {
 
     private record Percentiles(double withTableMs, double withoutTableMs) {}
 
-    private TableBenchmark(String servers, String console, Admin admin, List<Long> pids) throws Exception {
-        this.servers = servers;
+    private TableBenchmark(ClusterClient cluster, String console, Admin admin, List<Long> pids) throws Exception {
+        this.cluster = cluster;
         this.console = console;
         this.admin = admin;
         this.pids = pids;
@@ -101,8 +104,9 @@ public final class TableBenchmark {
     }
 
     public static void main(String[] args) throws Exception {
-        try (Admin admin = Admin.create(Map.of("bootstrap.servers", args[0]))) {
-            new TableBenchmark(args[0], args[1].replaceAll("/$", ""), admin, Stream.of(args).skip(2).map(Long::valueOf).toList()).run();
+        ClusterClient cluster = new ClusterClient(args[0]);
+        try (Admin admin = cluster.adminWithTimeout(Duration.ofMinutes(1))) {
+            new TableBenchmark(cluster, args[1].replaceAll("/$", ""), admin, Stream.of(args).skip(2).map(Long::valueOf).toList()).run();
         } finally {
             ProcessHandle.current().children().forEach(ProcessHandle::destroyForcibly);
         }
@@ -113,7 +117,7 @@ public final class TableBenchmark {
         List<Backlog> backlogs = List.of(SMALL, LARGE, WARM_UP, MEASURED);
         for (Backlog backlog : backlogs) {
             create(backlog.topic(), PARTITIONS, 1);
-            fill(servers, backlog);
+            fill(cluster, backlog);
         }
         for (Backlog backlog : backlogs) {
             await("the upload of " + backlog.topic(), () -> uploaded(backlog.topic()) == backlog.rows());
@@ -151,11 +155,10 @@ public final class TableBenchmark {
                 withoutTables);
     }
 
-    private String processesAndClasses() throws IOException {
+    private String processesAndClasses() {
         long classes = 0;
         for (long pid : pids) {
-            Process jcmd = new ProcessBuilder(System.getProperty("java.home") + "/bin/jcmd", Long.toString(pid), "VM.class_hierarchy").start();
-            String loaded = new String(jcmd.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            String loaded = ThreadDumps.jcmd(pid, "VM.class_hierarchy");
             require(loaded.contains("io.barnabas."), "jcmd has not listed the classes of process " + pid);
             classes += loaded.lines().filter(line -> line.contains("org.apache.iceberg.")).count();
         }
@@ -199,10 +202,10 @@ public final class TableBenchmark {
         require(metadata.path("schemas").findValuesAsText("name").contains("price"), "the " + name + " has not made columns");
         String peak = Files.readAllLines(Path.of("/proc/" + pid + "/status")).stream().filter(line -> line.startsWith("VmHWM")).findAny().orElseThrow();
         double cpu = after.cpuSeconds() - before.cpuSeconds();
-        double compiling = Math.max(0, after.compilingSeconds() - before.compilingSeconds());
-        Cost cost = new Cost(backlog.rows() / (cpu - compiling), Long.parseLong(peak.replaceAll("\\D", "")) * 1024 / 1e6);
+        double withoutCompiling = Math.min(cpu, after.cpuSecondsWithoutCompilingSince(before));
+        Cost cost = new Cost(backlog.rows() / withoutCompiling, Long.parseLong(peak.replaceAll("\\D", "")) * 1024 / 1e6);
         say("%s, %s: %,d rows of %d bytes in Parquet, %.1f CPU s, of which %.1f compiling, %,.0f rows per CPU s without that, peak RSS %.0f MB",
-                name, backlog.topic(), backlog.rows(), total(metadata, "files-size") / backlog.rows(), cpu, compiling, cost.rowsPerCpuSecond(), cost.peakMb());
+                name, backlog.topic(), backlog.rows(), total(metadata, "files-size") / backlog.rows(), cpu, cpu - withoutCompiling, cost.rowsPerCpuSecond(), cost.peakMb());
         return cost;
     }
 
@@ -216,28 +219,28 @@ public final class TableBenchmark {
         setMode("append", "append");
         setMode(WARM_UP.topic(), "off");
         setMode(MEASURED.topic(), "off");
-        Map<String, Histogram> all = Map.of("append", new Histogram(3), "off", new Histogram(3));
+        Map<String, Latencies> all = Map.of("append", new Latencies(), "off", new Latencies());
         BenchNodes converter = new BenchNodes(List.of(converter()));
-        try (Orders orders = new Orders(servers)) {
+        try (Orders orders = new Orders(cluster, Map.of())) {
             orders.sendSteadily("off", SETTLING_SECONDS);
             for (int round = 0; round < ROUNDS; round++) {
                 for (String topic : List.of("append", "off")) {
                     orders.sendSteadily(topic, SETTLING_SECONDS);
                     long earlier = total(metadata("append"), "records");
                     double cpu = converter.usage().cpuSeconds();
-                    Histogram micros = orders.sendSteadily(topic, MEASURED_SECONDS);
+                    Latencies latencies = orders.sendSteadily(topic, MEASURED_SECONDS);
                     long rows = total(metadata("append"), "records") - earlier;
                     say("table.mode=%s: p50 %.1f ms, p99 %.1f ms, %,d rows converted in %.2f CPU s", topic,
-                            micros.getValueAtPercentile(50) / 1e3, micros.getValueAtPercentile(99) / 1e3, rows, converter.usage().cpuSeconds() - cpu);
+                            latencies.millis(50), latencies.millis(99), rows, converter.usage().cpuSeconds() - cpu);
                     if ("off".equals(topic) || rows > 0) {
-                        all.get(topic).add(micros);
+                        all.get(topic).add(latencies);
                     }
                 }
             }
         }
-        require(all.get("append").getTotalCount() > 0, "nothing was converted while the producer was measured");
+        require(all.get("append").count() > 0, "nothing was converted while the producer was measured");
         setMode("append", "off");
-        return new Percentiles(all.get("append").getValueAtPercentile(99) / 1e3, all.get("off").getValueAtPercentile(99) / 1e3);
+        return new Percentiles(all.get("append").millis(99), all.get("off").millis(99));
     }
 
     /** Sends a record about every 250 ms. With one partition, the number of rows says which records are visible. */
@@ -248,10 +251,10 @@ public final class TableBenchmark {
         List<Long> acknowledgedNs = new ArrayList<>();
         AtomicLong visible = new AtomicLong();
         AtomicLong worstNs = new AtomicLong();
-        try (Orders orders = new Orders(servers)) {
+        try (Orders orders = new Orders(cluster, Map.of())) {
             await("the table fresh", () -> {
                 if (System.nanoTime() - endNs < 0) {
-                    orders.producer.send(orders.next("fresh", 1)).get();
+                    orders.send("fresh", 1, 1, FLAT_OUT);
                     acknowledgedNs.add(System.nanoTime());
                 }
                 long rows = total(metadata("fresh"), "records");
@@ -267,15 +270,10 @@ public final class TableBenchmark {
         return worstNs.get() / 1e9;
     }
 
-    void fill(String bootstrap, Backlog backlog) throws IOException {
-        try (Orders orders = new Orders(bootstrap, Map.of("batch.size", 256 << 10, "linger.ms", 100, "max.in.flight.requests.per.connection", 1))) {
-            long bytes = 0;
-            for (int i = 0; i < backlog.rows(); i++) {
-                ProducerRecord<byte[], byte[]> order = orders.next(backlog.topic(), PARTITIONS);
-                bytes += order.value().length;
-                orders.producer.send(order);
-            }
-            say("%s: %,d values of %d bytes", backlog.topic(), backlog.rows(), bytes / backlog.rows());
+    void fill(ClusterClient target, Backlog backlog) {
+        try (Orders orders = new Orders(target, Map.of("batch.size", 256 << 10, "linger.ms", 100, "max.in.flight.requests.per.connection", 1))) {
+            orders.send(backlog.topic(), PARTITIONS, backlog.rows(), FLAT_OUT);
+            say("%s: %,d values of %d bytes", backlog.topic(), backlog.rows(), orders.valueBytes / backlog.rows());
         }
     }
 
@@ -285,23 +283,41 @@ public final class TableBenchmark {
         private static final List<String> STATES = List.of("created", "confirmed", "shipped", "delivered");
         private static final List<String> WORDS = List.of("please", "leave", "parcel", "behind", "garden", "door", "before", "evening");
 
-        private final KafkaProducer<byte[], byte[]> producer;
+        private final BenchSender sender;
         private final SplittableRandom random = new SplittableRandom(1);
         private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         private final BinaryEncoder avro = EncoderFactory.get().binaryEncoder(bytes, null);
         private long id;
+        private long valueBytes;
 
-        Orders(String bootstrap) {
-            this(bootstrap, Map.of());
+        Orders(ClusterClient target, Map<String, Object> settings) {
+            sender = new BenchSender(target, settings);
         }
 
-        Orders(String bootstrap, Map<String, Object> settings) {
-            Map<String, Object> all = new HashMap<>(settings);
-            all.put("bootstrap.servers", bootstrap);
-            producer = new KafkaProducer<>(all, new ByteArraySerializer(), new ByteArraySerializer());
+        Latencies sendSteadily(String topic, int seconds) {
+            return send(topic, PARTITIONS, seconds * RECORDS_PER_SECOND, RECORDS_PER_SECOND);
         }
 
-        ProducerRecord<byte[], byte[]> next(String topic, int partitions) throws IOException {
+        /** Returns the times from when each record was due to its acknowledgement. */
+        Latencies send(String topic, int partitions, int records, int perSecond) {
+            long begunNs = System.nanoTime();
+            Acknowledgements acknowledgements = new Acknowledgements(begunNs);
+            sender.send(new Schedule(begunNs, perSecond), number -> number < records, (_, _) -> next(topic, partitions), acknowledgements);
+            acknowledgements.requireNoneFailed();
+            return acknowledgements.latencies();
+        }
+
+        private ProducerRecord<byte[], byte[]> next(String topic, int partitions) {
+            try {
+                byte[] value = nextValue();
+                valueBytes += value.length;
+                return new ProducerRecord<>(topic, (int) (id % partitions), null, value);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+
+        private byte[] nextValue() throws IOException {
             String customer = "customer-" + random.nextInt(100_000);
             StringBuilder note = new StringBuilder(pick(WORDS));
             while (note.length() < 45) {
@@ -323,37 +339,16 @@ public final class TableBenchmark {
             avro.writeIndex(1);
             avro.writeString(note.toString());
             avro.flush();
-            return new ProducerRecord<>(topic, (int) (id % partitions), null, bytes.toByteArray());
+            return bytes.toByteArray();
         }
 
         private String pick(List<String> values) {
             return values.get(random.nextInt(values.size()));
         }
 
-        /** Returns the microseconds from the time at which each record was due to its acknowledgement. */
-        Histogram sendSteadily(String topic, int seconds) throws IOException {
-            Histogram micros = new ConcurrentHistogram(3);
-            long begunNs = System.nanoTime();
-            int records = seconds * RECORDS_PER_SECOND;
-            for (long i = 0; i < records; i++) {
-                long dueNs = begunNs + i * 1_000_000_000 / RECORDS_PER_SECOND;
-                while (System.nanoTime() - dueNs < 0) {
-                    LockSupport.parkNanos(dueNs - System.nanoTime());
-                }
-                producer.send(next(topic, PARTITIONS), (written, failure) -> {
-                    if (failure == null) {
-                        micros.recordValue((System.nanoTime() - dueNs) / 1_000);
-                    }
-                });
-            }
-            producer.flush();
-            require(micros.getTotalCount() == records, "records for " + topic + " were refused");
-            return micros;
-        }
-
         @Override
         public void close() {
-            producer.close();
+            sender.close();
         }
     }
 
@@ -423,11 +418,7 @@ public final class TableBenchmark {
     }
 
     static void await(String subject, Callable<Boolean> condition) throws Exception {
-        long deadlineNs = System.nanoTime() + Duration.ofMinutes(5).toNanos();
-        while (!condition.call()) {
-            require(System.nanoTime() - deadlineNs < 0, "timed out waiting for " + subject);
-            Thread.sleep(250);
-        }
+        require(Pause.WAITS.until(Duration.ofMinutes(5), Duration.ofMillis(250), condition::call), "timed out waiting for " + subject);
     }
 
     static void require(boolean condition, String failure) {
