@@ -121,6 +121,8 @@
     <!-- Kafka Connect and its SLF4J: for docs/examples/connect. -->
     <connect.version>4.4.0</connect.version>
     <connect.slf4j.version>1.7.36</connect.slf4j.version>
+    <!-- For .ci/table-benchmark. The sink of Iceberg 1.12 needs the class AppInfoParser, which Kafka 4.4 has moved. -->
+    <iceberg-sink.connect.version>4.3.1</iceberg-sink.connect.version>
     <mirrormaker.version>4.4.0</mirrormaker.version>
     <!-- For docs/examples/debezium. -->
     <debezium.version>3.7.1.Final</debezium.version>
