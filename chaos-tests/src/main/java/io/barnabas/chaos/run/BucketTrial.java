@@ -66,7 +66,7 @@ final class BucketTrial {
     /** Configures the bucket and enables tiering. From then on the proxy causes faults, and objects are damaged. */
     BucketTrial(
             ChaosCluster cluster,
-            Bucket bucket,
+            S3Bucket bucket,
             Admin admin,
             BacklogLoad backlog,
             Victims victims,

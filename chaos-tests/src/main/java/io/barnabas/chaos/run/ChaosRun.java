@@ -145,8 +145,8 @@ public final class ChaosRun {
         Path file = journal(options.directory());
         Plan plan;
         try (Journal journal = new Journal(file);
-                Bucket bucket = needs(Fault.Needs.BUCKET)
-                        ? Bucket.start(options.directory().resolve("bucket"), options.nodes() + 1, options.seed())
+                S3Bucket bucket = needs(Fault.Needs.BUCKET)
+                        ? S3Bucket.start(options.directory().resolve("bucket"), options.nodes() + 1, options.seed())
                         : null;
                 ChaosCluster cluster = ChaosCluster.start(clusterOptions(), tell)) {
             plan = Schedule.of(
@@ -281,7 +281,8 @@ public final class ChaosRun {
         return new Powers(options.nodes(), met);
     }
 
-    private void runOn(ChaosCluster cluster, Optional<Bucket> bucket, Plan plan, Recorder recorder, LiveFigures figures)
+    private void runOn(
+            ChaosCluster cluster, Optional<S3Bucket> bucket, Plan plan, Recorder recorder, LiveFigures figures)
             throws InterruptedException {
         boolean balances = plan.has(Fault.OfBalancer.class);
         // With few replicas, a topic can be created while nodes are down. It must still survive the plan.

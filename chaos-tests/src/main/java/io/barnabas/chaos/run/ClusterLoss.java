@@ -20,12 +20,12 @@ final class ClusterLoss {
     private static final Duration RESTORING = Duration.ofMinutes(10);
 
     private final ChaosCluster cluster;
-    private final Bucket bucket;
+    private final S3Bucket bucket;
     private final Commentary commentary;
     private final Findings records = new Findings("a restored cluster has each record at its offset");
     private final Findings positions = new Findings("a restored cluster has each group's offsets");
 
-    ClusterLoss(ChaosCluster cluster, Bucket bucket, Commentary commentary) {
+    ClusterLoss(ChaosCluster cluster, S3Bucket bucket, Commentary commentary) {
         this.cluster = cluster;
         this.bucket = bucket;
         this.commentary = commentary;

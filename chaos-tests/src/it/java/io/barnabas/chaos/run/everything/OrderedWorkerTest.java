@@ -54,7 +54,7 @@ class OrderedWorkerTest {
                 producer.send(new ProducerRecord<>(order, "k" + i % 4, "")).get();
             }
         }
-        Ledger ledger = new Ledger(new Recorder(System::nanoTime));
+        PlanLedger ledger = new PlanLedger(new Recorder(System::nanoTime));
         try (OrderedWorker worker = new OrderedWorker(topic, endpoint, ledger)) {
             while (ledger.facts().all(Fact.Held.class).size() < 12) {
                 worker.step();

@@ -25,12 +25,12 @@ final class Application implements Clients.Client {
 
     private final PlanTopic topic;
     private final Duration offsetsRetention;
-    private final Ledger ledger;
+    private final PlanLedger ledger;
     private final KafkaConsumer<String, byte[]> consumer;
     private final KafkaProducer<String, byte[]> producer;
     private boolean isInitialized;
 
-    Application(PlanTopic topic, Aging aging, Endpoint endpoint, Ledger ledger) {
+    Application(PlanTopic topic, Aging aging, Endpoint endpoint, PlanLedger ledger) {
         this.topic = topic;
         this.offsetsRetention = aging.of(Aging.Scaled.OFFSETS_RETENTION_MINUTES);
         this.ledger = ledger;

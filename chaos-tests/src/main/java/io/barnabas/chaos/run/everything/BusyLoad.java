@@ -51,8 +51,8 @@ final class BusyLoad {
     private static final Duration SAMPLE_PAUSE = Duration.ofMillis(500);
 
     private final Clusters clusters;
-    private final Site site;
-    private final Ledger ledger;
+    private final PlanSite site;
+    private final PlanLedger ledger;
     private final long bytesPerSecond;
     private final AtomicLong bytes = new AtomicLong();
     private final AtomicLong commits = new AtomicLong();

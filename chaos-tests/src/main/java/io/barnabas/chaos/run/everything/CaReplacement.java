@@ -30,13 +30,13 @@ final class CaReplacement {
         FINISH
     }
 
-    private final Site site;
-    private final Ledger ledger;
+    private final PlanSite site;
+    private final PlanLedger ledger;
     private final Deque<Stage> remaining = new ArrayDeque<>();
     private String nextCertificate = "";
     private String lastOutput = "";
 
-    CaReplacement(Site site, Ledger ledger) {
+    CaReplacement(PlanSite site, PlanLedger ledger) {
         this.site = site;
         this.ledger = ledger;
     }

@@ -116,7 +116,7 @@ final class Clients implements AutoCloseable {
     }
 
     void start() {
-        Ledger ledger = clusters.ledger();
+        PlanLedger ledger = clusters.ledger();
         addProducers();
         for (PlanTopic topic : plan.topics()) {
             if (topic.has(PlanTopic.Feature.APPLICATION)) {
@@ -195,7 +195,7 @@ final class Clients implements AutoCloseable {
 
     /** Waits until a new request of each of these clients has succeeded, and returns a sentence for each that does not work. */
     List<String> awaitProgress(Role... roles) throws InterruptedException {
-        Ledger ledger = clusters.ledger();
+        PlanLedger ledger = clusters.ledger();
         long sinceMs = ledger.nowMs();
         List<Runner> all = with(roles);
         all.forEach(runner -> runner.errors.clear());

@@ -21,24 +21,24 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** The cluster that the faults of a plan hit, and its standby if it has one. */
-record Clusters(Site first, Optional<Standby> standby, Path directory, Ledger ledger, Commentary commentary) {
+record Clusters(PlanSite first, Optional<Standby> standby, Path directory, PlanLedger ledger, Commentary commentary) {
 
     static Clusters of(ChaosCluster cluster, Path directory, Recorder recorder, Consumer<String> tell)
             throws IOException {
-        Ledger ledger = new Ledger(recorder);
+        PlanLedger ledger = new PlanLedger(recorder);
         Commentary commentary = new Commentary(tell, new ArrayList<>(), System.nanoTime());
         return new Clusters(
-                Site.of(cluster, directory, ledger, commentary), Optional.empty(), directory, ledger, commentary);
+                PlanSite.of(cluster, directory, ledger, commentary), Optional.empty(), directory, ledger, commentary);
     }
 
     static Clusters of(ClusterPair pair, Path directory, Recorder recorder, Consumer<String> tell) throws IOException {
         Clusters one = of(pair.first(), directory, recorder, tell);
-        Site second = Site.of(pair.second(), directory.resolve(Standby.NAME), one.ledger, one.commentary);
+        PlanSite second = PlanSite.of(pair.second(), directory.resolve(Standby.NAME), one.ledger, one.commentary);
         Standby standby = new Standby(pair, one.first, second, one.ledger);
         return new Clusters(one.first, Optional.of(standby), directory, one.ledger, one.commentary);
     }
 
-    List<Site> all() {
+    List<PlanSite> all() {
         return standby.map(link -> List.of(first, link.second())).orElse(List.of(first));
     }
 
@@ -48,7 +48,7 @@ record Clusters(Site first, Optional<Standby> standby, Path directory, Ledger le
     }
 
     /** Returns the cluster that clients should use. For any thread. */
-    Site primary() {
+    PlanSite primary() {
         return hasFailedOver() ? all().getLast() : first;
     }
 
@@ -56,7 +56,7 @@ record Clusters(Site first, Optional<Standby> standby, Path directory, Ledger le
     boolean heal(Topics topics) throws InterruptedException {
         commentary.say("ending all faults");
         standby.ifPresent(link -> link.isolate(false));
-        for (Site site : all()) {
+        for (PlanSite site : all()) {
             if (!new Healing(site, ledger, topics).run()) {
                 return false;
             }
@@ -68,7 +68,7 @@ record Clusters(Site first, Optional<Standby> standby, Path directory, Ledger le
     Fact.Stored countCopies(RandomPlan plan) {
         all().forEach(site -> site.cluster().nodes().forEach(ChaosNode::freeze));
         Set<String> elsewhere = new HashSet<>();
-        for (Site site : all()) {
+        for (PlanSite site : all()) {
             if (!site.equals(primary())) {
                 elsewhere.addAll(site.disks().count().keySet());
                 elsewhere.addAll(site.bucket().keys());

@@ -19,7 +19,7 @@ final class Confirmations {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Duration PAUSE = Duration.ofMillis(500);
 
-    private final Ledger ledger;
+    private final PlanLedger ledger;
 
     /** Whether a command has ended without success, so that the cluster may still carry it out at any time. */
     private boolean hasOpenOrder;
@@ -29,7 +29,7 @@ final class Confirmations {
         T ask(Admin admin) throws InterruptedException, ExecutionException;
     }
 
-    Confirmations(Ledger ledger) {
+    Confirmations(PlanLedger ledger) {
         this.ledger = ledger;
     }
 
@@ -38,7 +38,7 @@ final class Confirmations {
     }
 
     /** Returns the answer, unless there is none, or a fault or another command could hide or change it. */
-    <T> Optional<T> ask(Site site, Question<T> question) throws InterruptedException {
+    <T> Optional<T> ask(PlanSite site, Question<T> question) throws InterruptedException {
         if (hasOpenOrder
                 || !site.machines().areWell()
                 || ledger.hasDamage()
@@ -54,7 +54,7 @@ final class Confirmations {
     }
 
     /** Notes whether the result of a command is seen within a few seconds. */
-    void confirm(Site site, String command, Question<Boolean> result) throws InterruptedException {
+    void confirm(PlanSite site, String command, Question<Boolean> result) throws InterruptedException {
         long deadlineMs = ledger.nowMs() + TIMEOUT.toMillis();
         ask(site, admin -> {
                     boolean isSeen = result.ask(admin);

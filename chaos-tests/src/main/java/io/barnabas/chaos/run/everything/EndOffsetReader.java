@@ -21,10 +21,10 @@ final class EndOffsetReader implements Clients.Client {
     private static final Duration PAUSE = Duration.ofMillis(700);
 
     private final Map<TopicPartition, OffsetSpec> request = new HashMap<>();
-    private final Ledger ledger;
+    private final PlanLedger ledger;
     private final Admin admin;
 
-    EndOffsetReader(RandomPlan plan, Endpoint endpoint, Ledger ledger) {
+    EndOffsetReader(RandomPlan plan, Endpoint endpoint, PlanLedger ledger) {
         for (PlanTopic topic : plan.topics()) {
             IntStream.range(0, topic.partitions())
                     .forEach(

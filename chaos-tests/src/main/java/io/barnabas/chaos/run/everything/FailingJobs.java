@@ -52,8 +52,8 @@ final class FailingJobs {
     private static final int ATTEMPTS = 4;
 
     private final Clusters clusters;
-    private final Site site;
-    private final Ledger ledger;
+    private final PlanSite site;
+    private final PlanLedger ledger;
     private final Set<String> acknowledged = new HashSet<>();
 
     FailingJobs(Clusters clusters) {

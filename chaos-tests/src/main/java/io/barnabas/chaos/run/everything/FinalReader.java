@@ -40,7 +40,7 @@ final class FinalReader {
     private final RandomPlan plan;
     private final Clusters clusters;
     private final Topics topics;
-    private final Ledger ledger;
+    private final PlanLedger ledger;
     private final boolean isCommitted;
     private final Set<String> names;
     private final Map<Integer, String> schemas = new HashMap<>();
@@ -173,7 +173,7 @@ final class FinalReader {
     }
 
     private void readRestored() throws InterruptedException, ExecutionException {
-        for (Ledger.Restored restored : ledger.restored) {
+        for (PlanLedger.Restored restored : ledger.restored) {
             String original = restored.original();
             // After a failover or a deletion, the backup may be that of another log.
             if (clusters.hasFailedOver() || isDeleted(original)) {

@@ -54,14 +54,14 @@ final class Healing {
     /** Warnings about what the plan itself has chosen. */
     private static final Set<String> INTENDED = Set.of("few_replicas", "settings_differ");
 
-    private final Site site;
-    private final Ledger ledger;
+    private final PlanSite site;
+    private final PlanLedger ledger;
     private final Topics topics;
     private final Machines machines;
     private final Set<Integer> members;
     private boolean hasRecoveredQuorum;
 
-    Healing(Site site, Ledger ledger, Topics topics) {
+    Healing(PlanSite site, PlanLedger ledger, Topics topics) {
         this.topics = topics;
         this.site = site;
         this.ledger = ledger;

@@ -28,7 +28,7 @@ record LastingFault(Clusters clusters, PlanStep step) {
         Findings findings =
                 new Findings("with one failing disk, new producers, groups and transactions are served after "
                         + FAILOVER.toSeconds() + " s");
-        Site site = clusters.first();
+        PlanSite site = clusters.first();
         if (step.nodes().size() == 1 && becomesHealthy()) {
             try (Admin admin = site.cluster().admin();
                     ProbeRounds probes = new ProbeRounds(
@@ -65,13 +65,13 @@ record LastingFault(Clusters clusters, PlanStep step) {
     }
 
     private void failDisks() {
-        Site site = clusters.first();
+        PlanSite site = clusters.first();
         StepFaults.of(step, step.nodes(), 0)
                 .forEach(fault -> site.machines().repairLater(site.nemesis().inject(fault)));
     }
 
     private boolean becomesHealthy() throws InterruptedException {
-        Site site = clusters.first();
+        PlanSite site = clusters.first();
         Machines machines = site.machines();
         // After these events, a healthy cluster may have fewer voters, or refuse writes.
         if (clusters.hasFailedOver()

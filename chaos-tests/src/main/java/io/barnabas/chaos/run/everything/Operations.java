@@ -36,8 +36,8 @@ final class Operations {
 
     private final RandomPlan plan;
     private final Clusters clusters;
-    private final Ledger ledger;
-    private final Site first;
+    private final PlanLedger ledger;
+    private final PlanSite first;
     private final List<Future<?>> background = new ArrayList<>();
     private final Confirmations confirmations;
 
@@ -173,7 +173,7 @@ final class Operations {
     }
 
     void export(PlanStep step) throws InterruptedException {
-        Site site = clusters.primary();
+        PlanSite site = clusters.primary();
         Optional<Set<String>> before = confirmations.ask(site, this::settings);
         boolean isExported = site.terminal().succeeds("export --only topics " + exported(), step.manner());
         exportedSettings =
@@ -229,7 +229,7 @@ final class Operations {
     }
 
     void restore(PlanStep step) throws InterruptedException {
-        Site site = clusters.primary();
+        PlanSite site = clusters.primary();
         String name = step.topic() + "-restored-" + ledger.nowMs();
         String command = "restore " + site.bucket().url() + " --topic " + step.topic() + " --as " + name
                 + " --config retention.ms=-1";
@@ -237,7 +237,7 @@ final class Operations {
         for (Terminal.Wait wait : Terminal.Wait.USUAL.in(step.manner())) {
             Terminal.Result result = site.terminal().run(command, wait);
             if (result.exit() == 0) {
-                ledger.restored.add(Ledger.Restored.of(site, name, step.topic(), result.output(), uploaded));
+                ledger.restored.add(PlanLedger.Restored.of(site, name, step.topic(), result.output(), uploaded));
                 return;
             }
         }
@@ -275,7 +275,7 @@ final class Operations {
         }
     }
 
-    private boolean succeeds(Site site, PlanStep step, String command) throws InterruptedException {
+    private boolean succeeds(PlanSite site, PlanStep step, String command) throws InterruptedException {
         boolean hasSucceeded = false;
         if (step.manner() == PlanStep.Manner.BACKGROUND) {
             var task = new FutureTask<>(() -> site.terminal().succeeds(command, step.manner()));
@@ -292,7 +292,7 @@ final class Operations {
     }
 
     /** @param result a test of the nodes of each of the topic's partitions */
-    private void confirm(Site site, String command, String topic, Predicate<List<Set<Integer>>> result)
+    private void confirm(PlanSite site, String command, String topic, Predicate<List<Set<Integer>>> result)
             throws InterruptedException {
         confirmations.confirm(site, command, admin -> result.test(Confirmations.replicas(admin, List.of(topic))));
     }

@@ -38,7 +38,7 @@ final class Operator {
     private final OtherClusters others;
     private final FailingJobs jobs;
     private final CaReplacement ca;
-    private final Site site;
+    private final PlanSite site;
     private final ChaosCluster cluster;
     private final Machines machines;
     private final Disks disks;

@@ -26,9 +26,9 @@ final class OrderedWorker implements Clients.Client {
 
     private final KafkaShareConsumer<String, byte[]> consumer;
     private final String group;
-    private final Ledger ledger;
+    private final PlanLedger ledger;
 
-    OrderedWorker(PlanTopic topic, Endpoint endpoint, Ledger ledger) {
+    OrderedWorker(PlanTopic topic, Endpoint endpoint, PlanLedger ledger) {
         this.consumer = new KafkaShareConsumer<>(
                 Clients.settings(endpoint, Map.of("group.id", topic.queue(), "share.acknowledgement.mode", "explicit")),
                 new StringDeserializer(),

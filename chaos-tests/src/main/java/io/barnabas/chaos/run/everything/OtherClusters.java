@@ -37,11 +37,11 @@ final class OtherClusters implements AutoCloseable {
 
     private final RandomPlan plan;
     private final Clusters clusters;
-    private final Site first;
-    private final Ledger ledger;
+    private final PlanSite first;
+    private final PlanLedger ledger;
     private final Function<Path, ChaosCluster.Options> options;
     private final List<ChaosCluster> all = new ArrayList<>();
-    private final List<Site> clones = new ArrayList<>();
+    private final List<PlanSite> clones = new ArrayList<>();
 
     /** @param options the options of a cluster of one node in a directory */
     OtherClusters(RandomPlan plan, Clusters clusters, Function<Path, ChaosCluster.Options> options) {
@@ -58,7 +58,7 @@ final class OtherClusters implements AutoCloseable {
 
     /** Rehearses a recovery on a snapshot of node 1, and then shortens the retention of the clone's tiered topics. */
     void startClone() throws InterruptedException {
-        Site clone = install("clone", first.cluster().clusterId());
+        PlanSite clone = install("clone", first.cluster().clusterId());
         clone.cluster().loseDisk(1);
         first.machines()
                 .whileFrozen(
@@ -92,7 +92,7 @@ final class OtherClusters implements AutoCloseable {
     /** Ends the manual's recipe for a rehearsal: a fork, and the recovery of the partitions that waited for it. */
     void forkClones() throws InterruptedException {
         first.bucket().mount();
-        for (Site clone : clones) {
+        for (PlanSite clone : clones) {
             Terminal.Result fork = clone.terminal().runInside(1, "storage fork --yes", Terminal.Wait.LONG);
             if (fork.exit() != 0) {
                 ledger.unresolved.add(
@@ -107,7 +107,7 @@ final class OtherClusters implements AutoCloseable {
 
     /** Lets a cluster with the same cluster id upload other records to topics of the same names. */
     void shareBucket() throws InterruptedException {
-        Site staging = install("staging", first.cluster().clusterId());
+        PlanSite staging = install("staging", first.cluster().clusterId());
         staging.cluster().startMembers(_ -> {});
         Set<String> keys = new HashSet<>();
         try (Admin admin = staging.cluster().admin();
@@ -136,7 +136,7 @@ final class OtherClusters implements AutoCloseable {
 
     /** Restores the first cluster's backup into a new cluster, which runs until its records are compared at the end. */
     void restoreCluster(PlanStep.Manner manner) throws InterruptedException {
-        Site target = install("restored", ClusterId.random());
+        PlanSite target = install("restored", ClusterId.random());
         target.cluster().startMembers(_ -> {});
         Set<String> uploaded = first.bucket().keysOnNoDisk(first.disks());
         String command = "restore " + first.bucket().url() + " --replication-factor 1 --config retention.ms=-1";
@@ -153,7 +153,7 @@ final class OtherClusters implements AutoCloseable {
             if (result.exit() == 0 || result.output().contains("Clients can write")) {
                 for (PlanTopic topic : tiered()) {
                     ledger.restored.add(
-                            Ledger.Restored.of(target, topic.name(), topic.name(), result.output(), uploaded));
+                            PlanLedger.Restored.of(target, topic.name(), topic.name(), result.output(), uploaded));
                 }
                 new Confirmations(ledger)
                         .confirm(
@@ -182,7 +182,7 @@ final class OtherClusters implements AutoCloseable {
     }
 
     /** Mounts the bucket, and returns a cluster that is formatted but not started. */
-    private Site install(String name, String clusterId) throws InterruptedException {
+    private PlanSite install(String name, String clusterId) throws InterruptedException {
         first.bucket().mount();
         if (!ledger.await(UPLOAD, () -> first.bucket().storageId().isPresent())) {
             throw new IllegalStateException(
@@ -191,7 +191,7 @@ final class OtherClusters implements AutoCloseable {
         Path directory = clusters.directory().resolve(name + "-" + (all.size() + 1));
         all.add(ChaosCluster.install(options.apply(directory), clusterId));
         try {
-            return Site.of(all.getLast(), directory, ledger, clusters.commentary());
+            return PlanSite.of(all.getLast(), directory, ledger, clusters.commentary());
         } catch (IOException e) {
             throw new UncheckedIOException("cannot prepare " + directory, e);
         }

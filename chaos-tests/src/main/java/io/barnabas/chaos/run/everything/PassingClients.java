@@ -36,7 +36,7 @@ record PassingClients(RandomPlan plan, Clusters clusters) {
 
     /** Creates many topics, groups or producers at once. */
     void burst(String kind) throws InterruptedException {
-        Ledger ledger = clusters.ledger();
+        PlanLedger ledger = clusters.ledger();
         String prefix = "burst-" + ledger.nowMs() + "-";
         String topic = plan.topics().getFirst().name();
         try (Admin admin = clusters.primary().admin()) {
@@ -74,7 +74,7 @@ record PassingClients(RandomPlan plan, Clusters clusters) {
         if (clusters.hasFailedOver()) {
             return;
         }
-        Ledger ledger = clusters.ledger();
+        PlanLedger ledger = clusters.ledger();
         try {
             long misdirected = ledger.nextNumber();
             write(clusters.all().getLast(), NEW_TOPIC, misdirected);
@@ -85,7 +85,7 @@ record PassingClients(RandomPlan plan, Clusters clusters) {
         }
     }
 
-    private void write(Site site, String topic, long number) throws InterruptedException, ExecutionException {
+    private void write(PlanSite site, String topic, long number) throws InterruptedException, ExecutionException {
         try (KeyedProducer producer = producer(site, Map.of())) {
             send(producer, number, topic, Write.UNKNOWN_PARTITION).get();
         }
@@ -117,7 +117,7 @@ record PassingClients(RandomPlan plan, Clusters clusters) {
 
     /** Leaves a transaction open until its timeout. */
     void hangTransaction() throws InterruptedException {
-        Ledger ledger = clusters.ledger();
+        PlanLedger ledger = clusters.ledger();
         Map<String, Object> settings = Map.of(
                 "transactional.id", "hanging-" + ledger.nowMs(), "transaction.timeout.ms", (int) HANGING.toMillis());
         try (KeyedProducer producer = producer(clusters.primary(), settings)) {
@@ -132,7 +132,7 @@ record PassingClients(RandomPlan plan, Clusters clusters) {
         }
     }
 
-    private KeyedProducer producer(Site site, Map<String, Object> more) {
+    private KeyedProducer producer(PlanSite site, Map<String, Object> more) {
         Map<String, Object> settings = TopicWriter.settings(site.application(), "", plan.codec());
         settings.putAll(more);
         return new KeyedProducer(clusters.ledger(), settings, _ -> {});
@@ -140,7 +140,7 @@ record PassingClients(RandomPlan plan, Clusters clusters) {
 
     private static Future<?> send(KeyedProducer producer, long number, String topic, int partition) {
         return producer.send(
-                number, new Write.Content(Write.Kind.PLAIN, topic, Ledger.key(number)), partition, new byte[1]);
+                number, new Write.Content(Write.Kind.PLAIN, topic, PlanLedger.key(number)), partition, new byte[1]);
     }
 
     private void tell(Exception error) {

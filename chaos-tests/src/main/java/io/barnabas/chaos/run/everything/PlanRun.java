@@ -186,7 +186,7 @@ public final class PlanRun {
     }
 
     private void runOn(Clusters clusters) throws IOException, InterruptedException {
-        Ledger ledger = clusters.ledger();
+        PlanLedger ledger = clusters.ledger();
 
         OtherClusters others = new OtherClusters(plan, clusters, this::singleNode);
         Optional<BusyLoad> load =
@@ -227,7 +227,7 @@ public final class PlanRun {
         ledger.note(new Fact.Checkpoint());
         clusters.all().forEach(site -> ledger.note(site.machines().unexplainedEnds()));
         Inspections.finish(
-                Stream.concat(clusters.all().stream().map(Site::cluster), others.all().stream())
+                Stream.concat(clusters.all().stream().map(PlanSite::cluster), others.all().stream())
                         .toList(),
                 ledger.unresolved,
                 ledger.recorder());

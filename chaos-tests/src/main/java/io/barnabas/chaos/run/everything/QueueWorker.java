@@ -16,9 +16,9 @@ final class QueueWorker implements Clients.Client {
 
     private final KafkaShareConsumer<String, byte[]> consumer;
     private final String group;
-    private final Ledger ledger;
+    private final PlanLedger ledger;
 
-    QueueWorker(PlanTopic topic, Endpoint endpoint, Ledger ledger) {
+    QueueWorker(PlanTopic topic, Endpoint endpoint, PlanLedger ledger) {
         this.consumer = new KafkaShareConsumer<>(
                 Clients.settings(endpoint, Map.of("group.id", topic.queue())),
                 new StringDeserializer(),

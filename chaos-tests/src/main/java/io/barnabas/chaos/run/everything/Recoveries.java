@@ -36,7 +36,7 @@ final class Recoveries {
     private final Disks disks;
     private final Bucket bucket;
     private final Terminal terminal;
-    private final Ledger ledger;
+    private final PlanLedger ledger;
 
     /** The node of the last recovery of the quorum, or 0. */
     private int survivor;
@@ -49,7 +49,8 @@ final class Recoveries {
 
     private boolean hasKeptUploads;
 
-    Recoveries(ChaosCluster cluster, Machines machines, Disks disks, Bucket bucket, Terminal terminal, Ledger ledger) {
+    Recoveries(
+            ChaosCluster cluster, Machines machines, Disks disks, Bucket bucket, Terminal terminal, PlanLedger ledger) {
         this.bucket = bucket;
         this.cluster = cluster;
         this.machines = machines;

@@ -97,14 +97,14 @@ record Revocations(RandomPlan plan, Clusters clusters) {
     }
 
     private boolean allNodesList(PlanStep step) {
-        Site site = clusters.primary();
+        PlanSite site = clusters.primary();
         return site.machines().members().stream()
                 .filter(node -> site.cluster().node(node).isRunning())
                 .allMatch(node -> lists(site, node, step));
     }
 
     /** Whether the ACLs of a node show the revocation. */
-    private static boolean lists(Site site, int node, PlanStep step) {
+    private static boolean lists(PlanSite site, int node, PlanStep step) {
         try (NodeConnection connection =
                 new NodeConnection(site.cluster().endpoint().at(site.cluster().address(node)))) {
             DescribeAclsResponse response =
@@ -120,7 +120,7 @@ record Revocations(RandomPlan plan, Clusters clusters) {
         }
     }
 
-    private Ledger ledger() {
+    private PlanLedger ledger() {
         return clusters.ledger();
     }
 }

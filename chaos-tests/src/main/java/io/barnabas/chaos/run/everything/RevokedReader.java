@@ -25,12 +25,12 @@ final class RevokedReader implements Clients.Client {
     private static final Pattern KEY = Pattern.compile("\"key\":\"([^\"]+)\"");
 
     private final String topic;
-    private final Ledger ledger;
+    private final PlanLedger ledger;
     private final KafkaConsumer<String, byte[]> consumer;
     private final NodeHttp http;
     private Future<?> stream = CompletableFuture.completedFuture(null);
 
-    RevokedReader(String topic, ChaosCluster cluster, Ledger ledger) {
+    RevokedReader(String topic, ChaosCluster cluster, PlanLedger ledger) {
         this.topic = topic;
         this.ledger = ledger;
         this.consumer = new KafkaConsumer<>(

@@ -13,10 +13,10 @@ final class SchemaWriter implements Clients.Client {
     private static final int LONGEST_PAUSE_MS = 2_000;
 
     private final Registry registry;
-    private final Ledger ledger;
+    private final PlanLedger ledger;
     private final SplittableRandom random;
 
-    SchemaWriter(ChaosCluster cluster, Ledger ledger, SplittableRandom random) {
+    SchemaWriter(ChaosCluster cluster, PlanLedger ledger, SplittableRandom random) {
         this.registry = new Registry(cluster);
         this.ledger = ledger;
         this.random = random;

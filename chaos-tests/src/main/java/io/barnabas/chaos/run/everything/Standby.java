@@ -36,9 +36,9 @@ final class Standby {
             Pattern.compile("has diverged from the source.*?Affected: (?:later\\.)?([\\w.-]+):\\d");
 
     private final ClusterPair pair;
-    private final Site first;
-    private final Site second;
-    private final Ledger ledger;
+    private final PlanSite first;
+    private final PlanSite second;
+    private final PlanLedger ledger;
 
     /** The options that a refusal of the reverse has advised. */
     private final Set<String> advised = new TreeSet<>();
@@ -47,14 +47,14 @@ final class Standby {
     private boolean isReversed;
     private String lastOutput = "";
 
-    Standby(ClusterPair pair, Site first, Site second, Ledger ledger) {
+    Standby(ClusterPair pair, PlanSite first, PlanSite second, PlanLedger ledger) {
         this.pair = pair;
         this.first = first;
         this.second = second;
         this.ledger = ledger;
     }
 
-    Site second() {
+    PlanSite second() {
         return second;
     }
 
@@ -64,7 +64,7 @@ final class Standby {
     }
 
     /** Returns the cluster that has the link, once it is settled. */
-    Site follower() {
+    PlanSite follower() {
         return hasFailedOver ? first : second;
     }
 
@@ -238,7 +238,7 @@ final class Standby {
         return lastOutput;
     }
 
-    private int run(Site site, String command, Terminal.Wait wait) throws InterruptedException {
+    private int run(PlanSite site, String command, Terminal.Wait wait) throws InterruptedException {
         Terminal.Result result = site.terminal().run(command, wait);
         lastOutput = result.output().strip();
         return result.exit();

@@ -44,7 +44,7 @@ import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 
 /** Waits until the table of a topic has caught up, and records the rows of its files. */
-record TableReader(Site site, Ledger ledger, String topic) {
+record TableReader(PlanSite site, PlanLedger ledger, String topic) {
     /** After failed rounds, a node pauses for up to 30 s. It may then have to start a converter. */
     private static final Duration TIMEOUT = Duration.ofSeconds(150);
 

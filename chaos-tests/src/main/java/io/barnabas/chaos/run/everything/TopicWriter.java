@@ -25,7 +25,7 @@ final class TopicWriter implements Clients.Client {
 
     private final RandomPlan plan;
     private final PlanTopic topic;
-    private final Ledger ledger;
+    private final PlanLedger ledger;
     private final SplittableRandom random;
     private final KeyedProducer producer;
     private final Map<Integer, String> rowKeys = new HashMap<>();
@@ -33,7 +33,7 @@ final class TopicWriter implements Clients.Client {
     /** The end of the pause that limits the bytes per second. It is taken between transactions, which would otherwise time out. */
     private long nextMs;
 
-    TopicWriter(RandomPlan plan, PlanTopic topic, Endpoint endpoint, Ledger ledger, SplittableRandom random) {
+    TopicWriter(RandomPlan plan, PlanTopic topic, Endpoint endpoint, PlanLedger ledger, SplittableRandom random) {
         this.plan = plan;
         this.topic = topic;
         this.ledger = ledger;
@@ -95,7 +95,7 @@ final class TopicWriter implements Clients.Client {
         nextMs = Math.max(nextMs, ledger.nowMs()) + value.length / BYTES_PER_MS;
         long number = ledger.nextNumber();
         var _ = producer.send(
-                number, new Write.Content(kind, topic.name(), Ledger.key(number)), Write.UNKNOWN_PARTITION, value);
+                number, new Write.Content(kind, topic.name(), PlanLedger.key(number)), Write.UNKNOWN_PARTITION, value);
     }
 
     /**

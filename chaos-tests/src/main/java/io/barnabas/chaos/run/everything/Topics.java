@@ -53,7 +53,7 @@ final class Topics {
     private final RandomPlan plan;
     private final Clusters clusters;
     private final Clients clients;
-    private final Ledger ledger;
+    private final PlanLedger ledger;
     private final Map<String, Uuid> firstIds = new HashMap<>();
 
     /** The topics that the operator has tried to delete, until the end shows what has become of them. */
@@ -84,7 +84,7 @@ final class Topics {
 
     /** Creates the topics and the link, starts the clients, and waits until they work. */
     void prepare() throws InterruptedException {
-        for (Site site : clusters.all()) {
+        for (PlanSite site : clusters.all()) {
             insist(site, admin -> configure(site, admin));
         }
         for (PlanTopic topic : plan.topics()) {
@@ -130,7 +130,7 @@ final class Topics {
         }
     }
 
-    private void configure(Site site, Admin admin) throws InterruptedException, ExecutionException {
+    private void configure(PlanSite site, Admin admin) throws InterruptedException, ExecutionException {
         if (plan.has(RandomPlan.Feature.SECURE)) {
             Users users =
                     site.equals(clusters.first()) ? Users.ofFirstCluster(plan) : Users.ofLink(Users.REVERSED_LINK);
@@ -256,7 +256,7 @@ final class Topics {
 
     /** Tries to bring a topic into its planned state, and returns whether it did. */
     private boolean ensure(PlanTopic topic) throws InterruptedException {
-        Site site = clusters.primary();
+        PlanSite site = clusters.primary();
         Optional<String> error = attempt(site, admin -> create(topic, admin));
         // A producer has created the schedule topic as an ordinary one, which must have refused its records.
         if (error.filter(text -> text.contains("delete it if its records are not needed"))
@@ -273,7 +273,7 @@ final class Topics {
     }
 
     void extendRetention(PlanStep step) throws InterruptedException {
-        Site site = clusters.primary();
+        PlanSite site = clusters.primary();
         // A node that is frozen or cut off goes on with the old setting.
         if (site.terminal().succeeds("config set topic:" + step.topic() + " retention.ms=-1", step.manner())
                 && site.machines().areUnhindered()) {
@@ -312,7 +312,7 @@ final class Topics {
 
     /** Deletes a topic and creates it again. */
     void recreate(PlanStep step) throws InterruptedException {
-        Site site = clusters.primary();
+        PlanSite site = clusters.primary();
         ledger.expectLoss();
         boolean isDeleted = site.terminal().succeeds("topic delete --yes " + step.topic(), step.manner());
         ensure(plan.topic(step.topic()));
@@ -365,7 +365,7 @@ final class Topics {
         }
     }
 
-    private void insist(Site site, Requests requests) throws InterruptedException {
+    private void insist(PlanSite site, Requests requests) throws InterruptedException {
         Waits.INTERRUPTIBLE
                 .poll(SETUP, PAUSE, () -> attempt(site, requests), Optional::isEmpty)
                 .ifPresent(error -> {
@@ -374,7 +374,7 @@ final class Topics {
     }
 
     /** Returns the error, if there is one. */
-    private static Optional<String> attempt(Site site, Requests requests) throws InterruptedException {
+    private static Optional<String> attempt(PlanSite site, Requests requests) throws InterruptedException {
         try (Admin admin = site.admin()) {
             requests.send(admin);
             return Optional.empty();

@@ -93,7 +93,7 @@ final class Users {
         }
     }
 
-    void create(Site site, Admin admin) throws InterruptedException, ExecutionException {
+    void create(PlanSite site, Admin admin) throws InterruptedException, ExecutionException {
         admin.alterUserScramCredentials(names.stream()
                         .<UserScramCredentialAlteration>map(name -> new UserScramCredentialUpsertion(
                                 name, SCRAM, site.security().login(name).password()))

@@ -14,7 +14,7 @@ import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 
 /** A cluster with the operator's means to act on it. */
-record Site(
+record PlanSite(
         ChaosCluster cluster,
         Machines machines,
         Nemesis nemesis,
@@ -27,7 +27,8 @@ record Site(
     private static final int ADMIN_TIMEOUT_MS = 10_000;
 
     /** @throws IllegalStateException when the host cannot give the cluster its own network and disks */
-    static Site of(ChaosCluster cluster, Path directory, Ledger ledger, Commentary commentary) throws IOException {
+    static PlanSite of(ChaosCluster cluster, Path directory, PlanLedger ledger, Commentary commentary)
+            throws IOException {
         if (!cluster.hasLinks() || !cluster.hasBlockDisks()) {
             throw new IllegalStateException(
                     "the scenario needs root, network namespaces and loop devices, but has " + cluster.description());
@@ -37,7 +38,7 @@ record Site(
         Terminal terminal = new Terminal(cluster, directory.resolve("commands"), commentary);
         Bucket bucket = new Bucket(
                 Files.createDirectories(directory.resolve(Bucket.NAME)).toAbsolutePath());
-        return new Site(
+        return new PlanSite(
                 cluster,
                 machines,
                 new Nemesis(machines, commentary),
@@ -64,7 +65,7 @@ record Site(
     }
 
     /** Returns a new reader, which the caller closes. */
-    LogReader reader(Ledger ledger, boolean isCommitted) {
+    LogReader reader(PlanLedger ledger, boolean isCommitted) {
         return new LogReader(
                 ledger,
                 Clients.settings(cluster.endpoint(), Map.of("default.api.timeout.ms", Clients.CONSUMER_TIMEOUT_MS)),

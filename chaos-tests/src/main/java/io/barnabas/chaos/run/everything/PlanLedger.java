@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 
 /** Adds to the recorded facts the state of a plan that may still change. For any thread. */
-final class Ledger extends FactRecorder {
+final class PlanLedger extends FactRecorder {
 
     /** Users' keys begin with such characters, to which shells and parsers give a meaning. */
     private static final List<String> KEY_PREFIXES = List.of("", "-", "--", "@", "@@", "#", "%", "^");
@@ -47,8 +47,8 @@ final class Ledger extends FactRecorder {
      * @param ends the end offsets in its report, by the partitions of the original
      * @param uploaded the keys that were only in the bucket before the restore, and that it must therefore include
      */
-    record Restored(Site site, String name, String original, Map<TopicPartition, Long> ends, Set<String> uploaded) {
-        static Restored of(Site site, String name, String original, String report, Set<String> uploaded) {
+    record Restored(PlanSite site, String name, String original, Map<TopicPartition, Long> ends, Set<String> uploaded) {
+        static Restored of(PlanSite site, String name, String original, String report, Set<String> uploaded) {
             Map<TopicPartition, Long> ends = Pattern.compile("(?m)^" + name + " +(\\d+) +\\d+ +(\\d+)")
                     .matcher(report)
                     .results()
@@ -59,7 +59,7 @@ final class Ledger extends FactRecorder {
         }
     }
 
-    Ledger(Recorder recorder) {
+    PlanLedger(Recorder recorder) {
         super(recorder);
     }
 
