@@ -1,7 +1,10 @@
 package io.barnabas.chaos.run;
 
+import io.barnabas.chaos.cluster.Endpoint;
 import io.barnabas.chaos.rules.check.Findings;
 import io.barnabas.chaos.rules.check.Place;
+import io.barnabas.chaos.run.load.ClientProfile;
+import io.barnabas.chaos.run.load.KafkaClients;
 import io.barnabas.net.common.text.Causes;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -65,16 +68,15 @@ final class ClusterContents {
         Map<TopicPartition, LogBuilder> builders = new HashMap<>();
         partitions.forEach(partition -> builders.put(partition, new LogBuilder(compacted.contains(partition.topic()))));
         Map<String, Object> config = Map.of(
-                ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG,
-                bootstrap,
                 ConsumerConfig.ISOLATION_LEVEL_CONFIG,
                 "read_committed",
                 ConsumerConfig.AUTO_OFFSET_RESET_CONFIG,
                 "none",
                 ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG,
                 false);
+        KafkaClients kafka = new KafkaClients(Endpoint.plaintext(bootstrap), ClientProfile.DEFAULT);
         try (KafkaConsumer<byte[], byte[]> consumer =
-                new KafkaConsumer<>(config, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
+                kafka.consumer(config, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
             consumer.assign(partitions);
             consumer.beginningOffsets(partitions).forEach(consumer::seek);
             Map<TopicPartition, Long> unread = new HashMap<>(consumer.endOffsets(partitions));

@@ -1,5 +1,6 @@
 package io.barnabas.chaos.run;
 
+import io.barnabas.chaos.run.load.KafkaClients;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -9,7 +10,6 @@ import java.util.function.BooleanSupplier;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.RetriableException;
@@ -25,16 +25,11 @@ record LostRangeReader(TopicPartition partition, long from, long to) {
     private static final Duration POLL = Duration.ofMillis(500);
 
     static Consumer<byte[], byte[]> consumer(String bootstrap) {
-        return new KafkaConsumer<>(
-                Map.of(
-                        ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG,
-                        bootstrap,
-                        ConsumerConfig.AUTO_OFFSET_RESET_CONFIG,
-                        "none",
-                        ConsumerConfig.REQUEST_TIMEOUT_MS_CONFIG,
-                        10_000),
-                new ByteArrayDeserializer(),
-                new ByteArrayDeserializer());
+        return KafkaClients.ofScenario(bootstrap)
+                .consumer(
+                        Map.of(ConsumerConfig.REQUEST_TIMEOUT_MS_CONFIG, 10_000),
+                        new ByteArrayDeserializer(),
+                        new ByteArrayDeserializer());
     }
 
     /** Reads the range, and returns the violation that it finds. */

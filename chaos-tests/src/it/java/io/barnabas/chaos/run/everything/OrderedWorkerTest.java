@@ -8,6 +8,8 @@ import io.barnabas.chaos.rules.check.LogRecords;
 import io.barnabas.chaos.rules.checkpoint.KeysInOrder;
 import io.barnabas.chaos.rules.everything.PlanTopic;
 import io.barnabas.chaos.rules.history.Fact;
+import io.barnabas.chaos.run.load.ClientProfile;
+import io.barnabas.chaos.run.load.KafkaClients;
 import io.barnabas.chaos.run.load.Recorder;
 import io.barnabas.cli.local.NodeProgram;
 import io.barnabas.testkit.BarnabasCluster;
@@ -55,7 +57,7 @@ class OrderedWorkerTest {
             }
         }
         PlanLedger ledger = new PlanLedger(new Recorder(System::nanoTime));
-        try (OrderedWorker worker = new OrderedWorker(topic, endpoint, ledger)) {
+        try (OrderedWorker worker = new OrderedWorker(topic, new KafkaClients(endpoint, ClientProfile.PLAN), ledger)) {
             while (ledger.facts().all(Fact.Held.class).size() < 12) {
                 worker.step();
             }

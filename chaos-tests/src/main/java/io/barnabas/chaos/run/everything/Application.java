@@ -1,11 +1,10 @@
 package io.barnabas.chaos.run.everything;
 
-import io.barnabas.chaos.cluster.Endpoint;
 import io.barnabas.chaos.rules.everything.Aging;
 import io.barnabas.chaos.rules.everything.PlanTopic;
 import io.barnabas.chaos.rules.history.Excuse;
 import io.barnabas.chaos.run.load.FactRecorder;
-import io.barnabas.chaos.run.load.LogReader;
+import io.barnabas.chaos.run.load.KafkaClients;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -15,8 +14,6 @@ import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.serialization.ByteArraySerializer;
-import org.apache.kafka.common.serialization.StringSerializer;
 
 /** Copies the keys of a topic to another, and commits its offsets in the same transactions. */
 final class Application implements Clients.Client {
@@ -30,27 +27,13 @@ final class Application implements Clients.Client {
     private final KafkaProducer<String, byte[]> producer;
     private boolean isInitialized;
 
-    Application(PlanTopic topic, Aging aging, Endpoint endpoint, PlanLedger ledger) {
+    Application(PlanTopic topic, Aging aging, KafkaClients kafka, PlanLedger ledger) {
         this.topic = topic;
         this.offsetsRetention = aging.of(Aging.Scaled.OFFSETS_RETENTION_MINUTES);
         this.ledger = ledger;
-        this.producer = new KafkaProducer<>(
-                TopicWriter.settings(endpoint, topic.copies(), "none"),
-                new StringSerializer(),
-                new ByteArraySerializer());
-        this.consumer = LogReader.consumer(
-                Clients.settings(
-                        endpoint,
-                        Map.of(
-                                "default.api.timeout.ms",
-                                Clients.CONSUMER_TIMEOUT_MS,
-                                "group.id",
-                                topic.copies(),
-                                "session.timeout.ms",
-                                6_000,
-                                "heartbeat.interval.ms",
-                                1_000)),
-                true);
+        this.producer = kafka.producer(Map.of("transactional.id", topic.copies()));
+        this.consumer = kafka.consumer(
+                Map.of("group.id", topic.copies(), "session.timeout.ms", 6_000, "heartbeat.interval.ms", 1_000), true);
     }
 
     static String name(PlanTopic topic) {

@@ -2,7 +2,6 @@ package io.barnabas.chaos.run.everything;
 
 import io.barnabas.chaos.rules.check.InSyncUnderLoad;
 import io.barnabas.chaos.rules.everything.RandomPlan;
-import io.barnabas.chaos.run.load.LogReader;
 import io.barnabas.chaos.run.load.ReplicatedTopics;
 import io.barnabas.net.common.text.Causes;
 import java.time.Duration;
@@ -24,7 +23,6 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
-import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /**
  * The load of a busy plan, which stays on the first cluster and never pauses: records for a quarter of a link, and offset
@@ -113,15 +111,14 @@ final class BusyLoad {
     final class Writer implements Clients.Client {
 
         private final byte[] value = new byte[RECORD_BYTES];
-        private final KafkaProducer<byte[], byte[]> producer;
+        private final KafkaProducer<String, byte[]> producer;
         private double dueMs;
 
         Writer() {
             new SplittableRandom(0).nextBytes(value);
-            Map<String, Object> settings = TopicWriter.settings(site.application(), "", "none");
             // A small buffer limits the burst after an outage.
-            settings.putAll(Map.of("batch.size", 128 << 10, "linger.ms", 40, "buffer.memory", 4 << 20));
-            producer = new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer());
+            producer = site.application()
+                    .producer(Map.of("batch.size", 128 << 10, "linger.ms", 40, "buffer.memory", 4 << 20));
         }
 
         @Override
@@ -144,11 +141,8 @@ final class BusyLoad {
     /** Commits an offset for each partition, again and again. */
     final class Committer implements Clients.Client {
 
-        private final KafkaConsumer<String, byte[]> consumer = LogReader.consumer(
-                Clients.settings(
-                        site.application(),
-                        Map.of("default.api.timeout.ms", Clients.CONSUMER_TIMEOUT_MS, "group.id", TOPIC)),
-                false);
+        private final KafkaConsumer<String, byte[]> consumer =
+                site.application().consumer(Map.of("group.id", TOPIC), false);
 
         @Override
         public void step() throws InterruptedException {

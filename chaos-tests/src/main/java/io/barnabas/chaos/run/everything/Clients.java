@@ -1,17 +1,16 @@
 package io.barnabas.chaos.run.everything;
 
-import io.barnabas.chaos.cluster.Endpoint;
 import io.barnabas.chaos.rules.everything.Action;
 import io.barnabas.chaos.rules.everything.PlanStep;
 import io.barnabas.chaos.rules.everything.PlanTopic;
 import io.barnabas.chaos.rules.everything.RandomPlan;
+import io.barnabas.chaos.run.load.KafkaClients;
 import io.barnabas.net.common.text.Causes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -51,24 +50,6 @@ final class Clients implements AutoCloseable {
         BUSY_LOAD
     }
 
-    static final int CONSUMER_TIMEOUT_MS = 15_000;
-
-    /**
-     * The factors for timeouts in a secure cluster. A login takes about 0.1 s of a processor without the optimizing compiler. On
-     * a busy machine, clients that give up early would do little else than log in again.
-     */
-    private static final Map<String, Integer> SECURE_FACTORS = Map.of(
-            "socket.connection.setup.timeout.ms",
-            10,
-            "socket.connection.setup.timeout.max.ms",
-            10,
-            "request.timeout.ms",
-            2,
-            "default.api.timeout.ms",
-            2,
-            "max.block.ms",
-            2);
-
     private static final Duration RESTART_PAUSE = Duration.ofMillis(500);
     private static final Duration PROGRESS = Duration.ofSeconds(90);
 
@@ -89,30 +70,6 @@ final class Clients implements AutoCloseable {
         this.clusters = clusters;
         this.seeds = new SplittableRandom(plan.seed());
         this.name = new BootstrapName(clusters);
-    }
-
-    /** Returns the settings of all clients, with timeouts that are shorter than a fault. */
-    static Map<String, Object> settings(Endpoint endpoint, Map<String, Object> more) {
-        Map<String, Object> settings = endpoint.settings(Map.of(
-                "request.timeout.ms",
-                4_000,
-                "socket.connection.setup.timeout.ms",
-                1_000,
-                "socket.connection.setup.timeout.max.ms",
-                2_000,
-                "metadata.max.age.ms",
-                3_000,
-                "retry.backoff.ms",
-                250,
-                "reconnect.backoff.ms",
-                250,
-                "enable.metrics.push",
-                false));
-        settings.putAll(more);
-        if (endpoint.login().isPresent()) {
-            SECURE_FACTORS.forEach((key, factor) -> settings.computeIfPresent(key, (_, ms) -> (int) ms * factor));
-        }
-        return settings;
     }
 
     void start() {
@@ -161,13 +118,13 @@ final class Clients implements AutoCloseable {
     }
 
     private void addProducers() {
-        Endpoint endpoint = clusters.standby().isPresent() ? primary().at(name.address()) : primary();
+        KafkaClients kafka = clusters.standby().isPresent() ? primary().at(name.address()) : primary();
         for (PlanTopic topic : plan.topics()) {
             SplittableRandom random = seeds.split();
             runners.add(new Runner(
                     Role.PRODUCER,
                     TopicWriter.name(topic),
-                    () -> new TopicWriter(plan, topic, endpoint, clusters.ledger(), random)));
+                    () -> new TopicWriter(plan, topic, kafka, clusters.ledger(), random)));
         }
     }
 
@@ -176,7 +133,7 @@ final class Clients implements AutoCloseable {
         runners.stream().filter(runner -> runner.mustStop).forEach(Runner::start);
     }
 
-    private Endpoint primary() {
+    private KafkaClients primary() {
         return clusters.primary().application();
     }
 

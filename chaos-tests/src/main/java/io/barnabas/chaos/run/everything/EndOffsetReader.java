@@ -1,9 +1,9 @@
 package io.barnabas.chaos.run.everything;
 
-import io.barnabas.chaos.cluster.Endpoint;
 import io.barnabas.chaos.rules.everything.PlanTopic;
 import io.barnabas.chaos.rules.everything.RandomPlan;
 import io.barnabas.chaos.rules.history.Fact;
+import io.barnabas.chaos.run.load.KafkaClients;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -24,14 +24,14 @@ final class EndOffsetReader implements Clients.Client {
     private final PlanLedger ledger;
     private final Admin admin;
 
-    EndOffsetReader(RandomPlan plan, Endpoint endpoint, PlanLedger ledger) {
+    EndOffsetReader(RandomPlan plan, KafkaClients kafka, PlanLedger ledger) {
         for (PlanTopic topic : plan.topics()) {
             IntStream.range(0, topic.partitions())
                     .forEach(
                             partition -> request.put(new TopicPartition(topic.name(), partition), OffsetSpec.latest()));
         }
         this.ledger = ledger;
-        this.admin = Admin.create(Clients.settings(endpoint, Map.of()));
+        this.admin = kafka.admin(Map.of());
     }
 
     @Override

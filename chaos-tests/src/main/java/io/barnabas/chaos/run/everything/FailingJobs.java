@@ -19,15 +19,9 @@ import java.util.concurrent.Future;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
-import org.apache.kafka.clients.consumer.KafkaShareConsumer;
-import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
-import org.apache.kafka.common.serialization.ByteArraySerializer;
-import org.apache.kafka.common.serialization.StringDeserializer;
-import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
  * A queue whose worker rejects every job. It has its own topic, because a redrive repeats records, which the checks of
@@ -82,11 +76,9 @@ final class FailingJobs {
 
     /** Writes many small jobs or a large one, and rejects them. An error is no finding, since faults may be active. */
     void add(boolean isLarge) throws InterruptedException {
-        Map<String, Object> settings = TopicWriter.settings(site.application(), "", "none");
-        settings.put("max.request.size", 2 * LARGE_BYTES);
         byte[] value = new byte[isLarge ? LARGE_BYTES : 1];
         new SplittableRandom(0).nextBytes(value);
-        try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new ByteArraySerializer())) {
+        try (var producer = site.application().producer(Map.of("max.request.size", 2 * LARGE_BYTES))) {
             // Without metadata, each send would wait for it again.
             producer.partitionsFor(TOPIC);
             Map<String, Future<?>> sends = new LinkedHashMap<>();
@@ -108,11 +100,8 @@ final class FailingJobs {
     private void reject(Set<String> jobs) {
         Set<String> awaited = new HashSet<>(jobs);
         long deadlineMs = ledger.nowMs() + WORK.toMillis();
-        try (var worker = new KafkaShareConsumer<>(
-                Clients.settings(
-                        site.application(), Map.of("group.id", GROUP, "share.acknowledgement.mode", "explicit")),
-                new StringDeserializer(),
-                new ByteArrayDeserializer())) {
+        try (var worker =
+                site.application().shareConsumer(Map.of("group.id", GROUP, "share.acknowledgement.mode", "explicit"))) {
             worker.subscribe(List.of(TOPIC));
             while (!awaited.isEmpty() && ledger.nowMs() < deadlineMs) {
                 for (var job : worker.poll(POLL)) {

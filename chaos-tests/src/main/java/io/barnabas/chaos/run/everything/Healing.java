@@ -123,9 +123,9 @@ final class Healing {
         Set<Set<Integer>> views = new HashSet<>();
         for (int node : machines.installed()) {
             if (site.cluster().node(node).serves()) {
-                try (Admin admin = Admin.create(Clients.settings(
-                        site.cluster().endpoint().at(site.cluster().address(node)),
-                        Map.of("default.api.timeout.ms", VIEW_TIMEOUT_MS)))) {
+                try (Admin admin = site.kafka()
+                        .at(site.cluster().address(node))
+                        .admin(Map.of("default.api.timeout.ms", VIEW_TIMEOUT_MS))) {
                     views.add(admin.describeCluster().nodes().get().stream()
                             .map(Node::id)
                             .collect(Collectors.toSet()));

@@ -32,7 +32,7 @@ record LastingFault(Clusters clusters, PlanStep step) {
         if (step.nodes().size() == 1 && becomesHealthy()) {
             try (Admin admin = site.cluster().admin();
                     ProbeRounds probes = new ProbeRounds(
-                            admin, site.application(), site.cluster().addresses())) {
+                            admin, site.application().endpoint(), site.cluster().addresses())) {
                 probe(probes, findings);
             }
             if (step.action() != Action.SLOW_DISK && isReportedHealthy()) {

@@ -1,8 +1,8 @@
 package io.barnabas.chaos.run.everything;
 
-import io.barnabas.chaos.cluster.Endpoint;
 import io.barnabas.chaos.rules.everything.PlanTopic;
 import io.barnabas.chaos.rules.history.Fact;
+import io.barnabas.chaos.run.load.KafkaClients;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -13,8 +13,6 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
-import org.apache.kafka.common.serialization.StringDeserializer;
 
 /** A member of an ordered queue, which releases some records once, and notes from when to when it has held each. */
 final class OrderedWorker implements Clients.Client {
@@ -28,11 +26,9 @@ final class OrderedWorker implements Clients.Client {
     private final String group;
     private final PlanLedger ledger;
 
-    OrderedWorker(PlanTopic topic, Endpoint endpoint, PlanLedger ledger) {
-        this.consumer = new KafkaShareConsumer<>(
-                Clients.settings(endpoint, Map.of("group.id", topic.queue(), "share.acknowledgement.mode", "explicit")),
-                new StringDeserializer(),
-                new ByteArrayDeserializer());
+    OrderedWorker(PlanTopic topic, KafkaClients kafka, PlanLedger ledger) {
+        this.consumer =
+                kafka.shareConsumer(Map.of("group.id", topic.queue(), "share.acknowledgement.mode", "explicit"));
         this.group = topic.queue();
         this.ledger = ledger;
         consumer.subscribe(List.of(topic.name()));

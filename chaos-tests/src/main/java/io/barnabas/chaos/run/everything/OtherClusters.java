@@ -5,6 +5,8 @@ import io.barnabas.chaos.rules.everything.Action;
 import io.barnabas.chaos.rules.everything.PlanStep;
 import io.barnabas.chaos.rules.everything.PlanTopic;
 import io.barnabas.chaos.rules.everything.RandomPlan;
+import io.barnabas.chaos.run.load.ClientProfile;
+import io.barnabas.chaos.run.load.KafkaClients;
 import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.node.data.ClusterId;
 import java.io.IOException;
@@ -20,7 +22,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringSerializer;
@@ -110,11 +111,9 @@ final class OtherClusters implements AutoCloseable {
         PlanSite staging = install("staging", first.cluster().clusterId());
         staging.cluster().startMembers(_ -> {});
         Set<String> keys = new HashSet<>();
+        KafkaClients kafka = new KafkaClients(staging.cluster().endpoint(), ClientProfile.DEFAULT);
         try (Admin admin = staging.cluster().admin();
-                var producer = new KafkaProducer<>(
-                        staging.cluster().endpoint().settings(Map.of()),
-                        new StringSerializer(),
-                        new StringSerializer())) {
+                var producer = kafka.producer(Map.of(), new StringSerializer(), new StringSerializer())) {
             Topics.creates(new NewTopic(FOREIGN_TOPIC, 1, (short) 1), admin);
             Topics.set(admin, ConfigResource.Type.BROKER, "", first.bucket().settings());
             for (PlanTopic topic : tiered()) {

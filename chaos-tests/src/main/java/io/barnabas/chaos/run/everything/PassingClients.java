@@ -133,9 +133,9 @@ record PassingClients(RandomPlan plan, Clusters clusters) {
     }
 
     private KeyedProducer producer(PlanSite site, Map<String, Object> more) {
-        Map<String, Object> settings = TopicWriter.settings(site.application(), "", plan.codec());
-        settings.putAll(more);
-        return new KeyedProducer(clusters.ledger(), settings, _ -> {});
+        Map<String, Object> settings = new HashMap<>(more);
+        settings.put("compression.type", plan.codec());
+        return new KeyedProducer(clusters.ledger(), site.application(), settings, _ -> {});
     }
 
     private static Future<?> send(KeyedProducer producer, long number, String topic, int partition) {

@@ -2,10 +2,11 @@ package io.barnabas.chaos.run.everything;
 
 import io.barnabas.chaos.cluster.ChaosCluster;
 import io.barnabas.chaos.cluster.ClusterSecurity;
-import io.barnabas.chaos.cluster.Endpoint;
 import io.barnabas.chaos.run.Commentary;
 import io.barnabas.chaos.run.Machines;
 import io.barnabas.chaos.run.Nemesis;
+import io.barnabas.chaos.run.load.ClientProfile;
+import io.barnabas.chaos.run.load.KafkaClients;
 import io.barnabas.chaos.run.load.LogReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -54,21 +55,23 @@ record PlanSite(
         return cluster.security().orElseThrow();
     }
 
-    /** Returns the endpoint of the plan's producers and consumers. */
-    Endpoint application() {
-        return cluster.endpoint(Users.APPLICATION);
+    /** Returns the factory of the administrator's clients. */
+    KafkaClients kafka() {
+        return new KafkaClients(cluster.endpoint(), ClientProfile.PLAN);
+    }
+
+    /** Returns the factory of the plan's producers and consumers. */
+    KafkaClients application() {
+        return new KafkaClients(cluster.endpoint(Users.APPLICATION), ClientProfile.PLAN);
     }
 
     /** Returns a client that gives up soon, which the caller closes. */
     Admin admin() {
-        return Admin.create(Clients.settings(cluster.endpoint(), Map.of("default.api.timeout.ms", ADMIN_TIMEOUT_MS)));
+        return kafka().admin(Map.of("default.api.timeout.ms", ADMIN_TIMEOUT_MS));
     }
 
     /** Returns a new reader, which the caller closes. */
     LogReader reader(PlanLedger ledger, boolean isCommitted) {
-        return new LogReader(
-                ledger,
-                Clients.settings(cluster.endpoint(), Map.of("default.api.timeout.ms", Clients.CONSUMER_TIMEOUT_MS)),
-                isCommitted);
+        return new LogReader(ledger, kafka(), isCommitted);
     }
 }

@@ -1,13 +1,11 @@
 package io.barnabas.chaos.run.everything;
 
-import io.barnabas.chaos.cluster.Endpoint;
 import io.barnabas.chaos.rules.everything.PlanTopic;
+import io.barnabas.chaos.run.load.KafkaClients;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
-import org.apache.kafka.common.serialization.StringDeserializer;
 
 /** Takes and accepts the records of a topic as a member of a share group. */
 final class QueueWorker implements Clients.Client {
@@ -18,11 +16,8 @@ final class QueueWorker implements Clients.Client {
     private final String group;
     private final PlanLedger ledger;
 
-    QueueWorker(PlanTopic topic, Endpoint endpoint, PlanLedger ledger) {
-        this.consumer = new KafkaShareConsumer<>(
-                Clients.settings(endpoint, Map.of("group.id", topic.queue())),
-                new StringDeserializer(),
-                new ByteArrayDeserializer());
+    QueueWorker(PlanTopic topic, KafkaClients kafka, PlanLedger ledger) {
+        this.consumer = kafka.shareConsumer(Map.of("group.id", topic.queue()));
         this.group = topic.queue();
         this.ledger = ledger;
         consumer.subscribe(List.of(topic.name()));

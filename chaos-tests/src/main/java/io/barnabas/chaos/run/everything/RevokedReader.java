@@ -3,6 +3,8 @@ package io.barnabas.chaos.run.everything;
 import io.barnabas.chaos.cluster.ChaosCluster;
 import io.barnabas.chaos.rules.history.Fact;
 import io.barnabas.chaos.rules.history.Fact.Delivery.Route;
+import io.barnabas.chaos.run.load.ClientProfile;
+import io.barnabas.chaos.run.load.KafkaClients;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -22,6 +24,7 @@ final class RevokedReader implements Clients.Client {
 
     private static final Duration POLL = Duration.ofMillis(200);
     private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final Duration METADATA_TIMEOUT = Duration.ofSeconds(15);
     private static final Pattern KEY = Pattern.compile("\"key\":\"([^\"]+)\"");
 
     private final String topic;
@@ -33,10 +36,9 @@ final class RevokedReader implements Clients.Client {
     RevokedReader(String topic, ChaosCluster cluster, PlanLedger ledger) {
         this.topic = topic;
         this.ledger = ledger;
-        this.consumer = new KafkaConsumer<>(
-                Clients.settings(cluster.endpoint(Users.reader(topic)), Map.of("allow.auto.create.topics", false)),
-                new StringDeserializer(),
-                new ByteArrayDeserializer());
+        KafkaClients kafka = new KafkaClients(cluster.endpoint(Users.reader(topic)), ClientProfile.PLAN);
+        this.consumer = kafka.consumer(
+                Map.of("allow.auto.create.topics", false), new StringDeserializer(), new ByteArrayDeserializer());
         this.http = new NodeHttp(cluster, HTTP_PORT, Users.reader(topic));
     }
 
@@ -49,7 +51,7 @@ final class RevokedReader implements Clients.Client {
         }
         try {
             if (consumer.assignment().isEmpty()) {
-                consumer.assign(consumer.partitionsFor(topic, Duration.ofMillis(Clients.CONSUMER_TIMEOUT_MS)).stream()
+                consumer.assign(consumer.partitionsFor(topic, METADATA_TIMEOUT).stream()
                         .map(partition -> new TopicPartition(topic, partition.partition()))
                         .toList());
             } else {

@@ -1,9 +1,9 @@
 package io.barnabas.chaos.run.everything;
 
-import io.barnabas.chaos.cluster.Endpoint;
 import io.barnabas.chaos.rules.everything.PlanTopic;
 import io.barnabas.chaos.rules.everything.RandomPlan;
 import io.barnabas.chaos.rules.history.Write;
+import io.barnabas.chaos.run.load.KafkaClients;
 import io.barnabas.chaos.run.load.KeyedProducer;
 import java.time.Duration;
 import java.util.HashMap;
@@ -33,13 +33,16 @@ final class TopicWriter implements Clients.Client {
     /** The end of the pause that limits the bytes per second. It is taken between transactions, which would otherwise time out. */
     private long nextMs;
 
-    TopicWriter(RandomPlan plan, PlanTopic topic, Endpoint endpoint, PlanLedger ledger, SplittableRandom random) {
+    TopicWriter(RandomPlan plan, PlanTopic topic, KafkaClients kafka, PlanLedger ledger, SplittableRandom random) {
         this.plan = plan;
         this.topic = topic;
         this.ledger = ledger;
         this.random = random;
-        String transactionalId = topic.has(PlanTopic.Feature.TRANSACTIONS) ? topic.name() : "";
-        this.producer = new KeyedProducer(ledger, settings(endpoint, transactionalId, plan.codec()), write -> {
+        Map<String, Object> settings = new HashMap<>(Map.of("compression.type", plan.codec()));
+        if (topic.has(PlanTopic.Feature.TRANSACTIONS)) {
+            settings.put("transactional.id", topic.name());
+        }
+        this.producer = new KeyedProducer(ledger, kafka, settings, write -> {
             if (!write.isRow()) {
                 ledger.progressMs.put(name(topic), write.sentMs());
             }
@@ -48,16 +51,6 @@ final class TopicWriter implements Clients.Client {
 
     static String name(PlanTopic topic) {
         return "the producer of " + topic.name();
-    }
-
-    /** @param transactionalId empty for a producer without transactions */
-    static Map<String, Object> settings(Endpoint endpoint, String transactionalId, String codec) {
-        Map<String, Object> settings = Clients.settings(
-                endpoint, Map.of("compression.type", codec, "max.block.ms", 10_000, "delivery.timeout.ms", 20_000));
-        if (!transactionalId.isEmpty()) {
-            settings.putAll(Map.of("transactional.id", transactionalId, "transaction.timeout.ms", 10_000));
-        }
-        return settings;
     }
 
     @Override

@@ -104,15 +104,14 @@ final class ChurnLoad implements Workload {
     }
 
     private Admin admin() {
-        return Admin.create(Map.of(
-                AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG,
-                context.bootstrap(),
-                AdminClientConfig.RETRIES_CONFIG,
-                0,
-                AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG,
-                REQUEST_TIMEOUT_MS,
-                AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG,
-                REQUEST_TIMEOUT_MS));
+        return KafkaClients.ofScenario(context.bootstrap())
+                .admin(Map.of(
+                        AdminClientConfig.RETRIES_CONFIG,
+                        0,
+                        AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG,
+                        REQUEST_TIMEOUT_MS,
+                        AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG,
+                        REQUEST_TIMEOUT_MS));
     }
 
     private void administer(SplittableRandom choice) throws InterruptedException {

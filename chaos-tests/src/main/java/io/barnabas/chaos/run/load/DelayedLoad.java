@@ -16,7 +16,6 @@ import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
-import org.apache.kafka.common.serialization.LongDeserializer;
 
 /** An idempotent and a transactional producer that schedule records, and a consumer that notes when they arrive. */
 public final class DelayedLoad extends TopicLoad {
@@ -123,18 +122,8 @@ public final class DelayedLoad extends TopicLoad {
     }
 
     private KafkaConsumer<Long, Long> consumer() {
-        KafkaConsumer<Long, Long> consumer = new KafkaConsumer<>(
-                Map.of(
-                        ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG,
-                        bootstrap(),
-                        ConsumerConfig.ISOLATION_LEVEL_CONFIG,
-                        "read_uncommitted",
-                        ConsumerConfig.AUTO_OFFSET_RESET_CONFIG,
-                        "earliest",
-                        ConsumerConfig.REQUEST_TIMEOUT_MS_CONFIG,
-                        RecordSender.REQUEST_TIMEOUT_MS),
-                new LongDeserializer(),
-                new LongDeserializer());
+        KafkaConsumer<Long, Long> consumer =
+                Reader.consumer(bootstrap(), Map.of(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest"));
         consumer.assign(partitions());
         return consumer;
     }

@@ -11,7 +11,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 
@@ -30,7 +29,7 @@ final class GroupQuestions implements AutoCloseable {
         this.ledger = ledger;
         this.partitions = List.copyOf(partitions);
         this.client = ledger.newClient();
-        this.admin = Admin.create(Map.of(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrap));
+        this.admin = KafkaClients.ofScenario(bootstrap).admin(Map.of());
     }
 
     /** Reads a group's positions once, and returns false when that fails or times out. */

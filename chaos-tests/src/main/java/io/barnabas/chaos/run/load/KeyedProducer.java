@@ -12,8 +12,6 @@ import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.serialization.ByteArraySerializer;
-import org.apache.kafka.common.serialization.StringSerializer;
 import org.jspecify.annotations.Nullable;
 
 /** An idempotent or transactional producer that records each {@link Write}. For one thread. */
@@ -27,10 +25,11 @@ public final class KeyedProducer implements AutoCloseable {
     private Write.Origin origin;
 
     /** @param committed receives each record when it is committed, on any thread */
-    public KeyedProducer(FactRecorder recorder, Map<String, Object> settings, Consumer<Write> committed) {
+    public KeyedProducer(
+            FactRecorder recorder, KafkaClients kafka, Map<String, Object> settings, Consumer<Write> committed) {
         this.recorder = recorder;
         this.committed = committed;
-        this.producer = new KafkaProducer<>(settings, new StringSerializer(), new ByteArraySerializer());
+        this.producer = kafka.producer(settings);
         long session = recorder.nextNumber();
         this.origin = new Write.Origin(
                 settings.getOrDefault("transactional.id", "producer " + session).toString(), session, 0);

@@ -22,8 +22,6 @@ import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
-import org.apache.kafka.common.serialization.StringDeserializer;
 
 /** Reads topics from their beginning with a new consumer. */
 public final class LogReader implements AutoCloseable {
@@ -39,22 +37,11 @@ public final class LogReader implements AutoCloseable {
     private final List<LogContent.Entry> entries = new ArrayList<>();
     private final Set<Long> numbers = new HashSet<>();
 
-    public LogReader(FactRecorder recorder, Map<String, Object> settings, boolean isCommitted) {
+    public LogReader(FactRecorder recorder, KafkaClients kafka, boolean isCommitted) {
         this.recorder = recorder;
         this.isCommitted = isCommitted;
-        Map<String, Object> patient = new HashMap<>(settings);
-        patient.put("default.api.timeout.ms", (int) TIMEOUT.toMillis());
-        this.admin = Admin.create(patient);
-        this.consumer = consumer(settings, isCommitted);
-    }
-
-    public static KafkaConsumer<String, byte[]> consumer(Map<String, Object> more, boolean isCommitted) {
-        Map<String, Object> settings = new HashMap<>(more);
-        settings.put("isolation.level", isCommitted ? "read_committed" : "read_uncommitted");
-        settings.put("auto.offset.reset", "earliest");
-        settings.put("enable.auto.commit", false);
-        settings.put("allow.auto.create.topics", false);
-        return new KafkaConsumer<>(settings, new StringDeserializer(), new ByteArrayDeserializer());
+        this.admin = kafka.admin(TIMEOUT);
+        this.consumer = kafka.consumer(Map.of(), isCommitted);
     }
 
     public Admin admin() {

@@ -35,14 +35,14 @@ final class ProbeClient implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
 
-    private final Endpoint endpoint;
+    private final KafkaClients kafka;
     private final Call.Probe call;
     private final LoadTopic topic;
     private @Nullable KafkaProducer<byte[], byte[]> producer;
     private @Nullable KafkaConsumer<byte[], byte[]> consumer;
 
     ProbeClient(Endpoint endpoint, Call.Probe call, LoadTopic topic) {
-        this.endpoint = endpoint;
+        this.kafka = new KafkaClients(endpoint, ClientProfile.DEFAULT);
         this.call = call;
         this.topic = topic;
     }
@@ -133,15 +133,15 @@ final class ProbeClient implements AutoCloseable {
     }
 
     private KafkaProducer<byte[], byte[]> producer(Map<String, Object> id) {
-        return new KafkaProducer<>(config(id), new ByteArraySerializer(), new ByteArraySerializer());
+        return kafka.producer(config(id), new ByteArraySerializer(), new ByteArraySerializer());
     }
 
     private KafkaConsumer<byte[], byte[]> consumer(Map<String, Object> id) {
-        return new KafkaConsumer<>(config(id), new ByteArrayDeserializer(), new ByteArrayDeserializer());
+        return kafka.consumer(config(id), new ByteArrayDeserializer(), new ByteArrayDeserializer());
     }
 
-    private Map<String, Object> config(Map<String, Object> id) {
-        Map<String, Object> config = endpoint.settings(id);
+    private static Map<String, Object> config(Map<String, Object> id) {
+        Map<String, Object> config = new HashMap<>(id);
         // Registering the metrics with JMX is a large part of the cost of a client's start.
         config.put(CommonClientConfigs.METRIC_REPORTER_CLASSES_CONFIG, "");
         return config;

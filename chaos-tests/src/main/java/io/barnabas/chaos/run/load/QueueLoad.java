@@ -10,7 +10,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
@@ -149,7 +148,7 @@ final class QueueLoad extends TopicLoad {
     @Override
     public void readBack(Duration timeout) throws InterruptedException {
         long endNanos = System.nanoTime() + timeout.toNanos();
-        try (Admin admin = Admin.create(Map.of(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrap()))) {
+        try (Admin admin = KafkaClients.ofScenario(bootstrap()).admin(Map.of())) {
             for (TopicPartition partition : topic().partitions()) {
                 do {
                     finishAll(partition, endNanos);

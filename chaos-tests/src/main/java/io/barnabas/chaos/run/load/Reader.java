@@ -74,13 +74,7 @@ final class Reader implements AutoCloseable {
 
     /** Returns a consumer without automatic commits and offset resets, unless the settings override that. */
     static KafkaConsumer<Long, Long> consumer(String bootstrap, Map<String, Object> settings) {
-        Map<String, Object> config = new HashMap<>();
-        config.put(ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrap);
-        config.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
-        config.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "none");
-        config.put(ConsumerConfig.REQUEST_TIMEOUT_MS_CONFIG, RecordSender.REQUEST_TIMEOUT_MS);
-        config.putAll(settings);
-        return new KafkaConsumer<>(config, new LongDeserializer(), new LongDeserializer());
+        return KafkaClients.ofScenario(bootstrap).consumer(settings, new LongDeserializer(), new LongDeserializer());
     }
 
     /**

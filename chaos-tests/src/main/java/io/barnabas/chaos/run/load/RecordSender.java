@@ -18,15 +18,6 @@ import org.apache.kafka.common.serialization.LongSerializer;
 /** A producer that sends to its partitions in turn at a given rate, until its workload is stopped. For one thread. */
 final class RecordSender {
 
-    /** The longest time that a send blocks for buffer space or metadata. */
-    private static final int MAX_BLOCK_MS = 5_000;
-
-    /**
-     * After this time a request is retried, with the current leader. With Kafka's default of 30 s, a request to a
-     * frozen node would wait that long, and the cluster would appear to be down.
-     */
-    static final int REQUEST_TIMEOUT_MS = 5_000;
-
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(30);
     private static final byte[] NO_PADDING = {};
 
@@ -77,7 +68,6 @@ final class RecordSender {
     static KafkaProducer<Long, Long> producer(
             String bootstrap, Call.Acks acks, boolean idempotent, Map<String, Object> settings) {
         Map<String, Object> config = new HashMap<>(settings);
-        config.put(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrap);
         config.put(
                 ProducerConfig.ACKS_CONFIG,
                 switch (acks) {
@@ -86,10 +76,7 @@ final class RecordSender {
                     case ALL -> "all";
                 });
         config.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, idempotent);
-        config.putIfAbsent(ProducerConfig.LINGER_MS_CONFIG, 0);
-        config.put(ProducerConfig.REQUEST_TIMEOUT_MS_CONFIG, REQUEST_TIMEOUT_MS);
-        config.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, MAX_BLOCK_MS);
-        return new KafkaProducer<>(config, new LongSerializer(), new LongSerializer());
+        return KafkaClients.ofScenario(bootstrap).producer(config, new LongSerializer(), new LongSerializer());
     }
 
     /** Sends until the workload is stopped, and then waits for the pending sends. */

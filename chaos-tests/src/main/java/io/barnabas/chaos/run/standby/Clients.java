@@ -80,7 +80,7 @@ final class Clients {
 
     private void produce(SplittableRandom random) {
         try (KeyedProducer producer =
-                new KeyedProducer(recorder, site.clientSettings(), _ -> starting.remove("producer"))) {
+                new KeyedProducer(recorder, site.kafka(), Map.of(), _ -> starting.remove("producer"))) {
             var _ = send(producer, StandbyTopics.IDLE, "key");
             while (!workers.stopped()) {
                 for (int i = 0; i < 14; i++) {
@@ -95,9 +95,8 @@ final class Clients {
     }
 
     private void transact(String id, SplittableRandom random) throws ExecutionException, InterruptedException {
-        Map<String, Object> settings = site.clientSettings();
-        settings.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, id);
-        try (KeyedProducer producer = new KeyedProducer(recorder, settings, _ -> starting.remove(id))) {
+        Map<String, Object> settings = Map.of(ProducerConfig.TRANSACTIONAL_ID_CONFIG, id);
+        try (KeyedProducer producer = new KeyedProducer(recorder, site.kafka(), settings, _ -> starting.remove(id))) {
             for (boolean commit = true; !workers.stopped(); commit = random.nextInt(3) > 0) {
                 producer.begin();
                 for (int left = random.nextInt(2, 5); left > 0; left--) {
@@ -123,10 +122,13 @@ final class Clients {
     }
 
     private void consume(String group) {
-        KafkaConsumer<String, byte[]> consumer = site.consumer(Map.of(
-                ConsumerConfig.GROUP_ID_CONFIG, group,
-                ConsumerConfig.SESSION_TIMEOUT_MS_CONFIG, SESSION_TIMEOUT_MS,
-                ConsumerConfig.HEARTBEAT_INTERVAL_MS_CONFIG, "500"));
+        KafkaConsumer<String, byte[]> consumer = site.kafka()
+                .consumer(
+                        Map.of(
+                                ConsumerConfig.GROUP_ID_CONFIG, group,
+                                ConsumerConfig.SESSION_TIMEOUT_MS_CONFIG, SESSION_TIMEOUT_MS,
+                                ConsumerConfig.HEARTBEAT_INTERVAL_MS_CONFIG, "500"),
+                        true);
         try {
             if (group.equals(SUBSCRIBING_GROUP)) {
                 consumer.subscribe(

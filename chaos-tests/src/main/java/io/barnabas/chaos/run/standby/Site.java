@@ -5,23 +5,21 @@ import io.barnabas.chaos.rules.history.LogContent;
 import io.barnabas.chaos.run.Commentary;
 import io.barnabas.chaos.run.Machines;
 import io.barnabas.chaos.run.Nemesis;
+import io.barnabas.chaos.run.load.ClientProfile;
 import io.barnabas.chaos.run.load.FactRecorder;
+import io.barnabas.chaos.run.load.KafkaClients;
 import io.barnabas.chaos.run.load.LogReader;
 import io.barnabas.tasks.Waits;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
-import org.apache.kafka.clients.consumer.ConsumerConfig;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
@@ -42,7 +40,7 @@ final class Site implements AutoCloseable {
         this.nemesis = new Nemesis(machines, commentary);
         this.name = name;
         this.cluster = cluster;
-        this.admin = Admin.create(clientSettings());
+        this.admin = kafka().admin(Map.of());
     }
 
     Machines machines() {
@@ -70,22 +68,8 @@ final class Site implements AutoCloseable {
                 .collect(Collectors.joining(","));
     }
 
-    /** Returns the settings that all clients share, as a map that the caller may extend. */
-    Map<String, Object> clientSettings() {
-        return new HashMap<>(Map.of(
-                CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, cluster.bootstrap(),
-                CommonClientConfigs.RECONNECT_BACKOFF_MAX_MS_CONFIG, "200",
-                CommonClientConfigs.RETRY_BACKOFF_MAX_MS_CONFIG, "200",
-                CommonClientConfigs.ENABLE_METRICS_PUSH_CONFIG, "false",
-                CommonClientConfigs.METRIC_REPORTER_CLASSES_CONFIG, ""));
-    }
-
-    /** Returns a {@code read_committed} consumer, which the caller closes. */
-    KafkaConsumer<String, byte[]> consumer(Map<String, String> more) {
-        Map<String, Object> settings = clientSettings();
-        settings.put(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, "100");
-        settings.putAll(more);
-        return LogReader.consumer(settings, true);
+    KafkaClients kafka() {
+        return new KafkaClients(cluster.endpoint(), ClientProfile.STANDBY);
     }
 
     void createTopics() {
@@ -116,14 +100,14 @@ final class Site implements AutoCloseable {
 
     /** Reads and records the partitions from their beginning, at least up to these offsets. */
     void read(LogContent.Role role, Map<TopicPartition, Long> ends, FactRecorder recorder) {
-        try (LogReader reader = new LogReader(recorder, clientSettings(), true)) {
+        try (LogReader reader = new LogReader(recorder, kafka(), true)) {
             requireNone(reader.read(ends, List.of(), Await.TIMEOUT));
             reader.note(role, topic -> topic, ends);
         }
     }
 
     void readSaved(FactRecorder recorder) throws InterruptedException {
-        try (LogReader reader = new LogReader(recorder, clientSettings(), true)) {
+        try (LogReader reader = new LogReader(recorder, kafka(), true)) {
             requireNone(reader.readSaved());
         } catch (ExecutionException e) {
             throw new IllegalStateException("a request to " + name + " failed: " + e, e);
