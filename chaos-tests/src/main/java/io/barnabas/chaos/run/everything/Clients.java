@@ -5,6 +5,7 @@ import io.barnabas.chaos.rules.everything.PlanStep;
 import io.barnabas.chaos.rules.everything.PlanTopic;
 import io.barnabas.chaos.rules.everything.RandomPlan;
 import io.barnabas.chaos.run.load.KafkaClients;
+import io.barnabas.chaos.run.load.Workers;
 import io.barnabas.net.common.text.Causes;
 import java.io.IOException;
 import java.time.Duration;
@@ -13,7 +14,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Predicate;
@@ -52,6 +52,9 @@ final class Clients implements AutoCloseable {
 
     private static final Duration RESTART_PAUSE = Duration.ofMillis(500);
     private static final Duration PROGRESS = Duration.ofSeconds(90);
+
+    /** Longer than all requests of a step take to time out. */
+    private static final Duration STOP_TIMEOUT = Duration.ofMinutes(10);
 
     /** The errors, other than timeouts, after which a client of a healthy cluster must work. */
     private static final int MAX_RESTARTS = 5;
@@ -130,7 +133,7 @@ final class Clients implements AutoCloseable {
 
     /** Starts the clients that are stopped. */
     void resume() {
-        runners.stream().filter(runner -> runner.mustStop).forEach(Runner::start);
+        runners.stream().filter(runner -> runner.workers.stopped()).forEach(Runner::start);
     }
 
     private KafkaClients primary() {
@@ -194,9 +197,9 @@ final class Clients implements AutoCloseable {
      * @throws IllegalStateException when one has ended earlier, by an unexpected error
      */
     void stop(Role... roles) throws InterruptedException {
-        with(roles).forEach(runner -> runner.mustStop = true);
+        with(roles).forEach(runner -> runner.workers.signalStop());
         for (Runner runner : with(roles)) {
-            runner.await();
+            runner.workers.stop(STOP_TIMEOUT);
         }
     }
 
@@ -208,7 +211,7 @@ final class Clients implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        runners.forEach(runner -> runner.mustStop = true);
+        runners.forEach(runner -> runner.workers.signalStop());
         name.close();
     }
 
@@ -219,57 +222,47 @@ final class Clients implements AutoCloseable {
         final Supplier<Client> clients;
         final Collection<String> errors = new ConcurrentLinkedQueue<>();
         Role role;
-        volatile boolean mustStop = true;
         volatile boolean mustRestart;
-        CompletableFuture<Void> end = CompletableFuture.completedFuture(null);
+        Workers workers;
 
         Runner(Role role, String client, Supplier<Client> clients) {
             this.client = client;
             this.role = role;
             this.clients = clients;
+            this.workers = new Workers(client, 1);
+            workers.signalStop();
         }
 
         void start() {
-            mustStop = false;
-            end = CompletableFuture.runAsync(
-                    this::run, task -> Thread.ofPlatform().daemon().start(task));
+            Workers started = new Workers(client, 1);
+            workers = started;
+            started.startSessions(RESTART_PAUSE, this::noteError, () -> runInstance(started));
         }
 
         boolean isPaused() {
             return arePaused && role != Role.BUSY_LOAD;
         }
 
-        void run() {
-            try {
-                while (!mustStop) {
-                    if (isPaused()) {
-                        Thread.sleep(RESTART_PAUSE);
-                        continue;
-                    }
-                    mustRestart = false;
-                    try (Client instance = clients.get()) {
-                        while (!mustStop && !mustRestart && !isPaused()) {
-                            instance.step();
-                        }
-                    } catch (KafkaException | ExecutionException | IllegalStateException e) {
-                        if (!(e instanceof RetriableException || e.getCause() instanceof RetriableException)) {
-                            errors.add(Causes.message(e));
-                        }
-                        Thread.sleep(RESTART_PAUSE);
-                    }
+        void runInstance(Workers own) throws InterruptedException, ExecutionException {
+            if (isPaused()) {
+                return;
+            }
+            mustRestart = false;
+            try (Client instance = clients.get()) {
+                while (!own.stopped() && !mustRestart && !isPaused()) {
+                    instance.step();
                 }
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new IllegalStateException("a client was interrupted", e);
             }
         }
 
-        void await() throws InterruptedException {
-            try {
-                end.get();
-            } catch (ExecutionException e) {
-                throw new IllegalStateException("a client has ended: " + e.getCause(), e);
+        /** Returns whether a fault may explain the error. */
+        boolean noteError(Exception error) {
+            if (!(error instanceof RetriableException || error.getCause() instanceof RetriableException)) {
+                errors.add(Causes.message(error));
             }
+            return error instanceof KafkaException
+                    || error instanceof ExecutionException
+                    || error instanceof IllegalStateException;
         }
     }
 }

@@ -53,7 +53,8 @@ final class CopyLoad extends TopicLoad {
         for (int i = 0; i < MEMBERS; i++) {
             String id = NAME + "-" + i;
             SplittableRandom choice = random().split();
-            workers().start(() -> takePart(id, choice));
+            // After a fault, or when the member was fenced, the next instance starts at the group's position.
+            workers().startSessions(BETWEEN_LIVES, KafkaException.class::isInstance, () -> takePart(id, choice));
         }
         workers().start(() -> readings.follow(workers()));
     }
@@ -77,22 +78,17 @@ final class CopyLoad extends TopicLoad {
     }
 
     private void takePart(String id, SplittableRandom choice) {
-        while (!workers().stopped()) {
-            KafkaConsumer<Long, Long> consumer = consumer();
-            try (TransactionSender sender = new TransactionSender(ledger(), bootstrap(), id)) {
-                sender.takeOver();
-                consumer.subscribe(List.of(NAME));
-                boolean goesOn = true;
-                while (goesOn && !workers().stopped()) {
-                    ConsumerRecords<Long, Long> found = consumer.poll(POLL_TIMEOUT);
-                    goesOn = found.isEmpty() || answer(found, consumer, sender, choice);
-                }
-            } catch (KafkaException e) {
-                // A fault, or the member was fenced. The next instance starts at the group's position.
-            } finally {
-                Member.close(consumer, choice.nextBoolean());
+        KafkaConsumer<Long, Long> consumer = consumer();
+        try (TransactionSender sender = new TransactionSender(ledger(), bootstrap(), id)) {
+            sender.takeOver();
+            consumer.subscribe(List.of(NAME));
+            boolean goesOn = true;
+            while (goesOn && !workers().stopped()) {
+                ConsumerRecords<Long, Long> found = consumer.poll(POLL_TIMEOUT);
+                goesOn = found.isEmpty() || answer(found, consumer, sender, choice);
             }
-            workers().pause(BETWEEN_LIVES);
+        } finally {
+            Member.close(consumer, choice.nextBoolean());
         }
     }
 

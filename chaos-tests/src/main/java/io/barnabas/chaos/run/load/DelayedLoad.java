@@ -61,7 +61,11 @@ public final class DelayedLoad extends TopicLoad {
 
     private void start(ScheduleRequests requests, boolean inTransactions) {
         ScheduleSender sender = new ScheduleSender(ledger(), workers(), bootstrap(), topic(), requests, expected);
-        workers().start(inTransactions ? sender::runInTransactions : sender::run);
+        if (inTransactions) {
+            sender.startTransactions();
+        } else {
+            workers().start(sender::run);
+        }
     }
 
     private void follow() {

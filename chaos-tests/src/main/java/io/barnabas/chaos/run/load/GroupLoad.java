@@ -73,34 +73,32 @@ final class GroupLoad extends TopicLoad {
         for (GroupProtocol protocol : GroupProtocol.values()) {
             for (int i = 0; i < MEMBERS_PER_GROUP; i++) {
                 SplittableRandom choice = random().split();
-                workers().start(() -> takePart(protocol, choice));
+                workers().startSessions(BETWEEN_MEMBERS, GroupLoad::isExpected, () -> takePart(protocol, choice));
             }
         }
         workers().start(this::watch);
     }
 
-    /** Runs one member after another. */
+    /** Whether a fault explains an error, or the group has removed the member. A missing position is a loss. */
+    private static boolean isExpected(Exception error) {
+        return error instanceof KafkaException && !(error instanceof NoOffsetForPartitionException);
+    }
+
+    /** Runs one member. */
     private void takePart(GroupProtocol protocol, SplittableRandom choice) {
-        while (!workers().stopped()) {
-            try (Member member = new Member(ledger(), bootstrap(), group(protocol), protocol, topic().name())) {
-                long end = System.nanoTime()
-                        + TimeUnit.MILLISECONDS.toNanos(choice.nextInt(SHORTEST_LIFE_MS, LONGEST_LIFE_MS));
-                for (int polls = 1; !workers().stopped() && System.nanoTime() - end < 0; polls++) {
-                    member.poll();
-                    if (polls % POLLS_PER_COMMIT == 0) {
-                        member.commit();
-                    }
-                    workers().pause(BETWEEN_POLLS);
+        try (Member member = new Member(ledger(), bootstrap(), group(protocol), protocol, topic().name())) {
+            long end = System.nanoTime()
+                    + TimeUnit.MILLISECONDS.toNanos(choice.nextInt(SHORTEST_LIFE_MS, LONGEST_LIFE_MS));
+            for (int polls = 1; !workers().stopped() && System.nanoTime() - end < 0; polls++) {
+                member.poll();
+                if (polls % POLLS_PER_COMMIT == 0) {
+                    member.commit();
                 }
-                if (choice.nextBoolean()) {
-                    member.vanish();
-                }
-            } catch (NoOffsetForPartitionException e) {
-                throw e;
-            } catch (KafkaException e) {
-                // A fault, or the group has removed this member. The next one replaces it.
+                workers().pause(BETWEEN_POLLS);
             }
-            workers().pause(BETWEEN_MEMBERS);
+            if (choice.nextBoolean()) {
+                member.vanish();
+            }
         }
     }
 

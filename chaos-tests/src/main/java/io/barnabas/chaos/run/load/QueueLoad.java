@@ -116,27 +116,23 @@ final class QueueLoad extends TopicLoad {
         for (int i = 0; i < MEMBERS; i++) {
             TopicPartition partition = topic().partitions().get(i % PARTITIONS);
             SplittableRandom choice = random().split();
-            workers().start(() -> takePart(partition, choice));
+            // After a fault or a change of the leader, the next member finds the new leader.
+            workers().startSessions(BETWEEN_MEMBERS, IOException.class::isInstance, () -> takePart(partition, choice));
         }
     }
 
-    /** Runs one member after another. */
-    private void takePart(TopicPartition partition, SplittableRandom choice) {
-        while (!workers().stopped()) {
-            try (QueueMember member = member(partition)) {
-                boolean goesOn = true;
-                while (goesOn && !workers().stopped()) {
-                    List<Long> taken = member.take(choice.nextInt(1, MOST_AT_ONCE));
-                    workers().pause(choice.nextInt(LATE) == 0 ? LOCK.plus(WORK) : WORK);
-                    goesOn = choice.nextInt(VANISHED) > 0;
-                    if (goesOn && !taken.isEmpty()) {
-                        member.finish(taken, choice.nextInt(RELEASED) > 0);
-                    }
+    /** Runs one member. */
+    private void takePart(TopicPartition partition, SplittableRandom choice) throws IOException {
+        try (QueueMember member = member(partition)) {
+            boolean goesOn = true;
+            while (goesOn && !workers().stopped()) {
+                List<Long> taken = member.take(choice.nextInt(1, MOST_AT_ONCE));
+                workers().pause(choice.nextInt(LATE) == 0 ? LOCK.plus(WORK) : WORK);
+                goesOn = choice.nextInt(VANISHED) > 0;
+                if (goesOn && !taken.isEmpty()) {
+                    member.finish(taken, choice.nextInt(RELEASED) > 0);
                 }
-            } catch (IOException e) {
-                // A fault, or the leader has changed. The next member finds the new leader.
             }
-            workers().pause(BETWEEN_MEMBERS);
         }
     }
 

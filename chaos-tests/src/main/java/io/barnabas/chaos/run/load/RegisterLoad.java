@@ -64,7 +64,7 @@ final class RegisterLoad extends TopicLoad {
         }
         for (TopicPartition partition : topic().partitions()) {
             SplittableRandom choice = random().split();
-            workers().start(() -> read(partition, choice));
+            workers().startSessions(Duration.ZERO, _ -> false, () -> read(partition, choice));
         }
     }
 
@@ -103,15 +103,13 @@ final class RegisterLoad extends TopicLoad {
     }
 
     private void read(TopicPartition partition, SplittableRandom choice) throws InterruptedException {
-        while (!workers().stopped()) {
-            try (RegisterReader reader = new RegisterReader(ledger(), bootstrap(), partition)) {
-                for (int reads = 0; reads < READS_OF_A_CLIENT && !workers().stopped(); reads++) {
-                    List<Long> all = registers(partition);
-                    long one = all.get(choice.nextInt(all.size()));
-                    long other = all.get(choice.nextInt(all.size()));
-                    reader.read(one == other ? List.of(one) : List.of(one, other), READ_TIMEOUT);
-                    workers().pause(BETWEEN_READS);
-                }
+        try (RegisterReader reader = new RegisterReader(ledger(), bootstrap(), partition)) {
+            for (int reads = 0; reads < READS_OF_A_CLIENT && !workers().stopped(); reads++) {
+                List<Long> all = registers(partition);
+                long one = all.get(choice.nextInt(all.size()));
+                long other = all.get(choice.nextInt(all.size()));
+                reader.read(one == other ? List.of(one) : List.of(one, other), READ_TIMEOUT);
+                workers().pause(BETWEEN_READS);
             }
         }
     }

@@ -101,26 +101,26 @@ final class ScheduleSender {
         }
     }
 
-    void runInTransactions() {
+    void startTransactions() {
+        // The next producer, or the timeout, ends an open transaction.
+        workers.startSessions(BETWEEN_TRANSACTIONS, KafkaException.class::isInstance, this::runInTransactions);
+    }
+
+    private void runInTransactions() {
         Map<String, Object> settings = Map.of(
                 ProducerConfig.TRANSACTIONAL_ID_CONFIG,
                 topic.name(),
                 ProducerConfig.TRANSACTION_TIMEOUT_CONFIG,
                 TRANSACTION_TIMEOUT_MS);
-        while (!workers.stopped()) {
-            KafkaProducer<Long, Long> producer = RecordSender.producer(bootstrap, Call.Acks.ALL, true, settings);
-            try {
-                producer.initTransactions();
-                while (!workers.stopped()) {
-                    transaction(producer);
-                    workers.pause(BETWEEN_TRANSACTIONS);
-                }
-            } catch (KafkaException e) {
-                // The next producer, or the timeout, ends the open transaction.
+        KafkaProducer<Long, Long> producer = RecordSender.producer(bootstrap, Call.Acks.ALL, true, settings);
+        try {
+            producer.initTransactions();
+            while (!workers.stopped()) {
+                transaction(producer);
                 workers.pause(BETWEEN_TRANSACTIONS);
-            } finally {
-                producer.close(Duration.ZERO);
             }
+        } finally {
+            producer.close(Duration.ZERO);
         }
     }
 

@@ -43,29 +43,25 @@ final class TransferLoad extends TopicLoad {
         for (int i = 0; i < PRODUCERS; i++) {
             String id = NAME + "-" + i;
             SplittableRandom choice = random().split();
-            workers().start(() -> transfer(id, choice));
+            // After a fault, or when the producer was fenced, the next instance takes over the id.
+            workers().startSessions(BETWEEN_LIVES, KafkaException.class::isInstance, () -> transfer(id, choice));
         }
         workers().start(() -> readings.follow(workers()));
     }
 
     private void transfer(String id, SplittableRandom choice) {
-        while (!workers().stopped()) {
-            try (TransactionSender sender = new TransactionSender(ledger(), bootstrap(), id)) {
-                sender.takeOver();
-                boolean goesOn = true;
-                while (goesOn && !workers().stopped()) {
-                    sender.begin();
-                    int records = choice.nextInt(2, MOST_RECORDS + 1);
-                    for (int i = 0; i < records; i++) {
-                        sender.send(accounts.get(choice.nextInt(accounts.size())));
-                    }
-                    goesOn = sender.end(choice, bootstrap());
-                    workers().pause(BETWEEN_TRANSACTIONS);
+        try (TransactionSender sender = new TransactionSender(ledger(), bootstrap(), id)) {
+            sender.takeOver();
+            boolean goesOn = true;
+            while (goesOn && !workers().stopped()) {
+                sender.begin();
+                int records = choice.nextInt(2, MOST_RECORDS + 1);
+                for (int i = 0; i < records; i++) {
+                    sender.send(accounts.get(choice.nextInt(accounts.size())));
                 }
-            } catch (KafkaException e) {
-                // A fault, or the producer was fenced. The next instance takes over the id.
+                goesOn = sender.end(choice, bootstrap());
+                workers().pause(BETWEEN_TRANSACTIONS);
             }
-            workers().pause(BETWEEN_LIVES);
         }
     }
 

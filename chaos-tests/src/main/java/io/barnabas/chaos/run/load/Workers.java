@@ -5,8 +5,9 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 
-/** The threads of one workload. */
+/** The threads of some clients, in every kind of run. They start and stop together, and not again after that. */
 public final class Workers {
 
     /** The task of one thread, which runs until {@link #stopped}. */
@@ -32,6 +33,27 @@ public final class Workers {
                 .name(name + "-" + threads.size())
                 .daemon(true)
                 .start(() -> run(work)));
+    }
+
+    /**
+     * Starts a thread that runs one session after another. A session creates a client, uses it and closes it.
+     *
+     * @param between the pause after each session
+     * @param isExpected whether a fault explains the error of a session; any other error ends the thread
+     */
+    public void startSessions(Duration between, Predicate<Exception> isExpected, Work session) {
+        start(() -> {
+            while (!stopped) {
+                try {
+                    session.run();
+                } catch (Exception e) {
+                    if (!isExpected.test(e)) {
+                        throw e;
+                    }
+                }
+                pause(between);
+            }
+        });
     }
 
     /** Keeps the first failure, since an error in a workload must not look like an idle cluster. */
@@ -60,8 +82,7 @@ public final class Workers {
      * @throws IllegalStateException when one ended with an exception or does not end in time
      */
     public void stop(Duration timeout) throws InterruptedException {
-        stopped = true;
-        threads.forEach(LockSupport::unpark);
+        signalStop();
         long giveUp = System.nanoTime() + timeout.toNanos();
         for (Thread thread : threads) {
             if (!thread.join(Duration.ofNanos(Math.max(1, giveUp - System.nanoTime())))) {
@@ -72,6 +93,12 @@ public final class Workers {
         if (cause != null) {
             throw new IllegalStateException("a client of workload " + name + " stopped unexpectedly: " + cause, cause);
         }
+    }
+
+    /** Signals all threads to stop, without waiting. */
+    public void signalStop() {
+        stopped = true;
+        threads.forEach(LockSupport::unpark);
     }
 
     /** Interrupts all threads, without waiting. */

@@ -22,16 +22,9 @@ final class LagSampler {
 
     /** Starts to take samples. */
     LagSampler(Site standby, LinkCommands commands, LongSupplier clockMs) {
-        workers.start(() -> {
-            while (!workers.stopped()) {
-                try {
-                    sample(standby, commands, clockMs.getAsLong());
-                } catch (IllegalStateException e) {
-                    // A standby that has lost a node may not answer. The log of the commands has the failure.
-                }
-                workers.pause(PAUSE);
-            }
-        });
+        // A standby that has lost a node may not answer. The log of the commands has the failure.
+        workers.startSessions(
+                PAUSE, IllegalStateException.class::isInstance, () -> sample(standby, commands, clockMs.getAsLong()));
     }
 
     private void sample(Site standby, LinkCommands commands, long askedMs) {
