@@ -8,6 +8,7 @@ import io.barnabas.chaos.run.load.KafkaClients;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
@@ -16,21 +17,23 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
 /** Copies the keys of a topic to another, and commits its offsets in the same transactions. */
-final class Application implements Clients.Client {
+final class Application implements Client {
 
     private static final Duration POLL = Duration.ofMillis(500);
 
     private final PlanTopic topic;
     private final Duration offsetsRetention;
-    private final PlanLedger ledger;
+    private final FactRecorder recorder;
+    private final Consumer<Excuse> excuses;
     private final KafkaConsumer<String, byte[]> consumer;
     private final KafkaProducer<String, byte[]> producer;
     private boolean isInitialized;
 
-    Application(PlanTopic topic, Aging aging, KafkaClients kafka, PlanLedger ledger) {
+    Application(PlanTopic topic, Aging aging, KafkaClients kafka, FactRecorder recorder, Consumer<Excuse> excuses) {
+        this.excuses = excuses;
         this.topic = topic;
         this.offsetsRetention = aging.of(Aging.Scaled.OFFSETS_RETENTION_MINUTES);
-        this.ledger = ledger;
+        this.recorder = recorder;
         this.producer = kafka.producer(Map.of("transactional.id", topic.copies()));
         this.consumer = kafka.consumer(
                 Map.of("group.id", topic.copies(), "session.timeout.ms", 6_000, "heartbeat.interval.ms", 1_000), true);
@@ -49,9 +52,9 @@ final class Application implements Clients.Client {
         }
         ConsumerRecords<String, byte[]> input = consumer.poll(POLL);
         if (!input.isEmpty()) {
-            long sentMs = ledger.nowMs();
-            if (sentMs - ledger.progressMs.getOrDefault(name(topic), 0L) >= offsetsRetention.toMillis()) {
-                ledger.excuses.add(new Excuse(Excuse.Kind.OFFSETS_EXPIRED, Excuse.groupOf(topic.name()), sentMs));
+            long sentMs = recorder.nowMs();
+            if (sentMs - Math.max(0, recorder.progressMs(name(topic))) >= offsetsRetention.toMillis()) {
+                excuses.accept(new Excuse(Excuse.Kind.OFFSETS_EXPIRED, Excuse.groupOf(topic.name()), sentMs));
             }
             producer.beginTransaction();
             for (ConsumerRecord<String, byte[]> record : input) {
@@ -60,7 +63,7 @@ final class Application implements Clients.Client {
             }
             producer.sendOffsetsToTransaction(input.nextOffsets(), consumer.groupMetadata());
             producer.commitTransaction();
-            ledger.progressMs.put(name(topic), sentMs);
+            recorder.noteProgress(name(topic), sentMs);
             Thread.sleep(POLL);
         }
     }

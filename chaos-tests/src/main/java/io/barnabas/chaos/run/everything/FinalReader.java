@@ -141,7 +141,7 @@ final class FinalReader {
     }
 
     private void readSchemas() throws IOException, InterruptedException {
-        try (Registry registry = new Registry(clusters.primary().cluster())) {
+        try (Registry registry = clusters.primary().registry()) {
             for (Fact.Registration registration : ledger.facts().all(Fact.Registration.class)) {
                 find(registry, registration.id()).ifPresent(schema -> schemas.put(registration.id(), schema));
             }

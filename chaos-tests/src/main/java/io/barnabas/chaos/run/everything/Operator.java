@@ -31,7 +31,7 @@ final class Operator {
 
     private final RandomPlan plan;
     private final Clusters clusters;
-    private final Clients clients;
+    private final PlanClients clients;
     private final Topics topics;
     private final Operations operations;
     private final PassingClients passingClients;
@@ -47,7 +47,7 @@ final class Operator {
     Operator(
             RandomPlan plan,
             Clusters clusters,
-            Clients clients,
+            PlanClients clients,
             Topics topics,
             OtherClusters others,
             FailingJobs jobs,

@@ -2,6 +2,7 @@ package io.barnabas.chaos.run.everything;
 
 import io.barnabas.chaos.rules.everything.PlanTopic;
 import io.barnabas.chaos.rules.history.Fact;
+import io.barnabas.chaos.run.load.FactRecorder;
 import io.barnabas.chaos.run.load.KafkaClients;
 import java.time.Duration;
 import java.util.HashSet;
@@ -15,7 +16,7 @@ import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.common.TopicPartition;
 
 /** A member of an ordered queue, which releases some records once, and notes from when to when it has held each. */
-final class OrderedWorker implements Clients.Client {
+final class OrderedWorker implements Client {
 
     private static final Duration POLL = Duration.ofMillis(500);
     private static final Duration WORK = Duration.ofMillis(300);
@@ -24,23 +25,23 @@ final class OrderedWorker implements Clients.Client {
 
     private final KafkaShareConsumer<String, byte[]> consumer;
     private final String group;
-    private final PlanLedger ledger;
+    private final FactRecorder recorder;
 
-    OrderedWorker(PlanTopic topic, KafkaClients kafka, PlanLedger ledger) {
+    OrderedWorker(PlanTopic topic, KafkaClients kafka, FactRecorder recorder) {
         this.consumer =
                 kafka.shareConsumer(Map.of("group.id", topic.queue(), "share.acknowledgement.mode", "explicit"));
         this.group = topic.queue();
-        this.ledger = ledger;
+        this.recorder = recorder;
         consumer.subscribe(List.of(topic.name()));
     }
 
     @Override
     public void step() throws InterruptedException {
         ConsumerRecords<String, byte[]> records = consumer.poll(POLL);
-        long receivedMs = ledger.nowMs();
-        ledger.received(group, records);
+        long receivedMs = recorder.nowMs();
+        recorder.received(group, records);
         Thread.sleep(WORK);
-        long acknowledgedMs = ledger.nowMs();
+        long acknowledgedMs = recorder.nowMs();
         for (ConsumerRecord<String, byte[]> record : records) {
             boolean fails = record.offset() % RELEASE_EVERY == 0
                     && record.deliveryCount().orElseThrow() == 1;
@@ -55,7 +56,7 @@ final class OrderedWorker implements Clients.Client {
         for (TopicPartition partition : records.partitions()) {
             records.records(partition).stream()
                     .filter(record -> record.key() != null)
-                    .forEach(record -> ledger.note(new Fact.Held(
+                    .forEach(record -> recorder.note(new Fact.Held(
                             partition,
                             record.key(),
                             record.offset(),

@@ -3,6 +3,7 @@ package io.barnabas.chaos.run.everything;
 import io.barnabas.chaos.rules.everything.PlanTopic;
 import io.barnabas.chaos.rules.everything.RandomPlan;
 import io.barnabas.chaos.rules.history.Write;
+import io.barnabas.chaos.run.load.FactRecorder;
 import io.barnabas.chaos.run.load.KeyedProducer;
 import io.barnabas.chaos.run.load.LogReader;
 import io.barnabas.net.common.text.Causes;
@@ -140,7 +141,7 @@ record PassingClients(RandomPlan plan, Clusters clusters) {
 
     private static Future<?> send(KeyedProducer producer, long number, String topic, int partition) {
         return producer.send(
-                number, new Write.Content(Write.Kind.PLAIN, topic, PlanLedger.key(number)), partition, new byte[1]);
+                number, new Write.Content(Write.Kind.PLAIN, topic, FactRecorder.key(number)), partition, new byte[1]);
     }
 
     private void tell(Exception error) {

@@ -10,9 +10,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
@@ -24,18 +22,12 @@ import org.apache.kafka.common.TopicPartition;
 /** Adds to the recorded facts the state of a plan that may still change. For any thread. */
 final class PlanLedger extends FactRecorder {
 
-    /** Users' keys begin with such characters, to which shells and parsers give a meaning. */
-    private static final List<String> KEY_PREFIXES = List.of("", "-", "--", "@", "@@", "#", "%", "^");
-
     private static final Duration POLL = Duration.ofMillis(100);
 
     final Collection<Excuse> excuses = new ConcurrentLinkedQueue<>();
     final Collection<String> unresolved = new ConcurrentLinkedQueue<>();
 
     final Collection<Restored> restored = new ConcurrentLinkedQueue<>();
-
-    /** The time at which each client has sent its last successful request. */
-    final Map<String, Long> progressMs = new ConcurrentHashMap<>();
 
     /** Whether copies were ever throttled. A recovery can bring that setting back. */
     final AtomicBoolean hasSlowCopies = new AtomicBoolean();
@@ -66,16 +58,6 @@ final class PlanLedger extends FactRecorder {
     /** Returns whether a condition has held within the timeout. */
     boolean await(Duration timeout, BooleanSupplier condition) throws InterruptedException {
         return Waits.INTERRUPTIBLE.until(timeout, POLL, condition::getAsBoolean);
-    }
-
-    /** Returns the key of the record with this number, which no other record has. */
-    static String key(long number) {
-        return KEY_PREFIXES.get((int) (number % KEY_PREFIXES.size())) + "r" + number;
-    }
-
-    /** Returns the record with this key, unless it is a row. */
-    Optional<Write> writeOf(String key) {
-        return facts().write(Long.parseLong(key.substring(key.lastIndexOf('r') + 1)));
     }
 
     /** Returns the committed records that have keys of their own, and offsets. */

@@ -192,7 +192,7 @@ public final class PlanRun {
         Optional<BusyLoad> load =
                 plan.has(RandomPlan.Feature.BUSY) ? Optional.of(new BusyLoad(plan, clusters)) : Optional.empty();
         try (others;
-                Clients clients = new Clients(plan, clusters, load)) {
+                PlanClients clients = new PlanClients(plan, clusters, load)) {
             FailingJobs jobs = new FailingJobs(clusters);
             Topics topics = new Topics(plan, clusters, clients);
             CaReplacement ca = new CaReplacement(clusters.first(), ledger);

@@ -65,6 +65,11 @@ record PlanSite(
         return new KafkaClients(cluster.endpoint(Users.APPLICATION), ClientProfile.PLAN);
     }
 
+    /** Returns a client of the schema registry, which the caller closes. */
+    Registry registry() {
+        return new Registry(cluster, Users.APPLICATION);
+    }
+
     /** Returns a client that gives up soon, which the caller closes. */
     Admin admin() {
         return kafka().admin(Map.of("default.api.timeout.ms", ADMIN_TIMEOUT_MS));

@@ -21,8 +21,8 @@ final class Registry implements AutoCloseable {
 
     private final NodeHttp http;
 
-    Registry(ChaosCluster cluster) {
-        this.http = new NodeHttp(cluster, PORT, Users.APPLICATION);
+    Registry(ChaosCluster cluster, String user) {
+        this.http = new NodeHttp(cluster, PORT, user);
     }
 
     /** Returns the schema's id. */

@@ -4,6 +4,7 @@ import io.barnabas.chaos.cluster.ChaosCluster;
 import io.barnabas.chaos.rules.history.Fact;
 import io.barnabas.chaos.rules.history.Fact.Delivery.Route;
 import io.barnabas.chaos.run.load.ClientProfile;
+import io.barnabas.chaos.run.load.FactRecorder;
 import io.barnabas.chaos.run.load.KafkaClients;
 import java.time.Duration;
 import java.util.Map;
@@ -18,7 +19,7 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
 /** Follows a topic with a Kafka consumer and an HTTP stream. When it is refused, it keeps its connections and tries again. */
-final class RevokedReader implements Clients.Client {
+final class RevokedReader implements Client {
 
     static final int HTTP_PORT = 9090;
 
@@ -28,18 +29,18 @@ final class RevokedReader implements Clients.Client {
     private static final Pattern KEY = Pattern.compile("\"key\":\"([^\"]+)\"");
 
     private final String topic;
-    private final PlanLedger ledger;
+    private final FactRecorder recorder;
     private final KafkaConsumer<String, byte[]> consumer;
     private final NodeHttp http;
     private Future<?> stream = CompletableFuture.completedFuture(null);
 
-    RevokedReader(String topic, ChaosCluster cluster, PlanLedger ledger) {
+    RevokedReader(String topic, ChaosCluster cluster, String user, FactRecorder recorder) {
         this.topic = topic;
-        this.ledger = ledger;
-        KafkaClients kafka = new KafkaClients(cluster.endpoint(Users.reader(topic)), ClientProfile.PLAN);
+        this.recorder = recorder;
+        KafkaClients kafka = new KafkaClients(cluster.endpoint(user), ClientProfile.PLAN);
         this.consumer = kafka.consumer(
                 Map.of("allow.auto.create.topics", false), new StringDeserializer(), new ByteArrayDeserializer());
-        this.http = new NodeHttp(cluster, HTTP_PORT, Users.reader(topic));
+        this.http = new NodeHttp(cluster, HTTP_PORT, user);
     }
 
     @Override
@@ -64,8 +65,8 @@ final class RevokedReader implements Clients.Client {
     }
 
     private void received(Route route, String key) {
-        ledger.writeOf(key)
-                .ifPresent(write -> ledger.note(new Fact.Delivery(topic, route, write.sentMs(), ledger.nowMs())));
+        recorder.writeOf(key)
+                .ifPresent(write -> recorder.note(new Fact.Delivery(topic, route, write.sentMs(), recorder.nowMs())));
     }
 
     @Override

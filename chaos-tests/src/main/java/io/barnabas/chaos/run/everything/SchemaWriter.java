@@ -1,34 +1,35 @@
 package io.barnabas.chaos.run.everything;
 
-import io.barnabas.chaos.cluster.ChaosCluster;
 import io.barnabas.chaos.rules.history.Fact;
+import io.barnabas.chaos.run.load.FactRecorder;
 import java.io.IOException;
 import java.util.SplittableRandom;
 
 /** Registers new schemas at irregular intervals. */
-final class SchemaWriter implements Clients.Client {
+final class SchemaWriter implements Client {
 
     static final String NAME = "the client of the schema registry";
 
     private static final int LONGEST_PAUSE_MS = 2_000;
 
     private final Registry registry;
-    private final PlanLedger ledger;
+    private final FactRecorder recorder;
     private final SplittableRandom random;
 
-    SchemaWriter(ChaosCluster cluster, PlanLedger ledger, SplittableRandom random) {
-        this.registry = new Registry(cluster);
-        this.ledger = ledger;
+    /** @param registry is closed with this client */
+    SchemaWriter(Registry registry, FactRecorder recorder, SplittableRandom random) {
+        this.registry = registry;
+        this.recorder = recorder;
         this.random = random;
     }
 
     @Override
     public void step() throws InterruptedException {
-        long sentMs = ledger.nowMs();
+        long sentMs = recorder.nowMs();
         String name = "Schema" + sentMs;
         try {
-            ledger.note(new Fact.Registration(name, registry.register(name), sentMs));
-            ledger.progressMs.put(NAME, sentMs);
+            recorder.note(new Fact.Registration(name, registry.register(name), sentMs));
+            recorder.noteProgress(NAME, sentMs);
         } catch (IOException e) {
             // No answer is no wrong answer.
         }

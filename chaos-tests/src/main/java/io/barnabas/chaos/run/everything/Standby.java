@@ -72,7 +72,7 @@ final class Standby {
     void create(RandomPlan plan) throws InterruptedException {
         String command = "link create " + NAME + " --from " + first.cluster().bootstrap()
                 // The short retention of this topic would overtake a link that is interrupted.
-                + (plan.has(RandomPlan.Feature.BUSY) ? " --topic ^(?!" + BusyLoad.TOPIC + "$)" : "")
+                + (plan.has(RandomPlan.Feature.BUSY) ? " --topic ^(?!" + BusyTraffic.TOPIC + "$)" : "")
                 + first.terminal().loginOption("--source-config", Users.LINK);
         long deadlineMs = ledger.nowMs() + TIMEOUT.toMillis();
         int exit;

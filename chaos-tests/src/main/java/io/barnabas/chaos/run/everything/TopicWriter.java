@@ -1,8 +1,8 @@
 package io.barnabas.chaos.run.everything;
 
 import io.barnabas.chaos.rules.everything.PlanTopic;
-import io.barnabas.chaos.rules.everything.RandomPlan;
 import io.barnabas.chaos.rules.history.Write;
+import io.barnabas.chaos.run.load.FactRecorder;
 import io.barnabas.chaos.run.load.KafkaClients;
 import io.barnabas.chaos.run.load.KeyedProducer;
 import java.time.Duration;
@@ -14,18 +14,28 @@ import java.util.SplittableRandom;
  * The idempotent or transactional producer of a topic. Each record has its own key, so compaction must keep it. A compacted topic
  * also gets rows that are updated and deleted.
  */
-final class TopicWriter implements Clients.Client {
+final class TopicWriter implements Client {
 
-    private static final long PAUSE_MS = 125;
     private static final int BYTES_PER_MS = 200;
-    private static final int RECORDS_PER_TRANSACTION = 4;
-    private static final int ROW_CHANGES = 2;
-    private static final int AGING_ROW_CHANGES = 20;
+    private static final int PAUSES_PER_TRANSACTION = 4;
     private static final int LIVE_ROWS = 60;
 
-    private final RandomPlan plan;
+    /**
+     * The records and the pace of a producer.
+     *
+     * @param id unique among the producers; the transactional id if the topic has transactions
+     * @param records the records with their own keys between two pauses
+     * @param rowChanges the updates and deletions between two pauses, if the topic is compacted
+     */
+    record Options(String id, String codec, int maxValueBytes, int records, int rowChanges, Duration pause) {
+        String name() {
+            return "the producer of " + id;
+        }
+    }
+
     private final PlanTopic topic;
-    private final PlanLedger ledger;
+    private final Options options;
+    private final FactRecorder recorder;
     private final SplittableRandom random;
     private final KeyedProducer producer;
     private final Map<Integer, String> rowKeys = new HashMap<>();
@@ -33,43 +43,39 @@ final class TopicWriter implements Clients.Client {
     /** The end of the pause that limits the bytes per second. It is taken between transactions, which would otherwise time out. */
     private long nextMs;
 
-    TopicWriter(RandomPlan plan, PlanTopic topic, KafkaClients kafka, PlanLedger ledger, SplittableRandom random) {
-        this.plan = plan;
+    TopicWriter(PlanTopic topic, Options options, KafkaClients kafka, FactRecorder recorder, SplittableRandom random) {
         this.topic = topic;
-        this.ledger = ledger;
+        this.options = options;
+        this.recorder = recorder;
         this.random = random;
-        Map<String, Object> settings = new HashMap<>(Map.of("compression.type", plan.codec()));
+        Map<String, Object> settings = new HashMap<>(Map.of("compression.type", options.codec()));
         if (topic.has(PlanTopic.Feature.TRANSACTIONS)) {
-            settings.put("transactional.id", topic.name());
+            settings.put("transactional.id", options.id());
         }
-        this.producer = new KeyedProducer(ledger, kafka, settings, write -> {
+        this.producer = new KeyedProducer(recorder, kafka, settings, write -> {
             if (!write.isRow()) {
-                ledger.progressMs.put(name(topic), write.sentMs());
+                recorder.noteProgress(options.name(), write.sentMs());
             }
         });
     }
 
-    static String name(PlanTopic topic) {
-        return "the producer of " + topic.name();
-    }
-
     @Override
     public void step() throws InterruptedException {
-        if (ledger.nowMs() < nextMs) {
-            Thread.sleep(PAUSE_MS);
+        if (recorder.nowMs() < nextMs) {
+            Thread.sleep(options.pause());
             return;
         }
         if (!topic.has(PlanTopic.Feature.TRANSACTIONS)) {
-            send();
+            sendRecords();
             changeRowsAndPause();
             return;
         }
         // Compaction removes a commit marker only after all records of its transaction.
         boolean hasOnlyRows = topic.has(PlanTopic.Feature.COMPACTION) && random.nextBoolean();
         producer.begin();
-        for (int i = 0; i < RECORDS_PER_TRANSACTION; i++) {
+        for (int i = 0; i < PAUSES_PER_TRANSACTION; i++) {
             if (!hasOnlyRows) {
-                send();
+                sendRecords();
             }
             changeRowsAndPause();
         }
@@ -80,15 +86,24 @@ final class TopicWriter implements Clients.Client {
         }
     }
 
+    private void sendRecords() {
+        for (int i = 0; i < options.records(); i++) {
+            send();
+        }
+    }
+
     private void send() {
         Write.Kind kind =
                 topic.has(PlanTopic.Feature.DELAY) && random.nextBoolean() ? Write.Kind.SCHEDULED : Write.Kind.PLAIN;
-        byte[] value = new byte[random.nextInt(8) == 0 ? 0 : random.nextInt(plan.maxValueBytes() + 1)];
+        byte[] value = new byte[random.nextInt(8) == 0 ? 0 : random.nextInt(options.maxValueBytes() + 1)];
         random.nextBytes(value);
-        nextMs = Math.max(nextMs, ledger.nowMs()) + value.length / BYTES_PER_MS;
-        long number = ledger.nextNumber();
+        nextMs = Math.max(nextMs, recorder.nowMs()) + value.length / BYTES_PER_MS;
+        long number = recorder.nextNumber();
         var _ = producer.send(
-                number, new Write.Content(kind, topic.name(), PlanLedger.key(number)), Write.UNKNOWN_PARTITION, value);
+                number,
+                new Write.Content(kind, topic.name(), FactRecorder.key(number)),
+                Write.UNKNOWN_PARTITION,
+                value);
     }
 
     /**
@@ -98,7 +113,7 @@ final class TopicWriter implements Clients.Client {
     private void changeRows(int count) {
         for (int i = 0; i < count; i++) {
             int slot = random.nextInt(LIVE_ROWS);
-            String key = rowKeys.computeIfAbsent(slot, _ -> "row-r" + ledger.nextNumber());
+            String key = rowKeys.computeIfAbsent(slot, _ -> "row-r" + recorder.nextNumber());
             Write.Kind kind = random.nextInt(4) == 0 ? Write.Kind.TOMBSTONE : Write.Kind.ROW;
             // Some rows keep their value for good.
             if (kind == Write.Kind.TOMBSTONE || random.nextInt(50) == 0) {
@@ -113,9 +128,9 @@ final class TopicWriter implements Clients.Client {
 
     private void changeRowsAndPause() throws InterruptedException {
         if (topic.has(PlanTopic.Feature.COMPACTION)) {
-            changeRows(plan.aging().isScaled() ? AGING_ROW_CHANGES : ROW_CHANGES);
+            changeRows(options.rowChanges());
         }
-        Thread.sleep(PAUSE_MS);
+        Thread.sleep(options.pause());
     }
 
     @Override

@@ -52,7 +52,7 @@ final class Topics {
 
     private final RandomPlan plan;
     private final Clusters clusters;
-    private final Clients clients;
+    private final PlanClients clients;
     private final PlanLedger ledger;
     private final Map<String, Uuid> firstIds = new HashMap<>();
 
@@ -75,7 +75,7 @@ final class Topics {
         void send(Admin admin) throws InterruptedException, ExecutionException;
     }
 
-    Topics(RandomPlan plan, Clusters clusters, Clients clients) {
+    Topics(RandomPlan plan, Clusters clusters, PlanClients clients) {
         this.clients = clients;
         this.plan = plan;
         this.clusters = clusters;

@@ -6,6 +6,7 @@ import io.barnabas.chaos.rules.history.Write;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -20,6 +21,9 @@ public class FactRecorder {
 
     /** The output of an application has the key of its input, with this prefix. */
     public static final String OUTPUT = "copy-";
+
+    /** Users' keys begin with such characters, to which shells and parsers give a meaning. */
+    private static final List<String> KEY_PREFIXES = List.of("", "-", "--", "@", "@@", "#", "%", "^");
 
     private record Fingerprint(@Nullable String key, long checksum) {
 
@@ -36,6 +40,7 @@ public class FactRecorder {
     private final Recorder recorder;
     private final Facts facts = new Facts();
     private final Map<Fingerprint, Long> numbers = new ConcurrentHashMap<>();
+    private final Map<String, Long> progressMs = new ConcurrentHashMap<>();
     private final AtomicLong lastNumber = new AtomicLong();
     private final long beginNs = System.nanoTime();
 
@@ -58,6 +63,26 @@ public class FactRecorder {
     /** Returns a number for a record, a key or a producer, which is higher than all earlier ones. */
     public long nextNumber() {
         return lastNumber.incrementAndGet();
+    }
+
+    /** Returns the key of the record with this number, which no other record has. */
+    public static String key(long number) {
+        return KEY_PREFIXES.get((int) (number % KEY_PREFIXES.size())) + "r" + number;
+    }
+
+    /** Returns the record with this key, unless it is a row. */
+    public Optional<Write> writeOf(String key) {
+        return facts.write(Long.parseLong(key.substring(key.lastIndexOf('r') + 1)));
+    }
+
+    /** Notes that a request of a client has succeeded. */
+    public void noteProgress(String client, long sentMs) {
+        progressMs.put(client, sentMs);
+    }
+
+    /** Returns the time at which a client has sent its last successful request, or -1. */
+    public long progressMs(String client) {
+        return progressMs.getOrDefault(client, -1L);
     }
 
     public synchronized void note(Fact fact) {

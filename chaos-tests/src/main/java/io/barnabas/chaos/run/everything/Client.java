@@ -1,0 +1,16 @@
+package io.barnabas.chaos.run.everything;
+
+import java.util.concurrent.ExecutionException;
+
+/** An instance of a client, whose step {@link Clients} repeats. For one thread. */
+interface Client extends AutoCloseable {
+    /**
+     * Does a small part of the client's work.
+     *
+     * @throws KafkaException when the client must be restarted
+     */
+    void step() throws InterruptedException, ExecutionException;
+
+    @Override
+    void close();
+}
