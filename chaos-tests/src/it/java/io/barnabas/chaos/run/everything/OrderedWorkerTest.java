@@ -11,6 +11,7 @@ import io.barnabas.chaos.rules.history.Fact;
 import io.barnabas.chaos.run.load.ClientProfile;
 import io.barnabas.chaos.run.load.KafkaClients;
 import io.barnabas.chaos.run.load.Recorder;
+import io.barnabas.chaos.run.load.facts.OrderedWorker;
 import io.barnabas.cli.local.NodeProgram;
 import io.barnabas.testkit.BarnabasCluster;
 import io.barnabas.testkit.ClusterExtension;

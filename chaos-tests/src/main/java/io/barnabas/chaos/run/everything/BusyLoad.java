@@ -3,6 +3,7 @@ package io.barnabas.chaos.run.everything;
 import io.barnabas.chaos.rules.check.InSyncUnderLoad;
 import io.barnabas.chaos.rules.everything.RandomPlan;
 import io.barnabas.chaos.run.load.ReplicatedTopics;
+import io.barnabas.chaos.run.load.facts.BusyTraffic;
 import io.barnabas.net.common.text.Causes;
 import java.time.Duration;
 import java.util.ArrayList;

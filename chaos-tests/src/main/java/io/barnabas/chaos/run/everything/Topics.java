@@ -6,6 +6,7 @@ import io.barnabas.chaos.rules.everything.PlanStep;
 import io.barnabas.chaos.rules.everything.PlanTopic;
 import io.barnabas.chaos.rules.everything.RandomPlan;
 import io.barnabas.chaos.rules.history.Excuse;
+import io.barnabas.chaos.run.load.facts.Clients;
 import io.barnabas.net.common.text.Causes;
 import io.barnabas.tasks.Waits;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package io.barnabas.chaos.run.standby;
 
 import io.barnabas.chaos.rules.history.Write;
-import io.barnabas.chaos.run.load.FactRecorder;
-import io.barnabas.chaos.run.load.KeyedProducer;
 import io.barnabas.chaos.run.load.Workers;
+import io.barnabas.chaos.run.load.facts.FactRecorder;
+import io.barnabas.chaos.run.load.facts.KeyedProducer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -7,7 +7,7 @@ import io.barnabas.chaos.rules.history.LogContent;
 import io.barnabas.chaos.rules.history.Round;
 import io.barnabas.chaos.rules.plan.RoundPlan;
 import io.barnabas.chaos.run.Commentary;
-import io.barnabas.chaos.run.load.FactRecorder;
+import io.barnabas.chaos.run.load.facts.FactRecorder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,8 +1,9 @@
-package io.barnabas.chaos.run.load;
+package io.barnabas.chaos.run.load.facts;
 
 import io.barnabas.chaos.rules.history.LogContent;
 import io.barnabas.chaos.rules.history.Records;
 import io.barnabas.chaos.rules.history.Write;
+import io.barnabas.chaos.run.load.KafkaClients;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,10 +1,8 @@
-package io.barnabas.chaos.run.everything;
+package io.barnabas.chaos.run.load.facts;
 
 import io.barnabas.chaos.rules.everything.PlanTopic;
 import io.barnabas.chaos.rules.history.Write;
-import io.barnabas.chaos.run.load.FactRecorder;
 import io.barnabas.chaos.run.load.KafkaClients;
-import io.barnabas.chaos.run.load.KeyedProducer;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -14,7 +12,7 @@ import java.util.SplittableRandom;
  * The idempotent or transactional producer of a topic. Each record has its own key, so compaction must keep it. A compacted topic
  * also gets rows that are updated and deleted.
  */
-final class TopicWriter implements Client {
+public final class TopicWriter implements Client {
 
     private static final int BYTES_PER_MS = 200;
     private static final int PAUSES_PER_TRANSACTION = 4;
@@ -27,8 +25,8 @@ final class TopicWriter implements Client {
      * @param records the records with their own keys between two pauses
      * @param rowChanges the updates and deletions between two pauses, if the topic is compacted
      */
-    record Options(String id, String codec, int maxValueBytes, int records, int rowChanges, Duration pause) {
-        String name() {
+    public record Options(String id, String codec, int maxValueBytes, int records, int rowChanges, Duration pause) {
+        public String name() {
             return "the producer of " + id;
         }
     }
@@ -43,7 +41,8 @@ final class TopicWriter implements Client {
     /** The end of the pause that limits the bytes per second. It is taken between transactions, which would otherwise time out. */
     private long nextMs;
 
-    TopicWriter(PlanTopic topic, Options options, KafkaClients kafka, FactRecorder recorder, SplittableRandom random) {
+    public TopicWriter(
+            PlanTopic topic, Options options, KafkaClients kafka, FactRecorder recorder, SplittableRandom random) {
         this.topic = topic;
         this.options = options;
         this.recorder = recorder;

@@ -1,8 +1,9 @@
-package io.barnabas.chaos.run.load;
+package io.barnabas.chaos.run.load.facts;
 
 import io.barnabas.chaos.rules.history.Fact;
 import io.barnabas.chaos.rules.history.Facts;
 import io.barnabas.chaos.rules.history.Write;
+import io.barnabas.chaos.run.load.Recorder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
-package io.barnabas.chaos.run.everything;
+package io.barnabas.chaos.run.load.facts;
 
 import java.util.concurrent.ExecutionException;
 
 /** An instance of a client, whose step {@link Clients} repeats. For one thread. */
-interface Client extends AutoCloseable {
+public interface Client extends AutoCloseable {
     /**
      * Does a small part of the client's work.
      *

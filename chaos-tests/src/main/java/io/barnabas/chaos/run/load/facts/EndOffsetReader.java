@@ -1,8 +1,7 @@
-package io.barnabas.chaos.run.everything;
+package io.barnabas.chaos.run.load.facts;
 
 import io.barnabas.chaos.rules.everything.PlanTopic;
 import io.barnabas.chaos.rules.history.Fact;
-import io.barnabas.chaos.run.load.FactRecorder;
 import io.barnabas.chaos.run.load.KafkaClients;
 import java.time.Duration;
 import java.util.HashMap;
@@ -17,7 +16,7 @@ import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.TopicPartition;
 
 /** Asks for the end offsets of the partitions with which the topics were created. */
-final class EndOffsetReader implements Client {
+public final class EndOffsetReader implements Client {
 
     private static final Duration PAUSE = Duration.ofMillis(700);
 
@@ -25,7 +24,7 @@ final class EndOffsetReader implements Client {
     private final FactRecorder recorder;
     private final Admin admin;
 
-    EndOffsetReader(List<PlanTopic> topics, KafkaClients kafka, FactRecorder recorder) {
+    public EndOffsetReader(List<PlanTopic> topics, KafkaClients kafka, FactRecorder recorder) {
         for (PlanTopic topic : topics) {
             IntStream.range(0, topic.partitions())
                     .forEach(

@@ -1,4 +1,4 @@
-package io.barnabas.chaos.run.everything;
+package io.barnabas.chaos.run.load.facts;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /** A client of the schema registry for schemas that differ only in their names. Each request goes to the next node. */
-final class Registry implements AutoCloseable {
+public final class Registry implements AutoCloseable {
 
-    static final int PORT = 8081;
+    public static final int PORT = 8081;
 
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int OK = 200;
@@ -21,7 +21,7 @@ final class Registry implements AutoCloseable {
 
     private final NodeHttp http;
 
-    Registry(ChaosCluster cluster, String user) {
+    public Registry(ChaosCluster cluster, String user) {
         this.http = new NodeHttp(cluster, PORT, user);
     }
 
@@ -38,7 +38,7 @@ final class Registry implements AutoCloseable {
     }
 
     /** Returns the name of the schema with this id. */
-    Optional<String> find(int id) throws IOException, InterruptedException {
+    public Optional<String> find(int id) throws IOException, InterruptedException {
         Optional<JsonNode> answer = send(http.request("schemas/ids/" + id));
         return answer.isEmpty()
                 ? Optional.empty()

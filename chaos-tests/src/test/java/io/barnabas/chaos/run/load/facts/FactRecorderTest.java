@@ -1,8 +1,9 @@
-package io.barnabas.chaos.run.load;
+package io.barnabas.chaos.run.load.facts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.chaos.rules.history.Write;
+import io.barnabas.chaos.run.load.Recorder;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.junit.jupiter.api.Test;
 

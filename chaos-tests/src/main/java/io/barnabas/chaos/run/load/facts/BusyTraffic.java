@@ -1,6 +1,5 @@
-package io.barnabas.chaos.run.everything;
+package io.barnabas.chaos.run.load.facts;
 
-import io.barnabas.chaos.run.load.FactRecorder;
 import io.barnabas.chaos.run.load.KafkaClients;
 import java.time.Duration;
 import java.util.HashMap;
@@ -15,9 +14,9 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 
 /** The clients of a busy plan's load. They only count what the cluster acknowledges. For any thread. */
-final class BusyTraffic {
-    static final String TOPIC = "busy-load";
-    static final int PARTITIONS = 4;
+public final class BusyTraffic {
+    public static final String TOPIC = "busy-load";
+    public static final int PARTITIONS = 4;
 
     private static final int RECORD_BYTES = 10_000;
     private static final Duration COMMIT_PAUSE = Duration.ofMillis(100);
@@ -32,25 +31,25 @@ final class BusyTraffic {
     private final AtomicLong bytes = new AtomicLong();
     private final AtomicLong commits = new AtomicLong();
 
-    BusyTraffic(KafkaClients kafka, FactRecorder recorder, long bytesPerSecond) {
+    public BusyTraffic(KafkaClients kafka, FactRecorder recorder, long bytesPerSecond) {
         this.kafka = kafka;
         this.recorder = recorder;
         this.bytesPerSecond = bytesPerSecond;
     }
 
-    Client writer() {
+    public Client writer() {
         return new Writer();
     }
 
-    Client committer() {
+    public Client committer() {
         return new Committer();
     }
 
-    long bytes() {
+    public long bytes() {
         return bytes.get();
     }
 
-    long commits() {
+    public long commits() {
         return commits.get();
     }
 

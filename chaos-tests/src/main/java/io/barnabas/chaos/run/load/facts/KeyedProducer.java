@@ -1,6 +1,7 @@
-package io.barnabas.chaos.run.load;
+package io.barnabas.chaos.run.load.facts;
 
 import io.barnabas.chaos.rules.history.Write;
+import io.barnabas.chaos.run.load.KafkaClients;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;

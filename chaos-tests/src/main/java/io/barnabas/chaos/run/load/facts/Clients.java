@@ -1,6 +1,5 @@
-package io.barnabas.chaos.run.everything;
+package io.barnabas.chaos.run.load.facts;
 
-import io.barnabas.chaos.run.load.FactRecorder;
 import io.barnabas.chaos.run.load.Workers;
 import io.barnabas.net.common.text.Causes;
 import io.barnabas.tasks.Waits;
@@ -17,9 +16,9 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.RetriableException;
 
 /** A set of running clients. They are restarted only after an error, as an application would be, or by the operator. */
-class Clients implements AutoCloseable {
+public class Clients implements AutoCloseable {
 
-    enum Role {
+    public enum Role {
         PRODUCER,
         /** Keeps running beside the new producer after a failover. */
         FORGOTTEN_PRODUCER,
@@ -46,7 +45,7 @@ class Clients implements AutoCloseable {
     private final List<Runner> runners = new ArrayList<>();
     private volatile boolean arePaused;
 
-    Clients(FactRecorder recorder) {
+    public Clients(FactRecorder recorder) {
         this.recorder = recorder;
     }
 
@@ -55,22 +54,22 @@ class Clients implements AutoCloseable {
      *
      * @param name the name under which it notes its progress
      */
-    void add(Role role, String name, Supplier<Client> instances) {
+    public void add(Role role, String name, Supplier<Client> instances) {
         runners.add(new Runner(role, name, instances));
     }
 
     /** Starts the clients that are stopped. */
-    void resume() {
+    public void resume() {
         runners.stream().filter(runner -> runner.workers.stopped()).forEach(Runner::start);
     }
 
     /** Closes all clients, or starts them again, without waiting for them. */
-    void setPaused(boolean paused) {
+    public void setPaused(boolean paused) {
         arePaused = paused;
     }
 
     /** Waits until paused clients are closed, so that none still retries a request. */
-    void awaitPause() throws InterruptedException {
+    public void awaitPause() throws InterruptedException {
         if (arePaused) {
             stop(Role.values());
             resume();
@@ -78,7 +77,7 @@ class Clients implements AutoCloseable {
     }
 
     /** Waits until a new request of each of these clients has succeeded, and returns a sentence for each that does not work. */
-    List<String> awaitProgress(Role... roles) throws InterruptedException {
+    public List<String> awaitProgress(Role... roles) throws InterruptedException {
         long sinceMs = recorder.nowMs();
         List<Runner> all = with(roles);
         all.forEach(runner -> runner.errors.clear());
@@ -96,17 +95,17 @@ class Clients implements AutoCloseable {
     }
 
     /** Leaves the present producers out of {@link #requestRestart}. */
-    void forgetProducers() {
+    public void forgetProducers() {
         with(Role.PRODUCER).forEach(runner -> runner.role = Role.FORGOTTEN_PRODUCER);
     }
 
     /** Replaces the instances of the clients, without waiting for them. */
-    void requestRestart() {
+    public void requestRestart() {
         runners.forEach(runner -> runner.mustRestart = runner.role != Role.FORGOTTEN_PRODUCER);
     }
 
     /** Ends the forgotten producers, and restarts all other clients. */
-    void restartAll() throws InterruptedException {
+    public void restartAll() throws InterruptedException {
         stop(Role.values());
         runners.removeAll(with(Role.FORGOTTEN_PRODUCER));
         resume();
@@ -117,7 +116,7 @@ class Clients implements AutoCloseable {
      *
      * @throws IllegalStateException when one has ended earlier, by an unexpected error
      */
-    void stop(Role... roles) throws InterruptedException {
+    public void stop(Role... roles) throws InterruptedException {
         with(roles).forEach(runner -> runner.workers.signalStop());
         for (Runner runner : with(roles)) {
             runner.workers.stop(STOP_TIMEOUT);

@@ -1,10 +1,9 @@
-package io.barnabas.chaos.run.everything;
+package io.barnabas.chaos.run.load.facts;
 
 import io.barnabas.chaos.cluster.ChaosCluster;
 import io.barnabas.chaos.rules.history.Fact;
 import io.barnabas.chaos.rules.history.Fact.Delivery.Route;
 import io.barnabas.chaos.run.load.ClientProfile;
-import io.barnabas.chaos.run.load.FactRecorder;
 import io.barnabas.chaos.run.load.KafkaClients;
 import java.time.Duration;
 import java.util.Map;
@@ -19,9 +18,9 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
 /** Follows a topic with a Kafka consumer and an HTTP stream. When it is refused, it keeps its connections and tries again. */
-final class RevokedReader implements Client {
+public final class RevokedReader implements Client {
 
-    static final int HTTP_PORT = 9090;
+    public static final int HTTP_PORT = 9090;
 
     private static final Duration POLL = Duration.ofMillis(200);
     private static final Duration PAUSE = Duration.ofSeconds(1);
@@ -34,7 +33,7 @@ final class RevokedReader implements Client {
     private final NodeHttp http;
     private Future<?> stream = CompletableFuture.completedFuture(null);
 
-    RevokedReader(String topic, ChaosCluster cluster, String user, FactRecorder recorder) {
+    public RevokedReader(String topic, ChaosCluster cluster, String user, FactRecorder recorder) {
         this.topic = topic;
         this.recorder = recorder;
         KafkaClients kafka = new KafkaClients(cluster.endpoint(user), ClientProfile.PLAN);

@@ -1,4 +1,4 @@
-package io.barnabas.chaos.run.everything;
+package io.barnabas.chaos.run.load.facts;
 
 import io.barnabas.chaos.cluster.ChaosCluster;
 import io.barnabas.chaos.cluster.Login;

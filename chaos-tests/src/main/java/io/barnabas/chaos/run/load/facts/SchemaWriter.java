@@ -1,14 +1,13 @@
-package io.barnabas.chaos.run.everything;
+package io.barnabas.chaos.run.load.facts;
 
 import io.barnabas.chaos.rules.history.Fact;
-import io.barnabas.chaos.run.load.FactRecorder;
 import java.io.IOException;
 import java.util.SplittableRandom;
 
 /** Registers new schemas at irregular intervals. */
-final class SchemaWriter implements Client {
+public final class SchemaWriter implements Client {
 
-    static final String NAME = "the client of the schema registry";
+    public static final String NAME = "the client of the schema registry";
 
     private static final int LONGEST_PAUSE_MS = 2_000;
 
@@ -17,7 +16,7 @@ final class SchemaWriter implements Client {
     private final SplittableRandom random;
 
     /** @param registry is closed with this client */
-    SchemaWriter(Registry registry, FactRecorder recorder, SplittableRandom random) {
+    public SchemaWriter(Registry registry, FactRecorder recorder, SplittableRandom random) {
         this.registry = registry;
         this.recorder = recorder;
         this.random = random;

@@ -1,7 +1,6 @@
-package io.barnabas.chaos.run.everything;
+package io.barnabas.chaos.run.load.facts;
 
 import io.barnabas.chaos.rules.everything.PlanTopic;
-import io.barnabas.chaos.run.load.FactRecorder;
 import io.barnabas.chaos.run.load.KafkaClients;
 import java.time.Duration;
 import java.util.List;
@@ -9,7 +8,7 @@ import java.util.Map;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 
 /** Takes and accepts the records of a topic as a member of a share group. */
-final class QueueWorker implements Client {
+public final class QueueWorker implements Client {
 
     private static final Duration POLL = Duration.ofMillis(500);
 
@@ -17,7 +16,7 @@ final class QueueWorker implements Client {
     private final String group;
     private final FactRecorder recorder;
 
-    QueueWorker(PlanTopic topic, KafkaClients kafka, FactRecorder recorder) {
+    public QueueWorker(PlanTopic topic, KafkaClients kafka, FactRecorder recorder) {
         this.consumer = kafka.shareConsumer(Map.of("group.id", topic.queue()));
         this.group = topic.queue();
         this.recorder = recorder;

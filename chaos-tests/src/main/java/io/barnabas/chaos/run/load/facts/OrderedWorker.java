@@ -1,8 +1,7 @@
-package io.barnabas.chaos.run.everything;
+package io.barnabas.chaos.run.load.facts;
 
 import io.barnabas.chaos.rules.everything.PlanTopic;
 import io.barnabas.chaos.rules.history.Fact;
-import io.barnabas.chaos.run.load.FactRecorder;
 import io.barnabas.chaos.run.load.KafkaClients;
 import java.time.Duration;
 import java.util.HashSet;
@@ -16,7 +15,7 @@ import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.common.TopicPartition;
 
 /** A member of an ordered queue, which releases some records once, and notes from when to when it has held each. */
-final class OrderedWorker implements Client {
+public final class OrderedWorker implements Client {
 
     private static final Duration POLL = Duration.ofMillis(500);
     private static final Duration WORK = Duration.ofMillis(300);
@@ -27,7 +26,7 @@ final class OrderedWorker implements Client {
     private final String group;
     private final FactRecorder recorder;
 
-    OrderedWorker(PlanTopic topic, KafkaClients kafka, FactRecorder recorder) {
+    public OrderedWorker(PlanTopic topic, KafkaClients kafka, FactRecorder recorder) {
         this.consumer =
                 kafka.shareConsumer(Map.of("group.id", topic.queue(), "share.acknowledgement.mode", "explicit"));
         this.group = topic.queue();

@@ -1,9 +1,8 @@
-package io.barnabas.chaos.run.everything;
+package io.barnabas.chaos.run.load.facts;
 
 import io.barnabas.chaos.rules.everything.Aging;
 import io.barnabas.chaos.rules.everything.PlanTopic;
 import io.barnabas.chaos.rules.history.Excuse;
-import io.barnabas.chaos.run.load.FactRecorder;
 import io.barnabas.chaos.run.load.KafkaClients;
 import java.time.Duration;
 import java.util.List;
@@ -17,7 +16,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
 /** Copies the keys of a topic to another, and commits its offsets in the same transactions. */
-final class Application implements Client {
+public final class Application implements Client {
 
     private static final Duration POLL = Duration.ofMillis(500);
 
@@ -29,7 +28,8 @@ final class Application implements Client {
     private final KafkaProducer<String, byte[]> producer;
     private boolean isInitialized;
 
-    Application(PlanTopic topic, Aging aging, KafkaClients kafka, FactRecorder recorder, Consumer<Excuse> excuses) {
+    public Application(
+            PlanTopic topic, Aging aging, KafkaClients kafka, FactRecorder recorder, Consumer<Excuse> excuses) {
         this.excuses = excuses;
         this.topic = topic;
         this.offsetsRetention = aging.of(Aging.Scaled.OFFSETS_RETENTION_MINUTES);
@@ -39,7 +39,7 @@ final class Application implements Client {
                 Map.of("group.id", topic.copies(), "session.timeout.ms", 6_000, "heartbeat.interval.ms", 1_000), true);
     }
 
-    static String name(PlanTopic topic) {
+    public static String name(PlanTopic topic) {
         return "the application of " + topic.name();
     }
 
