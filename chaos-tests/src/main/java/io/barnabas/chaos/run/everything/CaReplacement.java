@@ -3,6 +3,7 @@ package io.barnabas.chaos.run.everything;
 import static io.barnabas.chaos.cluster.ClusterSecurity.ISSUER;
 
 import io.barnabas.chaos.rules.check.Inspection;
+import io.barnabas.chaos.run.Terminal;
 import io.barnabas.cli.secure.NodeSecurity;
 import io.barnabas.net.tls.Authority;
 import java.io.IOException;

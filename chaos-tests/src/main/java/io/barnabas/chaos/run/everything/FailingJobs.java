@@ -2,6 +2,7 @@ package io.barnabas.chaos.run.everything;
 
 import io.barnabas.chaos.rules.check.Inspection;
 import io.barnabas.chaos.rules.everything.RedriveCounts;
+import io.barnabas.chaos.run.Terminal;
 import io.barnabas.chaos.run.load.facts.LogReader;
 import io.barnabas.net.common.text.Causes;
 import java.time.Duration;

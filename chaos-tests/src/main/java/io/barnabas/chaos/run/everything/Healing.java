@@ -6,6 +6,7 @@ import io.barnabas.chaos.rules.everything.PlanStep;
 import io.barnabas.chaos.rules.everything.RandomPlan;
 import io.barnabas.chaos.rules.history.Excuse;
 import io.barnabas.chaos.run.Machines;
+import io.barnabas.chaos.run.Terminal;
 import io.barnabas.tasks.Waits;
 import java.time.Duration;
 import java.util.Collections;

@@ -9,6 +9,7 @@ import io.barnabas.chaos.rules.everything.PlanStep;
 import io.barnabas.chaos.rules.everything.PlanText;
 import io.barnabas.chaos.rules.everything.StepFaults;
 import io.barnabas.chaos.run.Machines;
+import io.barnabas.chaos.run.Terminal;
 import io.barnabas.chaos.run.load.ProbeRounds;
 import java.time.Duration;
 import org.apache.kafka.clients.admin.Admin;

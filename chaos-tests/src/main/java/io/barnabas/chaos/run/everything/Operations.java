@@ -7,6 +7,7 @@ import io.barnabas.chaos.rules.everything.RandomPlan;
 import io.barnabas.chaos.rules.history.Fact;
 import io.barnabas.chaos.rules.history.Write;
 import io.barnabas.chaos.run.Machines;
+import io.barnabas.chaos.run.Terminal;
 import io.barnabas.net.common.text.Causes;
 import java.nio.file.Path;
 import java.time.Duration;

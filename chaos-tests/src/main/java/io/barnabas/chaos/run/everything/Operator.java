@@ -11,6 +11,7 @@ import io.barnabas.chaos.rules.history.Excuse;
 import io.barnabas.chaos.rules.plan.Fault;
 import io.barnabas.chaos.rules.plan.Victim;
 import io.barnabas.chaos.run.Machines;
+import io.barnabas.chaos.run.Terminal;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;

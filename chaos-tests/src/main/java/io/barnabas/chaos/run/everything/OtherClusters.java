@@ -5,6 +5,7 @@ import io.barnabas.chaos.rules.everything.Action;
 import io.barnabas.chaos.rules.everything.PlanStep;
 import io.barnabas.chaos.rules.everything.PlanTopic;
 import io.barnabas.chaos.rules.everything.RandomPlan;
+import io.barnabas.chaos.run.Terminal;
 import io.barnabas.chaos.run.load.ClientProfile;
 import io.barnabas.chaos.run.load.KafkaClients;
 import io.barnabas.net.common.text.Causes;

@@ -5,6 +5,7 @@ import io.barnabas.chaos.cluster.ClusterSecurity;
 import io.barnabas.chaos.run.Commentary;
 import io.barnabas.chaos.run.Machines;
 import io.barnabas.chaos.run.Nemesis;
+import io.barnabas.chaos.run.Terminal;
 import io.barnabas.chaos.run.load.ClientProfile;
 import io.barnabas.chaos.run.load.KafkaClients;
 import io.barnabas.chaos.run.load.facts.LogReader;

@@ -7,6 +7,7 @@ import io.barnabas.chaos.rules.everything.PlanText;
 import io.barnabas.chaos.rules.everything.RandomPlan;
 import io.barnabas.chaos.rules.history.Fact;
 import io.barnabas.chaos.run.Machines;
+import io.barnabas.chaos.run.Terminal;
 import io.barnabas.chaos.run.load.NodeConnection;
 import java.io.IOException;
 import java.time.Duration;

@@ -6,6 +6,7 @@ import io.barnabas.chaos.rules.everything.PlanStep;
 import io.barnabas.chaos.rules.everything.RandomPlan;
 import io.barnabas.chaos.rules.history.Excuse;
 import io.barnabas.chaos.rules.history.Write;
+import io.barnabas.chaos.run.Terminal;
 import io.barnabas.chaos.run.load.facts.BusyTraffic;
 import io.barnabas.cli.shared.ClientSettings;
 import java.time.Duration;

@@ -5,6 +5,7 @@ import io.barnabas.chaos.rules.history.Excuse;
 import io.barnabas.chaos.rules.history.LogContent;
 import io.barnabas.chaos.rules.history.TableContent;
 import io.barnabas.chaos.rules.history.Write;
+import io.barnabas.chaos.run.Terminal;
 import io.barnabas.chaos.run.load.facts.LogReader;
 import io.barnabas.net.admin.field.ReportJson;
 import io.barnabas.net.admin.message.TableMessages;

@@ -38,7 +38,7 @@ final class Clients {
     private static final Duration RECORD_PAUSE = Duration.ofMillis(80);
     private static final Duration COMMIT_PAUSE = Duration.ofMillis(200);
 
-    private final Site site;
+    private final RoundSite site;
     private final int round;
     private final Workers workers = new Workers("standby", 1);
     private final FactRecorder recorder;
@@ -50,7 +50,7 @@ final class Clients {
     private volatile String lastFailure = "none";
 
     /** Starts the clients. */
-    Clients(Site site, int round, long seed, FactRecorder recorder) {
+    Clients(RoundSite site, int round, long seed, FactRecorder recorder) {
         this.site = site;
         this.round = round;
         this.recorder = recorder;

@@ -21,13 +21,13 @@ final class LagSampler {
     private volatile boolean inFault;
 
     /** Starts to take samples. */
-    LagSampler(Site standby, LinkCommands commands, LongSupplier clockMs) {
+    LagSampler(RoundSite standby, LinkCommands commands, LongSupplier clockMs) {
         // A standby that has lost a node may not answer. The log of the commands has the failure.
         workers.startSessions(
                 PAUSE, IllegalStateException.class::isInstance, () -> sample(standby, commands, clockMs.getAsLong()));
     }
 
-    private void sample(Site standby, LinkCommands commands, long askedMs) {
+    private void sample(RoundSite standby, LinkCommands commands, long askedMs) {
         LinkCommands.Status status = commands.status(standby);
         Map<TopicPartition, Long> ends = standby.ends(StandbyTopics.allPartitions());
         String idle = StandbyTopics.IDLE.topic();

@@ -70,17 +70,17 @@ final class LinkCommands {
         }
     }
 
-    void create(Site standby, Site source) {
+    void create(RoundSite standby, RoundSite source) {
         run(standby, "create", LINK, "--from", source.cluster().bootstrap()).succeeded();
     }
 
     /** Returns the status even if the link is behind, for which the command has the exit code 1. */
-    Status status(Site standby) {
+    Status status(RoundSite standby) {
         return new Status(run(standby, "status", LINK, "--output", "json").json());
     }
 
     /** Fails over, and returns the ends that the command reports. */
-    Map<TopicPartition, Long> failover(Site standby, boolean drain) {
+    Map<TopicPartition, Long> failover(RoundSite standby, boolean drain) {
         Result result = drain
                 ? run(standby, "failover", LINK, "--drain", "--timeout", TIMEOUT, "--output", "json")
                 : run(standby, "failover", LINK, "--yes", "--output", "json");
@@ -95,7 +95,7 @@ final class LinkCommands {
     }
 
     /** Returns when the old source follows the new primary. */
-    void reverse(Site primary) {
+    void reverse(RoundSite primary) {
         run(primary, "reverse", LINK, "--yes", "--timeout", TIMEOUT).succeeded();
     }
 
@@ -103,7 +103,7 @@ final class LinkCommands {
         return value.isNull() ? OptionalLong.empty() : OptionalLong.of(value.asLong());
     }
 
-    private Result run(Site site, String... arguments) {
+    private Result run(RoundSite site, String... arguments) {
         List<String> line = new ArrayList<>(List.of("link"));
         line.addAll(List.of(arguments));
         line.addAll(List.of("--bootstrap-server", site.runningAddresses()));

@@ -29,8 +29,8 @@ final class Rounds {
     private final Commentary commentary;
     private final long seed;
     private final FactRecorder recorder;
-    private Site source;
-    private Site standby;
+    private RoundSite source;
+    private RoundSite standby;
     private @Nullable Clients clients;
     private @Nullable LagSampler sampler;
 
@@ -41,8 +41,8 @@ final class Rounds {
 
     Rounds(
             ClusterPair pair,
-            Site source,
-            Site standby,
+            RoundSite source,
+            RoundSite standby,
             LinkCommands commands,
             Commentary commentary,
             long seed,
@@ -83,7 +83,7 @@ final class Rounds {
         commentary.say("    the failover took " + lastFailover.toMillis() + " ms");
         clients().abandon();
         long lastWrite = recorder.nextNumber();
-        Site old = source;
+        RoundSite old = source;
         source = standby;
         standby = old;
         pair.setCut(false);
@@ -155,7 +155,7 @@ final class Rounds {
         return wanted.entrySet().stream().allMatch(one -> offsets.getOrDefault(one.getKey(), -1L) >= one.getValue());
     }
 
-    private static Map<String, Map<TopicPartition, Long>> offsets(Site site) {
+    private static Map<String, Map<TopicPartition, Long>> offsets(RoundSite site) {
         Map<String, Map<TopicPartition, Long>> offsets = new HashMap<>();
         Clients.GROUPS.forEach(group -> offsets.put(group, site.offsets(group)));
         return offsets;

@@ -117,8 +117,8 @@ public final class StandbyRun {
                         cluster("west", clusters.secondNodes()),
                         clusters.delay(),
                         tell);
-                Site east = new Site("east", pair.first(), commentary);
-                Site west = new Site("west", pair.second(), commentary)) {
+                RoundSite east = new RoundSite("east", pair.first(), commentary);
+                RoundSite west = new RoundSite("west", pair.second(), commentary)) {
             tell.accept("east has " + clusters.firstNodes() + " and west " + clusters.secondNodes() + " nodes: "
                     + pair.description());
             LinkCommands commands = new LinkCommands(options.directory().resolve("commands.log"));

@@ -1,10 +1,9 @@
-package io.barnabas.chaos.run.everything;
+package io.barnabas.chaos.run;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.barnabas.chaos.cluster.ChaosCluster;
 import io.barnabas.chaos.rules.everything.PlanStep;
-import io.barnabas.chaos.run.Commentary;
 import io.barnabas.cli.local.NodeProcess;
 import io.barnabas.cli.shared.ClientSettings;
 import java.io.IOException;
@@ -23,10 +22,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 /** Runs the commands of the distribution as an operator does, and keeps their output in files. For any thread. */
-final class Terminal {
+public final class Terminal {
 
     /** The time after which the operator interrupts a command. */
-    enum Wait {
+    public enum Wait {
         /** Until shortly after the first output, when most commands have begun their work. */
         BRIEF(20),
         USUAL(20),
@@ -41,7 +40,7 @@ final class Terminal {
         }
 
         /** Returns one wait for each run of a command. */
-        List<Wait> in(PlanStep.Manner manner) {
+        public List<Wait> in(PlanStep.Manner manner) {
             return switch (manner) {
                 case ONCE, BACKGROUND -> List.of(this);
                 case INTERRUPTED -> List.of(BRIEF);
@@ -55,7 +54,7 @@ final class Terminal {
     private static final Duration POLL = Duration.ofMillis(50);
 
     /** The exit code of a command that the operator has interrupted. */
-    static final int INTERRUPTED = -1;
+    public static final int INTERRUPTED = -1;
 
     private final ChaosCluster cluster;
     private final Path directory;
@@ -63,10 +62,10 @@ final class Terminal {
     private final AtomicInteger count = new AtomicInteger();
     private final Set<String> unfinished = new ConcurrentSkipListSet<>();
 
-    record Result(int exit, String output) {
+    public record Result(int exit, String output) {
 
         /** Returns the JSON object in the output, or a missing node. */
-        JsonNode json() {
+        public JsonNode json() {
             try {
                 return JSON.readTree(output.substring(Math.max(0, output.indexOf('{'))));
             } catch (IOException e) {
@@ -75,29 +74,29 @@ final class Terminal {
         }
     }
 
-    Terminal(ChaosCluster cluster, Path directory, Commentary commentary) throws IOException {
+    public Terminal(ChaosCluster cluster, Path directory, Commentary commentary) throws IOException {
         this.cluster = cluster;
         this.directory = Files.createDirectories(directory);
         this.commentary = commentary;
     }
 
     /** Runs a command against the cluster. Its words are separated by spaces. */
-    Result run(String command, Wait wait) throws InterruptedException {
+    public Result run(String command, Wait wait) throws InterruptedException {
         return run(command, cluster.commandLine(connected(command, cluster.bootstrap())), wait);
     }
 
     /** Runs a command with the address of one node. */
-    Result runAt(int node, String command, Wait wait) throws InterruptedException {
+    public Result runAt(int node, String command, Wait wait) throws InterruptedException {
         return run(command, cluster.commandLine(connected(command, cluster.address(node))), wait);
     }
 
     /** As {@link #runAt}, on that node's machine. */
-    Result runInside(int node, String command, Wait wait) throws InterruptedException {
+    public Result runInside(int node, String command, Wait wait) throws InterruptedException {
         return run(command, cluster.commandLineOn(node, connected(command, cluster.address(node))), wait);
     }
 
     /** Runs a command in a manner, and returns whether its last run exited with 0. */
-    boolean succeeds(String command, PlanStep.Manner manner) throws InterruptedException {
+    public boolean succeeds(String command, PlanStep.Manner manner) throws InterruptedException {
         boolean hasSucceeded = false;
         for (Wait wait : Wait.USUAL.in(manner)) {
             hasSucceeded = run(command, wait).exit() == 0;
@@ -106,20 +105,20 @@ final class Terminal {
     }
 
     /** Whether the release has a command, which an earlier one may lack. */
-    boolean offers(String word) throws InterruptedException {
+    public boolean offers(String word) throws InterruptedException {
         Result help = run("--help", cluster.commandLine(List.of("--help")), Wait.LONG);
         return List.of(help.output().split("[,\\s]+", -1)).contains(word);
     }
 
     /** Returns the commands with these first words whose last run did not exit with 0. */
-    List<String> unfinished(String words) {
+    public List<String> unfinished(String words) {
         return unfinished.stream()
                 .filter(command -> command.startsWith(words + " "))
                 .toList();
     }
 
     /** Runs a command with the settings of a node, on its machine. */
-    Result runOn(int node, String command, Wait wait) throws InterruptedException {
+    public Result runOn(int node, String command, Wait wait) throws InterruptedException {
         List<String> words = words(command, "--config " + cluster.node(node).settings());
         return run(command, cluster.commandLineOn(node, words), wait);
     }
@@ -129,7 +128,7 @@ final class Terminal {
     }
 
     /** Returns a space and an option with a user's client file, or nothing if the cluster is not secure. */
-    String loginOption(String option, String user) {
+    public String loginOption(String option, String user) {
         return cluster.security()
                 .map(security -> " " + option + " " + security.clientFile(user))
                 .orElse("");

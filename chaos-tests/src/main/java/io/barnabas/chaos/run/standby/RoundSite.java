@@ -25,7 +25,7 @@ import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 
 /** One of the two clusters, as a Kafka client sees it. A request that fails throws {@link IllegalStateException}. */
-final class Site implements AutoCloseable {
+final class RoundSite implements AutoCloseable {
 
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(30);
 
@@ -35,7 +35,7 @@ final class Site implements AutoCloseable {
     private final Machines machines;
     private final Nemesis nemesis;
 
-    Site(String name, ChaosCluster cluster, Commentary commentary) {
+    RoundSite(String name, ChaosCluster cluster, Commentary commentary) {
         this.machines = new Machines(cluster, System::currentTimeMillis, commentary);
         this.nemesis = new Nemesis(machines, commentary);
         this.name = name;
