@@ -4,14 +4,19 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.barnabas.chaos.cluster.ChaosCluster;
 import io.barnabas.chaos.rules.everything.PlanStep;
+import io.barnabas.cli.Barnabas;
 import io.barnabas.cli.local.NodeProcess;
 import io.barnabas.cli.shared.ClientSettings;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -19,6 +24,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Runs the commands of the distribution as an operator does, and keeps their output in files. For any thread. */
@@ -31,7 +37,9 @@ public final class Terminal {
         USUAL(20),
         LONG(90),
         /** Longer than {@code quorum recover} waits for partitions that make no progress. */
-        RECOVERY(160);
+        RECOVERY(160),
+        /** The command is not interrupted, so it runs in this process, which saves the start of a JVM. */
+        NEVER(0);
 
         private final int seconds;
 
@@ -62,7 +70,23 @@ public final class Terminal {
     private final AtomicInteger count = new AtomicInteger();
     private final Set<String> unfinished = new ConcurrentSkipListSet<>();
 
-    public record Result(int exit, String output) {
+    public record Result(String command, int exit, String output) {
+        /** Returns this result, or throws {@link IllegalStateException} if the command has failed. */
+        public Result succeeded() {
+            if (exit != 0) {
+                throw new IllegalStateException("'barnabas " + command + "' failed: " + output.strip());
+            }
+            return this;
+        }
+
+        /** Returns the JSON object in the output, or throws {@link IllegalStateException}. */
+        public JsonNode requiredJson() {
+            JsonNode json = json();
+            if (!json.isObject()) {
+                throw new IllegalStateException("'barnabas " + command + "' printed no JSON: " + output.strip());
+            }
+            return json;
+        }
 
         /** Returns the JSON object in the output, or a missing node. */
         public JsonNode json() {
@@ -74,15 +98,18 @@ public final class Terminal {
         }
     }
 
-    public Terminal(ChaosCluster cluster, Path directory, Commentary commentary) throws IOException {
+    /** @param directory gets a file in {@code commands} for each process, and {@code commands.log} for all other commands */
+    Terminal(ChaosCluster cluster, Path directory, Commentary commentary) {
         this.cluster = cluster;
-        this.directory = Files.createDirectories(directory);
+        this.directory = directory;
         this.commentary = commentary;
     }
 
     /** Runs a command against the cluster. Its words are separated by spaces. */
     public Result run(String command, Wait wait) throws InterruptedException {
-        return run(command, cluster.commandLine(connected(command, cluster.bootstrap())), wait);
+        return wait == Wait.NEVER
+                ? runInThisProcess(command)
+                : run(command, cluster.commandLine(connected(command, cluster.bootstrap())), wait);
     }
 
     /** Runs a command with the address of one node. */
@@ -140,8 +167,47 @@ public final class Terminal {
         return words;
     }
 
+    private Result runInThisProcess(String command) {
+        // The command does not wait for a dead node.
+        String running = cluster.members().stream()
+                .filter(id -> cluster.node(id).isRunning())
+                .map(cluster::address)
+                .collect(Collectors.joining(","));
+        String[] words = connected(command, running).toArray(String[]::new);
+        StringWriter out = new StringWriter();
+        StringWriter err = new StringWriter();
+        Instant begun = Instant.now();
+        int exit = Barnabas.commandLine(words)
+                .setOut(new PrintWriter(out))
+                .setErr(new PrintWriter(err))
+                .execute(words);
+        append(
+                directory.resolve("commands.log"),
+                begun + " barnabas " + String.join(" ", words) + "\n" + err + out + Instant.now() + " exit code " + exit
+                        + "\n\n");
+        return new Result(command, exit, out.toString() + err);
+    }
+
+    /** The terminals of two clusters may share a log. */
+    private static synchronized void append(Path log, String text) {
+        try {
+            Files.writeString(log, text, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot write " + log, e);
+        }
+    }
+
+    private Path newLog() {
+        try {
+            return Files.createDirectories(directory.resolve("commands"))
+                    .resolve(String.format(Locale.ROOT, "%03d.log", count.incrementAndGet()));
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot write to " + directory, e);
+        }
+    }
+
     private Result run(String command, List<String> line, Wait wait) throws InterruptedException {
-        Path file = directory.resolve(String.format(Locale.ROOT, "%03d.log", count.incrementAndGet()));
+        Path file = newLog();
         // Linux gives each session its share of the processors, so the command does not wait behind all threads of the
         // nodes.
         Process process = NodeProcess.launch(
@@ -161,7 +227,7 @@ public final class Terminal {
             commentary.say("  barnabas " + command.replaceFirst("--token=\\S+", "--token") + ": "
                     + (exit == INTERRUPTED ? "interrupted" : "exit code " + exit) + ", "
                     + file.subpath(file.getNameCount() - 3, file.getNameCount()));
-            return new Result(exit, new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
+            return new Result(command, exit, new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read " + file, e);
         } finally {

@@ -6,9 +6,10 @@ import io.barnabas.chaos.rules.everything.PlanStep;
 import io.barnabas.chaos.rules.everything.RandomPlan;
 import io.barnabas.chaos.rules.history.Excuse;
 import io.barnabas.chaos.rules.history.Write;
+import io.barnabas.chaos.run.LinkOperator;
 import io.barnabas.chaos.run.Terminal;
 import io.barnabas.chaos.run.load.facts.BusyTraffic;
-import io.barnabas.cli.shared.ClientSettings;
+import io.barnabas.tasks.Waits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -18,13 +19,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The link between the clusters of a plan, which fails over at most once. For one thread, unless a method says otherwise. */
+/**
+ * The standby of a plan, which takes over at most once. The operator follows the advice of commands that fail. For one thread,
+ * unless a method says otherwise.
+ */
 final class Standby {
 
     static final String NAME = "standby";
     static final Duration MAX_LAG = Duration.ofSeconds(10);
 
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
+    private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(15);
     private static final Duration PAUSE = Duration.ofSeconds(2);
 
     /** A commit is acknowledged before its markers are written. */
@@ -40,6 +45,7 @@ final class Standby {
     private final ClusterPair pair;
     private final PlanSite first;
     private final PlanSite second;
+    private final LinkOperator link;
     private final PlanLedger ledger;
 
     /** The options that a refusal of the reverse has advised. */
@@ -53,6 +59,7 @@ final class Standby {
         this.pair = pair;
         this.first = first;
         this.second = second;
+        this.link = new LinkOperator(first, second);
         this.ledger = ledger;
     }
 
@@ -72,16 +79,14 @@ final class Standby {
 
     /** Creates the link, and waits until it is current. */
     void create(RandomPlan plan) throws InterruptedException {
-        String command = "link create " + NAME + " --from " + first.cluster().bootstrap()
-                // The short retention of this topic would overtake a link that is interrupted.
-                + (plan.has(RandomPlan.Feature.BUSY) ? " --topic ^(?!" + BusyTraffic.TOPIC + "$)" : "")
-                + first.terminal().loginOption("--source-config", Users.LINK);
-        long deadlineMs = ledger.nowMs() + TIMEOUT.toMillis();
-        int exit;
+        // The short retention of this topic would overtake a link that is interrupted.
+        String options = plan.has(RandomPlan.Feature.BUSY) ? " --topic ^(?!" + BusyTraffic.TOPIC + "$)" : "";
         // On a slow machine, a node's first login to another cluster can time out.
-        do {
-            exit = run(second, command, Terminal.Wait.LONG);
-        } while (exit != 0 && lastOutput.contains("does not respond") && ledger.nowMs() < deadlineMs);
+        int exit = Waits.INTERRUPTIBLE.poll(
+                TIMEOUT,
+                Duration.ZERO,
+                () -> exitOf(link.create(options, Terminal.Wait.LONG)),
+                code -> code == 0 || !lastOutput.contains("does not respond"));
         if (exit != 0 || !(awaitCurrent(false) || (clearGaps() && awaitCurrent(false)))) {
             throw new IllegalStateException("the link does not become current: " + lastOutput);
         }
@@ -89,8 +94,7 @@ final class Standby {
 
     /** On a slow machine, the short retention of a topic can overtake the link's first copy. */
     private boolean clearGaps() throws InterruptedException {
-        String command = "link clear-gaps " + NAME;
-        return lastOutput.contains(command) && run(second, command, Terminal.Wait.USUAL) == 0;
+        return lastOutput.contains(LinkOperator.CLEAR_GAPS) && exitOf(link.clearGaps(Terminal.Wait.USUAL)) == 0;
     }
 
     void isolate(boolean isIsolated) {
@@ -102,13 +106,12 @@ final class Standby {
         if (hasFailedOver) {
             return false;
         }
-        String command = "link failover " + NAME + (drains ? " --drain --timeout 15s" : " --yes") + " --output json";
         first.disks().noteProducerIds();
         ledger.expectLoss();
         ledger.expectMetadataLoss();
         long begunMs = ledger.nowMs();
         for (Terminal.Wait wait : Terminal.Wait.LONG.in(manner)) {
-            Terminal.Result result = second.terminal().run(command, wait);
+            Terminal.Result result = drains ? link.drain(DRAIN_TIMEOUT, wait) : link.failOver(wait);
             if (result.exit() == 0 && !hasFailedOver) {
                 hasFailedOver = true;
                 JsonNode report = result.json();
@@ -146,12 +149,12 @@ final class Standby {
 
     /** Deletes the standby's topic of this name, as {@code link status} advises for a conflict. */
     void resolveConflict(String topic) throws InterruptedException {
-        run(second, "topic delete --yes " + topic, Terminal.Wait.USUAL);
+        exitOf(second.terminal().run("topic delete --yes " + topic, Terminal.Wait.USUAL));
     }
 
     /** A command that was interrupted, or has failed, may have had its effect. */
     private void noticeFailover() throws InterruptedException {
-        run(second, "link status " + NAME + " --output json", Terminal.Wait.USUAL);
+        exitOf(link.status(" --output json", Terminal.Wait.USUAL));
         if (lastOutput.contains("\"ended\"")) {
             hasFailedOver = true;
             noteLoss(Set.of());
@@ -165,10 +168,8 @@ final class Standby {
     /** Runs the reverse, and prepares the next attempt as a refusal advises. */
     void reverse(List<Terminal.Wait> waits) throws InterruptedException {
         for (Terminal.Wait wait : hasFailedOver ? waits : List.<Terminal.Wait>of()) {
-            String options = advised.stream().map(option -> " " + option).collect(Collectors.joining())
-                    + first.terminal().loginOption("--old-config", ClientSettings.ADMIN)
-                    + second.terminal().loginOption("--source-config", Users.REVERSED_LINK);
-            isReversed |= run(second, "link reverse " + NAME + " --yes" + options, wait) == 0;
+            String options = advised.stream().map(option -> " " + option).collect(Collectors.joining());
+            isReversed |= exitOf(link.reverse(options, wait)) == 0;
             OVERWRITE.matcher(lastOutput).results().forEach(advice -> advised.add(advice.group(1)));
             deleteDivergedMirror();
             for (var advice : MORE_PARTITIONS.matcher(lastOutput).results().toList()) {
@@ -227,7 +228,8 @@ final class Standby {
     }
 
     boolean isCurrent() throws InterruptedException {
-        return run(follower(), "link status " + NAME, Terminal.Wait.USUAL) == 0;
+        LinkOperator present = hasFailedOver ? link.reversed() : link;
+        return exitOf(present.status("", Terminal.Wait.USUAL)) == 0;
     }
 
     /** Whether the last status has reported a problem. */
@@ -240,8 +242,8 @@ final class Standby {
         return lastOutput;
     }
 
-    private int run(PlanSite site, String command, Terminal.Wait wait) throws InterruptedException {
-        Terminal.Result result = site.terminal().run(command, wait);
+    /** Keeps the output of a command, and returns its exit code. */
+    private int exitOf(Terminal.Result result) {
         lastOutput = result.output().strip();
         return result.exit();
     }

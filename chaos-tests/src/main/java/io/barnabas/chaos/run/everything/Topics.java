@@ -6,6 +6,7 @@ import io.barnabas.chaos.rules.everything.PlanStep;
 import io.barnabas.chaos.rules.everything.PlanTopic;
 import io.barnabas.chaos.rules.everything.RandomPlan;
 import io.barnabas.chaos.rules.history.Excuse;
+import io.barnabas.chaos.run.LinkOperator;
 import io.barnabas.chaos.run.load.facts.Clients;
 import io.barnabas.net.common.text.Causes;
 import io.barnabas.tasks.Waits;
@@ -133,8 +134,9 @@ final class Topics {
 
     private void configure(PlanSite site, Admin admin) throws InterruptedException, ExecutionException {
         if (plan.has(RandomPlan.Feature.SECURE)) {
-            Users users =
-                    site.equals(clusters.first()) ? Users.ofFirstCluster(plan) : Users.ofLink(Users.REVERSED_LINK);
+            Users users = site.equals(clusters.first())
+                    ? Users.ofFirstCluster(plan)
+                    : Users.ofLink(LinkOperator.REVERSED_USER);
             users.create(site, admin);
         }
         if (!plan.topicsWith(PlanTopic.Feature.TIERING).isEmpty()) {

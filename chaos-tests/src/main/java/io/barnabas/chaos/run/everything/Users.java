@@ -3,6 +3,7 @@ package io.barnabas.chaos.run.everything;
 import io.barnabas.chaos.rules.everything.Action;
 import io.barnabas.chaos.rules.everything.PlanStep;
 import io.barnabas.chaos.rules.everything.RandomPlan;
+import io.barnabas.chaos.run.LinkOperator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
@@ -26,12 +27,6 @@ final class Users {
     /** The user of the plan's producers and consumers, who is not a super user. */
     static final String APPLICATION = "application";
 
-    /** The user with which the standby reads the first cluster. */
-    static final String LINK = "link";
-
-    /** The user with which the first cluster reads the standby, after a reverse. */
-    static final String REVERSED_LINK = "reversed-link";
-
     private static final String ALL = "*";
     private static final ScramCredentialInfo SCRAM = new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_512, 4096);
 
@@ -46,7 +41,7 @@ final class Users {
     }
 
     static Users ofFirstCluster(RandomPlan plan) {
-        Users users = ofLink(LINK);
+        Users users = ofLink(LinkOperator.USER);
         users.names.add(APPLICATION);
         users.allow(APPLICATION, ResourceType.TOPIC, ALL, AclOperation.READ, AclOperation.WRITE, AclOperation.CREATE);
         users.allow(APPLICATION, ResourceType.GROUP, ALL, AclOperation.READ);

@@ -3,13 +3,12 @@ package io.barnabas.chaos.run.standby;
 import io.barnabas.chaos.cluster.ChaosCluster;
 import io.barnabas.chaos.rules.history.LogContent;
 import io.barnabas.chaos.run.Commentary;
-import io.barnabas.chaos.run.Machines;
-import io.barnabas.chaos.run.Nemesis;
+import io.barnabas.chaos.run.Site;
 import io.barnabas.chaos.run.load.ClientProfile;
-import io.barnabas.chaos.run.load.KafkaClients;
 import io.barnabas.chaos.run.load.facts.FactRecorder;
 import io.barnabas.chaos.run.load.facts.LogReader;
 import io.barnabas.tasks.Waits;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -24,52 +23,21 @@ import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 
-/** One of the two clusters, as a Kafka client sees it. A request that fails throws {@link IllegalStateException}. */
-final class RoundSite implements AutoCloseable {
-
+/** One of the two clusters of a standby run. A request that fails throws {@link IllegalStateException}. */
+final class RoundSite extends Site implements AutoCloseable {
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(30);
 
     private final String name;
-    private final ChaosCluster cluster;
     private final Admin admin;
-    private final Machines machines;
-    private final Nemesis nemesis;
 
-    RoundSite(String name, ChaosCluster cluster, Commentary commentary) {
-        this.machines = new Machines(cluster, System::currentTimeMillis, commentary);
-        this.nemesis = new Nemesis(machines, commentary);
+    RoundSite(String name, ChaosCluster cluster, Path directory, Commentary commentary) {
+        super(cluster, ClientProfile.STANDBY, directory, System::currentTimeMillis, commentary);
         this.name = name;
-        this.cluster = cluster;
         this.admin = kafka().admin(Map.of());
-    }
-
-    Machines machines() {
-        return machines;
-    }
-
-    Nemesis nemesis() {
-        return nemesis;
     }
 
     String name() {
         return name;
-    }
-
-    ChaosCluster cluster() {
-        return cluster;
-    }
-
-    /** Returns the addresses of the nodes that are running, so that a new client does not wait for a dead one. */
-    String runningAddresses() {
-        return cluster.members().stream()
-                .filter(id -> cluster.node(id).isRunning())
-                .map(id -> cluster.listener(id, 0))
-                .map(address -> address.getHostString() + ":" + address.getPort())
-                .collect(Collectors.joining(","));
-    }
-
-    KafkaClients kafka() {
-        return new KafkaClients(cluster.endpoint(), ClientProfile.STANDBY);
     }
 
     void createTopics() {
@@ -100,14 +68,14 @@ final class RoundSite implements AutoCloseable {
 
     /** Reads and records the partitions from their beginning, at least up to these offsets. */
     void read(LogContent.Role role, Map<TopicPartition, Long> ends, FactRecorder recorder) {
-        try (LogReader reader = new LogReader(recorder, kafka(), true)) {
+        try (LogReader reader = reader(recorder, true)) {
             requireNone(reader.read(ends, List.of(), Await.TIMEOUT));
             reader.note(role, topic -> topic, ends);
         }
     }
 
     void readSaved(FactRecorder recorder) throws InterruptedException {
-        try (LogReader reader = new LogReader(recorder, kafka(), true)) {
+        try (LogReader reader = reader(recorder, true)) {
             requireNone(reader.readSaved());
         } catch (ExecutionException e) {
             throw new IllegalStateException("a request to " + name + " failed: " + e, e);

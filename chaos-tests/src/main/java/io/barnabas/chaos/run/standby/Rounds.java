@@ -1,5 +1,6 @@
 package io.barnabas.chaos.run.standby;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.barnabas.chaos.cluster.ChaosCluster;
 import io.barnabas.chaos.cluster.ClusterPair;
 import io.barnabas.chaos.rules.history.LagSample;
@@ -7,6 +8,8 @@ import io.barnabas.chaos.rules.history.LogContent;
 import io.barnabas.chaos.rules.history.Round;
 import io.barnabas.chaos.rules.plan.RoundPlan;
 import io.barnabas.chaos.run.Commentary;
+import io.barnabas.chaos.run.LinkOperator;
+import io.barnabas.chaos.run.Terminal;
 import io.barnabas.chaos.run.load.facts.FactRecorder;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,7 +28,6 @@ import org.jspecify.annotations.Nullable;
 final class Rounds {
 
     private final ClusterPair pair;
-    private final LinkCommands commands;
     private final Commentary commentary;
     private final long seed;
     private final FactRecorder recorder;
@@ -43,7 +45,6 @@ final class Rounds {
             ClusterPair pair,
             RoundSite source,
             RoundSite standby,
-            LinkCommands commands,
             Commentary commentary,
             long seed,
             FactRecorder recorder) {
@@ -51,7 +52,6 @@ final class Rounds {
         this.pair = pair;
         this.source = source;
         this.standby = standby;
-        this.commands = commands;
         this.commentary = commentary;
         this.seed = seed;
     }
@@ -59,7 +59,7 @@ final class Rounds {
     /** Creates the topics and the link, and starts the clients. */
     void prepare() throws InterruptedException {
         source.createTopics();
-        commands.create(standby, source);
+        link().create("", Terminal.Wait.NEVER).succeeded();
         clients = new Clients(source, 1, seed, recorder);
         clients.awaitProgress();
         floors = offsets(source);
@@ -78,11 +78,12 @@ final class Rounds {
         List<LagSample> lag = endSource(plan);
 
         long begun = System.nanoTime();
-        Map<TopicPartition, Long> forks = commands.failover(standby, drained);
+        Map<TopicPartition, Long> forks = failOver(drained);
         lastFailover = Duration.ofNanos(System.nanoTime() - begun);
         commentary.say("    the failover took " + lastFailover.toMillis() + " ms");
         clients().abandon();
         long lastWrite = recorder.nextNumber();
+        LinkOperator ended = link();
         RoundSite old = source;
         source = standby;
         standby = old;
@@ -96,7 +97,8 @@ final class Rounds {
         source.cluster().startMembers(commentary::say);
         old.cluster().startMembers(commentary::say);
         commentary.say("    " + old.name() + " serves");
-        commands.reverse(source);
+        ended.reverse(" --timeout " + Await.TIMEOUT.toSeconds() + "s", Terminal.Wait.NEVER)
+                .succeeded();
         recorder.recorder().faultEnds(fault);
         commentary.say("    " + old.name() + " follows " + source.name());
 
@@ -132,6 +134,26 @@ final class Rounds {
         }
         sampler = null;
         return lag.stop();
+    }
+
+    /** Fails over, and returns the ends that the command reports. */
+    private Map<TopicPartition, Long> failOver(boolean drains) throws InterruptedException {
+        Terminal.Result result =
+                drains ? link().drain(Await.TIMEOUT, Terminal.Wait.NEVER) : link().failOver(Terminal.Wait.NEVER);
+        Map<TopicPartition, Long> ends = new HashMap<>();
+        for (JsonNode one : result.succeeded().requiredJson().required("partitions")) {
+            if (!one.required("end").isNull()) {
+                TopicPartition partition = new TopicPartition(
+                        one.required("topic").asText(),
+                        one.required("partition").asInt());
+                ends.put(partition, one.required("end").asLong());
+            }
+        }
+        return ends;
+    }
+
+    private LinkOperator link() {
+        return new LinkOperator(source, standby);
     }
 
     /** Waits until the standby has the records that the source has now, and returns their ends. */
@@ -184,7 +206,7 @@ final class Rounds {
     /** Returns the sampler of the present standby, and starts it if necessary. */
     private LagSampler sampler() {
         if (sampler == null) {
-            sampler = new LagSampler(standby, commands, recorder::nowMs);
+            sampler = new LagSampler(standby, link(), recorder::nowMs);
         }
         return sampler;
     }

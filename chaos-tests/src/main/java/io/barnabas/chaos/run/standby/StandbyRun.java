@@ -117,11 +117,10 @@ public final class StandbyRun {
                         cluster("west", clusters.secondNodes()),
                         clusters.delay(),
                         tell);
-                RoundSite east = new RoundSite("east", pair.first(), commentary);
-                RoundSite west = new RoundSite("west", pair.second(), commentary)) {
+                RoundSite east = new RoundSite("east", pair.first(), options.directory(), commentary);
+                RoundSite west = new RoundSite("west", pair.second(), options.directory(), commentary)) {
             tell.accept("east has " + clusters.firstNodes() + " and west " + clusters.secondNodes() + " nodes: "
                     + pair.description());
-            LinkCommands commands = new LinkCommands(options.directory().resolve("commands.log"));
             Recorder recorder = new Recorder(System::nanoTime, journal);
             recorder.started(
                     "standby",
@@ -129,7 +128,7 @@ public final class StandbyRun {
                     clusters.firstNodes() + clusters.secondNodes(),
                     System.currentTimeMillis());
             FactRecorder facts = new FactRecorder(recorder);
-            Rounds rounds = new Rounds(pair, east, west, commands, commentary, options.seed(), facts);
+            Rounds rounds = new Rounds(pair, east, west, commentary, options.seed(), facts);
             try {
                 rounds.prepare();
                 for (RoundPlan plan : RoundPlan.of(options.seed(), options.rounds())) {
