@@ -32,8 +32,8 @@ final class LagSampler {
 
     private void sample(RoundSite standby, LinkOperator link, long askedMs) throws InterruptedException {
         JsonNode status = link.status(" --output json", Terminal.Wait.NEVER).requiredJson();
-        Map<TopicPartition, Long> ends = standby.ends(StandbyTopics.allPartitions());
-        String idle = StandbyTopics.IDLE.topic();
+        Map<TopicPartition, Long> ends = standby.ends(RoundClients.PARTITIONS);
+        String idle = RoundClients.IDLE.name();
         Map<TopicPartition, Long> idleEnds = ends.entrySet().stream()
                 .filter(end -> end.getKey().topic().equals(idle))
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));

@@ -1,6 +1,7 @@
 package io.barnabas.chaos.run.standby;
 
 import io.barnabas.chaos.cluster.ChaosCluster;
+import io.barnabas.chaos.rules.everything.PlanTopic;
 import io.barnabas.chaos.rules.history.LogContent;
 import io.barnabas.chaos.run.Commentary;
 import io.barnabas.chaos.run.Site;
@@ -13,11 +14,12 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaFuture;
@@ -26,6 +28,10 @@ import org.apache.kafka.common.TopicPartition;
 /** One of the two clusters of a standby run. A request that fails throws {@link IllegalStateException}. */
 final class RoundSite extends Site implements AutoCloseable {
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(30);
+
+    /** Compacted as early as possible, so that a source removes records while its standby is cut off. */
+    private static final Map<String, String> COMPACTED =
+            Map.of("cleanup.policy", "compact", "segment.ms", "1000", "min.cleanable.dirty.ratio", "0.01");
 
     private final String name;
     private final Admin admin;
@@ -40,11 +46,14 @@ final class RoundSite extends Site implements AutoCloseable {
         return name;
     }
 
-    void createTopics() {
-        get(admin.createTopics(Stream.of(StandbyTopics.values())
-                        .map(StandbyTopics::definition)
-                        .toList())
+    void create(List<PlanTopic> topics) {
+        get(admin.createTopics(topics.stream().map(RoundSite::definition).toList())
                 .all());
+    }
+
+    private static NewTopic definition(PlanTopic topic) {
+        return new NewTopic(topic.name(), Optional.of(topic.partitions()), Optional.empty())
+                .configs(topic.has(PlanTopic.Feature.COMPACTION) ? COMPACTED : Map.of());
     }
 
     /** Returns the last stable offsets. */
@@ -69,7 +78,7 @@ final class RoundSite extends Site implements AutoCloseable {
     /** Reads and records the partitions from their beginning, at least up to these offsets. */
     void read(LogContent.Role role, Map<TopicPartition, Long> ends, FactRecorder recorder) {
         try (LogReader reader = reader(recorder, true)) {
-            requireNone(reader.read(ends, List.of(), Await.TIMEOUT));
+            requireNone(reader.read(ends, List.of(), Rounds.TIMEOUT));
             reader.note(role, topic -> topic, ends);
         }
     }

@@ -11,6 +11,9 @@ import io.barnabas.chaos.run.Commentary;
 import io.barnabas.chaos.run.LinkOperator;
 import io.barnabas.chaos.run.Terminal;
 import io.barnabas.chaos.run.load.facts.FactRecorder;
+import io.barnabas.chaos.run.load.facts.GroupReader;
+import io.barnabas.net.common.text.Causes;
+import io.barnabas.tasks.Waits;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -18,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  * has caught up. Its steps throw {@link IllegalStateException} when the clusters do not get there. For one thread.
  */
 final class Rounds {
+    static final Duration TIMEOUT = Duration.ofSeconds(90);
+
+    private static final Duration POLL = Duration.ofMillis(100);
 
     private final ClusterPair pair;
     private final Commentary commentary;
@@ -33,7 +40,7 @@ final class Rounds {
     private final FactRecorder recorder;
     private RoundSite source;
     private RoundSite standby;
-    private @Nullable Clients clients;
+    private @Nullable RoundClients clients;
     private @Nullable LagSampler sampler;
 
     /** The offsets of each group that the standby is known to have. */
@@ -58,10 +65,10 @@ final class Rounds {
 
     /** Creates the topics and the link, and starts the clients. */
     void prepare() throws InterruptedException {
-        source.createTopics();
+        source.create(RoundClients.TOPICS);
         link().create("", Terminal.Wait.NEVER).succeeded();
-        clients = new Clients(source, 1, seed, recorder);
-        clients.awaitProgress();
+        clients = startClients(1);
+        awaitClients();
         floors = offsets(source);
         awaitRecords();
         awaitFloors();
@@ -91,18 +98,18 @@ final class Rounds {
         old.cluster().members().forEach(old.machines()::start);
         source.machines().noteEnds();
 
-        Map<TopicPartition, Long> ends = source.ends(Clients.CONSUMED);
+        Map<TopicPartition, Long> ends = source.ends(RoundClients.CONSUMED);
         Map<String, Map<TopicPartition, Long>> starts = offsets(source);
-        clients = new Clients(source, plan.number() + 1, seed, recorder);
+        clients = startClients(plan.number() + 1);
         source.cluster().startMembers(commentary::say);
         old.cluster().startMembers(commentary::say);
         commentary.say("    " + old.name() + " serves");
-        ended.reverse(" --timeout " + Await.TIMEOUT.toSeconds() + "s", Terminal.Wait.NEVER)
+        ended.reverse(" --timeout " + TIMEOUT.toSeconds() + "s", Terminal.Wait.NEVER)
                 .succeeded();
         recorder.recorder().faultEnds(fault);
         commentary.say("    " + old.name() + " follows " + source.name());
 
-        clients.awaitProgress();
+        awaitClients();
         List<Round.Group> groups = groups(starts, ends);
         floors = offsets(source);
         Map<TopicPartition, Long> common = awaitRecords();
@@ -139,7 +146,7 @@ final class Rounds {
     /** Fails over, and returns the ends that the command reports. */
     private Map<TopicPartition, Long> failOver(boolean drains) throws InterruptedException {
         Terminal.Result result =
-                drains ? link().drain(Await.TIMEOUT, Terminal.Wait.NEVER) : link().failOver(Terminal.Wait.NEVER);
+                drains ? link().drain(TIMEOUT, Terminal.Wait.NEVER) : link().failOver(Terminal.Wait.NEVER);
         Map<TopicPartition, Long> ends = new HashMap<>();
         for (JsonNode one : result.succeeded().requiredJson().required("partitions")) {
             if (!one.required("end").isNull()) {
@@ -156,21 +163,52 @@ final class Rounds {
         return new LinkOperator(source, standby);
     }
 
+    private RoundClients startClients(int round) {
+        return new RoundClients(source.kafka(), recorder, seed + round);
+    }
+
+    private void awaitClients() throws InterruptedException {
+        List<String> failures = clients().awaitFirstProgress();
+        if (!failures.isEmpty()) {
+            throw new IllegalStateException("in " + source.name() + ", " + String.join("; ", failures));
+        }
+    }
+
     /** Waits until the standby has the records that the source has now, and returns their ends. */
     private Map<TopicPartition, Long> awaitRecords() throws InterruptedException {
-        Map<TopicPartition, Long> ends = source.ends(StandbyTopics.allPartitions());
-        Await.until(
-                () -> standby.name() + " has the records up to " + ends,
-                () -> reaches(standby.ends(ends.keySet()), ends));
+        Map<TopicPartition, Long> ends = source.ends(RoundClients.PARTITIONS);
+        await(standby.name() + " has the records up to " + ends, () -> reaches(standby.ends(ends.keySet()), ends));
         sampler();
         return ends;
     }
 
     private void awaitFloors() throws InterruptedException {
-        Await.until(
-                () -> standby.name() + " has the groups' offsets " + floors,
+        await(
+                standby.name() + " has the groups' offsets " + floors,
                 () -> floors.entrySet().stream()
                         .allMatch(floor -> reaches(standby.offsets(floor.getKey()), floor.getValue())));
+    }
+
+    /**
+     * Waits for a condition, whose requests may fail for a while.
+     *
+     * @param what the condition, as a clause that follows "waiting until"
+     */
+    private static void await(String what, BooleanSupplier condition) throws InterruptedException {
+        Optional<String> obstacle =
+                Waits.INTERRUPTIBLE.poll(TIMEOUT, POLL, () -> obstacle(condition), Optional::isEmpty);
+        if (obstacle.isPresent()) {
+            throw new IllegalStateException(
+                    "timed out after " + TIMEOUT.toSeconds() + " s waiting until " + what + ": " + obstacle.get());
+        }
+    }
+
+    private static Optional<String> obstacle(BooleanSupplier condition) {
+        try {
+            return condition.getAsBoolean() ? Optional.empty() : Optional.of("that is not so yet");
+        } catch (IllegalStateException e) {
+            return Optional.of(Causes.message(e));
+        }
     }
 
     private static boolean reaches(Map<TopicPartition, Long> offsets, Map<TopicPartition, Long> wanted) {
@@ -179,27 +217,27 @@ final class Rounds {
 
     private static Map<String, Map<TopicPartition, Long>> offsets(RoundSite site) {
         Map<String, Map<TopicPartition, Long>> offsets = new HashMap<>();
-        Clients.GROUPS.forEach(group -> offsets.put(group, site.offsets(group)));
+        RoundClients.GROUPS.forEach(group -> offsets.put(group, site.offsets(group)));
         return offsets;
     }
 
     private List<Round.Group> groups(Map<String, Map<TopicPartition, Long>> starts, Map<TopicPartition, Long> ends) {
         List<Round.Group> groups = new ArrayList<>();
-        for (String group : Clients.GROUPS) {
-            for (TopicPartition partition : Clients.CONSUMED) {
+        for (GroupReader.Group group : clients().groups()) {
+            for (TopicPartition partition : RoundClients.CONSUMED) {
                 groups.add(new Round.Group(
-                        group,
+                        group.name(),
                         partition,
-                        floors.getOrDefault(group, Map.of()).getOrDefault(partition, 0L),
-                        starts.getOrDefault(group, Map.of()).getOrDefault(partition, -1L),
+                        floors.getOrDefault(group.name(), Map.of()).getOrDefault(partition, 0L),
+                        starts.getOrDefault(group.name(), Map.of()).getOrDefault(partition, -1L),
                         ends.getOrDefault(partition, 0L),
-                        clients().reached(group, partition)));
+                        group.reached(partition)));
             }
         }
         return groups;
     }
 
-    private Clients clients() {
+    private RoundClients clients() {
         return Objects.requireNonNull(clients);
     }
 

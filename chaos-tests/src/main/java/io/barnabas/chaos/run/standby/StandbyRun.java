@@ -16,6 +16,7 @@ import io.barnabas.chaos.run.load.Inspections;
 import io.barnabas.chaos.run.load.Journal;
 import io.barnabas.chaos.run.load.Recorder;
 import io.barnabas.chaos.run.load.facts.FactRecorder;
+import io.barnabas.chaos.run.load.facts.GroupReader;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.net.common.text.Causes;
 import java.io.IOException;
@@ -41,7 +42,7 @@ public final class StandbyRun {
     private static final Map<String, String> NODE_SETTINGS = Map.of(
             "log.cleaner.backoff.ms", "500",
             "group.initial.rebalance.delay.ms", "0",
-            "group.min.session.timeout.ms", Clients.SESSION_TIMEOUT_MS);
+            "group.min.session.timeout.ms", Integer.toString(GroupReader.SESSION_TIMEOUT_MS));
 
     /**
      * The options of a run.

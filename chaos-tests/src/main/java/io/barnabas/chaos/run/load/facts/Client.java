@@ -11,6 +11,9 @@ public interface Client extends AutoCloseable {
      */
     void step() throws InterruptedException, ExecutionException;
 
+    /** Drops the pending requests, so that {@link #close} does not wait for a cluster that is gone. */
+    default void abandon() {}
+
     @Override
     void close();
 }

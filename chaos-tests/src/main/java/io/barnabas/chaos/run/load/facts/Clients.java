@@ -24,6 +24,7 @@ public class Clients implements AutoCloseable {
         FORGOTTEN_PRODUCER,
         APPLICATION,
         SCHEMA_WRITER,
+        GROUP_READER,
         QUEUE_WORKER,
         REVOKED_READER,
         END_OFFSET_READER,
@@ -34,6 +35,7 @@ public class Clients implements AutoCloseable {
     private static final Duration RESTART_PAUSE = Duration.ofMillis(500);
     private static final Duration POLL = Duration.ofMillis(100);
     private static final Duration PROGRESS = Duration.ofSeconds(90);
+    private static final Duration ABANDON_TIMEOUT = Duration.ofSeconds(90);
 
     /** Longer than all requests of a step take to time out. */
     private static final Duration STOP_TIMEOUT = Duration.ofMinutes(10);
@@ -44,6 +46,7 @@ public class Clients implements AutoCloseable {
     private final FactRecorder recorder;
     private final List<Runner> runners = new ArrayList<>();
     private volatile boolean arePaused;
+    private volatile boolean areAbandoned;
 
     public Clients(FactRecorder recorder) {
         this.recorder = recorder;
@@ -84,14 +87,17 @@ public class Clients implements AutoCloseable {
         Predicate<Runner> hasFailed = runner -> runner.errors.size() > MAX_RESTARTS;
         Predicate<Runner> isWaiting = runner -> recorder.progressMs(runner.client) < sinceMs;
         Waits.INTERRUPTIBLE.until(PROGRESS, POLL, () -> all.stream().noneMatch(isWaiting.and(hasFailed.negate())));
-        return all.stream()
-                .filter(isWaiting.or(hasFailed))
-                .map(runner -> runner.client + " does not work"
-                        + runner.errors.stream()
-                                .reduce((_, last) -> last)
-                                .map(last -> " after " + runner.errors.size() + " restarts: " + last)
-                                .orElse(""))
-                .toList();
+        return all.stream().filter(isWaiting.or(hasFailed)).map(Runner::failure).toList();
+    }
+
+    /**
+     * Waits until a request of every client has succeeded since it was added, however often it was restarted. Returns a sentence
+     * for each that does not work.
+     */
+    public List<String> awaitFirstProgress() throws InterruptedException {
+        Predicate<Runner> isWaiting = runner -> recorder.progressMs(runner.client) < runner.addedMs;
+        Waits.INTERRUPTIBLE.until(PROGRESS, POLL, () -> runners.stream().noneMatch(isWaiting));
+        return runners.stream().filter(isWaiting).map(Runner::failure).toList();
     }
 
     /** Leaves the present producers out of {@link #requestRestart}. */
@@ -123,6 +129,15 @@ public class Clients implements AutoCloseable {
         }
     }
 
+    /** Ends all clients for good like killed processes, without waiting for their cluster. */
+    public void abandon() throws InterruptedException {
+        areAbandoned = true;
+        runners.forEach(runner -> runner.workers.interrupt());
+        for (Runner runner : runners) {
+            runner.workers.stop(ABANDON_TIMEOUT);
+        }
+    }
+
     private List<Runner> with(Role... roles) {
         return runners.stream()
                 .filter(runner -> List.of(roles).contains(runner.role))
@@ -139,6 +154,7 @@ public class Clients implements AutoCloseable {
 
         final String client;
         final Supplier<Client> clients;
+        final long addedMs = recorder.nowMs();
         final Collection<String> errors = new ConcurrentLinkedQueue<>();
         Role role;
         volatile boolean mustRestart;
@@ -168,10 +184,24 @@ public class Clients implements AutoCloseable {
             }
             mustRestart = false;
             try (Client instance = clients.get()) {
-                while (!own.stopped() && !mustRestart && !isPaused()) {
-                    instance.step();
+                try {
+                    while (!own.stopped() && !mustRestart && !isPaused()) {
+                        instance.step();
+                    }
+                } finally {
+                    if (areAbandoned) {
+                        instance.abandon();
+                    }
                 }
             }
+        }
+
+        String failure() {
+            return client + " does not work"
+                    + errors.stream()
+                            .reduce((_, last) -> last)
+                            .map(last -> " after " + errors.size() + " restarts: " + last)
+                            .orElse("");
         }
 
         /** Returns whether a fault may explain the error. */
@@ -181,7 +211,8 @@ public class Clients implements AutoCloseable {
             }
             return error instanceof KafkaException
                     || error instanceof ExecutionException
-                    || error instanceof IllegalStateException;
+                    || error instanceof IllegalStateException
+                    || (areAbandoned && error instanceof InterruptedException);
         }
     }
 }

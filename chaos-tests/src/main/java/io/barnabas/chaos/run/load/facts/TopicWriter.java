@@ -133,6 +133,11 @@ public final class TopicWriter implements Client {
     }
 
     @Override
+    public void abandon() {
+        producer.close(Duration.ZERO);
+    }
+
+    @Override
     public void close() {
         producer.close(Duration.ofSeconds(2));
     }
