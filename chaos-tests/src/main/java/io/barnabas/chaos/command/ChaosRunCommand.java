@@ -2,7 +2,7 @@ package io.barnabas.chaos.command;
 
 import io.barnabas.chaos.report.ReportPage;
 import io.barnabas.chaos.rules.everything.RandomPlan;
-import io.barnabas.chaos.run.ChaosRun;
+import io.barnabas.chaos.run.ScenarioPlan;
 import io.barnabas.chaos.run.load.Journal;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Durations;
@@ -151,8 +151,8 @@ public final class ChaosRunCommand implements Callable<Integer> {
         long number = RunSetup.seed(seed);
         Path directory = RunSetup.directory(this.directory, scenario.text().replace(',', '+') + "-" + number);
         PrintWriter out = output.messages();
-        out.println("seed " + number + ", journal " + ChaosRun.journal(directory));
-        ChaosRun.Options options = new ChaosRun.Options(
+        out.println("seed " + number + ", journal " + ScenarioPlan.journal(directory));
+        ScenarioPlan.Options options = new ScenarioPlan.Options(
                 distribution == null ? RunSetup.home() : distribution,
                 directory,
                 scenario.text(),
@@ -164,9 +164,9 @@ public final class ChaosRunCommand implements Callable<Integer> {
                 settings,
                 !loopback,
                 Optional.ofNullable(earlier));
-        ChaosRun.Outcome outcome;
+        ScenarioPlan.Outcome outcome;
         try {
-            outcome = new ChaosRun(options, line -> {
+            outcome = new ScenarioPlan(options, line -> {
                         out.println(line);
                         out.flush();
                     })

@@ -1,7 +1,7 @@
 package io.barnabas.chaos.command;
 
 import io.barnabas.chaos.rules.checkpoint.LagFigures;
-import io.barnabas.chaos.run.standby.StandbyRun;
+import io.barnabas.chaos.run.standby.StandbyPlan;
 import io.barnabas.cli.shared.Durations;
 import io.barnabas.cli.shared.Output;
 import java.io.IOException;
@@ -112,9 +112,9 @@ public final class ChaosStandbyCommand implements Callable<Integer> {
         Path home = RunSetup.directory(directory, "standby-" + number);
         PrintWriter out = output.messages();
         out.println("seed " + number + ", directory " + home);
-        StandbyRun.Clusters clusters = new StandbyRun.Clusters(nodes, standbyNodes, delay, settings, !loopback);
-        StandbyRun.Outcome outcome = new StandbyRun(
-                        new StandbyRun.Options(RunSetup.home(), home, number, rounds, clusters), line -> {
+        StandbyPlan.Clusters clusters = new StandbyPlan.Clusters(nodes, standbyNodes, delay, settings, !loopback);
+        StandbyPlan.Outcome outcome = new StandbyPlan(
+                        new StandbyPlan.Options(RunSetup.home(), home, number, rounds, clusters), line -> {
                             out.println(line);
                             out.flush();
                         })
@@ -146,7 +146,7 @@ public final class ChaosStandbyCommand implements Callable<Integer> {
         }
     }
 
-    private static void print(PrintWriter out, StandbyRun.Outcome outcome) {
+    private static void print(PrintWriter out, StandbyPlan.Outcome outcome) {
         out.println();
         VerdictText.print(out, outcome.judgements());
         out.println();
@@ -165,8 +165,8 @@ public final class ChaosStandbyCommand implements Callable<Integer> {
         }
         out.println();
         outcome.troubles().forEach(trouble -> out.println("trouble: " + trouble));
-        List<StandbyRun.RoundFigures> done = outcome.rounds();
-        long drains = done.stream().filter(StandbyRun.RoundFigures::drained).count();
+        List<StandbyPlan.RoundFigures> done = outcome.rounds();
+        long drains = done.stream().filter(StandbyPlan.RoundFigures::drained).count();
         out.printf(
                 Locale.ROOT,
                 "%s%s: %d kills of the source, %d drains, %,d records acknowledged, %,d of them beyond the reported ends%n",
@@ -174,7 +174,7 @@ public final class ChaosStandbyCommand implements Callable<Integer> {
                 VerdictText.verdict(outcome.judgements()),
                 done.size() - drains,
                 drains,
-                done.stream().mapToLong(StandbyRun.RoundFigures::acknowledged).sum(),
-                done.stream().mapToLong(StandbyRun.RoundFigures::beyondFork).sum());
+                done.stream().mapToLong(StandbyPlan.RoundFigures::acknowledged).sum(),
+                done.stream().mapToLong(StandbyPlan.RoundFigures::beyondFork).sum());
     }
 }

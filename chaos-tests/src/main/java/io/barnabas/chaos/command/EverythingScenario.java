@@ -5,7 +5,7 @@ import io.barnabas.chaos.rules.everything.PlanText;
 import io.barnabas.chaos.rules.everything.RandomPlan;
 import io.barnabas.chaos.rules.everything.RandomPlans;
 import io.barnabas.chaos.rules.everything.Shrinker;
-import io.barnabas.chaos.run.everything.PlanRun;
+import io.barnabas.chaos.run.everything.EverythingPlan;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.net.common.text.Causes;
 import java.io.IOException;
@@ -152,7 +152,7 @@ final class EverythingScenario {
         tell("== " + write(plan, logs.resolve("plan")));
         PlanText.lines(plan).subList(0, 1 + plan.topics().size()).forEach(this::tell);
         try {
-            List<Judgement> judgements = PlanRun.run(plan, home, earlier, logs, settings, this::tell).stream()
+            List<Judgement> judgements = EverythingPlan.run(plan, home, earlier, logs, settings, this::tell).stream()
                     .map(EverythingScenario::shortened)
                     .toList();
             VerdictText.print(out, judgements);

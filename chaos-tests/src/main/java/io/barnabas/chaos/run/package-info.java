@@ -1,5 +1,5 @@
 /**
- * The execution of a chaos run. {@link io.barnabas.chaos.run.ChaosRun} is the entry point:
+ * The execution of a chaos run. {@link io.barnabas.chaos.run.ScenarioPlan} is the entry point:
  * {@link io.barnabas.chaos.run.ActiveFaults} injects the faults of a plan while clients put the cluster under load, and
  * {@link io.barnabas.chaos.run.load.Recorder} records every event.
  */

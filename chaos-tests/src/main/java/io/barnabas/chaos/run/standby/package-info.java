@@ -1,5 +1,5 @@
 /**
- * A run with two clusters that take turns as source and standby. {@link io.barnabas.chaos.run.standby.StandbyRun}
+ * A run with two clusters that take turns as source and standby. {@link io.barnabas.chaos.run.standby.StandbyPlan}
  * executes the rounds and records their facts.
  */
 @NullMarked

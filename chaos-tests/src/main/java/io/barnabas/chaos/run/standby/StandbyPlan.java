@@ -10,8 +10,8 @@ import io.barnabas.chaos.rules.history.Fact;
 import io.barnabas.chaos.rules.history.Round;
 import io.barnabas.chaos.rules.history.Write;
 import io.barnabas.chaos.rules.plan.RoundPlan;
-import io.barnabas.chaos.run.ChaosRun;
 import io.barnabas.chaos.run.Commentary;
+import io.barnabas.chaos.run.ScenarioPlan;
 import io.barnabas.chaos.run.load.Inspections;
 import io.barnabas.chaos.run.load.Journal;
 import io.barnabas.chaos.run.load.Recorder;
@@ -31,7 +31,7 @@ import java.util.function.Consumer;
 import org.apache.kafka.common.KafkaException;
 
 /** A whole run: it starts two clusters, executes the rounds of a seed, and checks the journal. */
-public final class StandbyRun {
+public final class StandbyPlan {
 
     /** Added to the line's delay: a fetch reports the source's end as it was when the response left. */
     private static final Duration LAG_TOLERANCE = Duration.ofMillis(200);
@@ -94,7 +94,7 @@ public final class StandbyRun {
     private final Consumer<String> tell;
 
     /** @param tell receives progress messages */
-    public StandbyRun(Options options, Consumer<String> tell) {
+    public StandbyPlan(Options options, Consumer<String> tell) {
         this.options = options;
         this.tell = tell;
     }
@@ -107,7 +107,7 @@ public final class StandbyRun {
     public Outcome run() throws IOException, InterruptedException {
         Clusters clusters = options.clusters();
         LagNotUnderstated lag = new LagNotUnderstated();
-        Path file = ChaosRun.journal(options.directory());
+        Path file = ScenarioPlan.journal(options.directory());
         String network;
         List<String> troubles = new ArrayList<>();
         List<RoundFigures> figures = new ArrayList<>();

@@ -48,7 +48,7 @@ import org.apache.kafka.clients.admin.Admin;
  * A whole run. It starts a cluster and the workloads, executes a plan of faults, heals them, reads all records back,
  * and checks the journal. For one thread.
  */
-public final class ChaosRun {
+public final class ScenarioPlan {
 
     private static final int FEW_NODES = 3;
     private static final int CROWDED_EASE = 4;
@@ -125,7 +125,7 @@ public final class ChaosRun {
     private boolean recovered = true;
 
     /** @param tell receives progress messages */
-    public ChaosRun(Options options, Consumer<String> tell) {
+    public ScenarioPlan(Options options, Consumer<String> tell) {
         this.options = options;
         this.tell = tell;
     }

@@ -10,7 +10,7 @@ import io.barnabas.chaos.rules.everything.Action;
 import io.barnabas.chaos.rules.everything.RandomPlan;
 import io.barnabas.chaos.rules.history.Excuse;
 import io.barnabas.chaos.rules.history.Fact;
-import io.barnabas.chaos.run.ChaosRun;
+import io.barnabas.chaos.run.ScenarioPlan;
 import io.barnabas.chaos.run.load.Inspections;
 import io.barnabas.chaos.run.load.Journal;
 import io.barnabas.chaos.run.load.Recorder;
@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 
 /** Runs one plan on new clusters, and judges it. */
-public final class PlanRun {
+public final class EverythingPlan {
 
     private static final int DISK_MB = 512;
     private static final int SINGLE_DISK_MB = 1024;
@@ -53,7 +53,8 @@ public final class PlanRun {
     private final Map<String, String> settings;
     private final Optional<TrustStore> trustStore;
 
-    private PlanRun(RandomPlan plan, Path home, Optional<Path> earlier, Path directory, Map<String, String> more) {
+    private EverythingPlan(
+            RandomPlan plan, Path home, Optional<Path> earlier, Path directory, Map<String, String> more) {
         this.earlier = earlier.filter(_ -> plan.has(RandomPlan.Feature.UPGRADE));
         this.plan = plan;
         this.home = home;
@@ -97,8 +98,8 @@ public final class PlanRun {
         if (plan.has(RandomPlan.Feature.UPGRADE) && earlier.isEmpty()) {
             throw new IllegalStateException("the plan has the feature 'upgrade', so it needs --upgrade-from");
         }
-        PlanRun run = new PlanRun(plan, home, earlier, directory, settings);
-        Path file = ChaosRun.journal(directory);
+        EverythingPlan run = new EverythingPlan(plan, home, earlier, directory, settings);
+        Path file = ScenarioPlan.journal(directory);
         try (Journal journal = new Journal(file)) {
             Recorder recorder = new Recorder(System::nanoTime, journal);
             recorder.started("everything", plan.seed(), RandomPlan.FIRST_NODES, System.currentTimeMillis());
