@@ -2,7 +2,7 @@ package io.barnabas.chaos.command;
 
 import io.barnabas.chaos.attack.Attack;
 import io.barnabas.chaos.run.AttackRun;
-import io.barnabas.chaos.run.ScenarioPlan;
+import io.barnabas.chaos.run.ChaosRun;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Durations;
 import io.barnabas.cli.shared.Output;
@@ -109,14 +109,14 @@ public final class ChaosAttackCommand implements Callable<Integer> {
         }
         VerdictText.print(out, outcome.report());
         print(out, outcome.harms());
-        out.println("journal: " + ScenarioPlan.journal(place));
+        out.println("journal: " + ChaosRun.journal(place));
         out.println((outcome.passed(limit) ? "unharmed: " : "HARMED: ") + VerdictText.line(outcome.report()));
         if (output.isJson()) {
             Map<String, Object> fields = VerdictText.fields(outcome.report());
             fields.put("passed", outcome.passed(limit));
             fields.put("recovered", outcome.recovered());
             fields.put("attacks", outcome.harms().stream().map(this::fields).toList());
-            fields.put("journal", ScenarioPlan.journal(place).toString());
+            fields.put("journal", ChaosRun.journal(place).toString());
             Output.json(spec.commandLine().getOut(), fields);
         }
         return outcome.passed(limit) ? 0 : 1;

@@ -2,6 +2,7 @@ package io.barnabas.chaos.command;
 
 import io.barnabas.chaos.report.ReportPage;
 import io.barnabas.chaos.rules.everything.RandomPlan;
+import io.barnabas.chaos.run.ChaosRun;
 import io.barnabas.chaos.run.ScenarioPlan;
 import io.barnabas.chaos.run.load.Journal;
 import io.barnabas.cli.shared.CommandFailedException;
@@ -151,7 +152,7 @@ public final class ChaosRunCommand implements Callable<Integer> {
         long number = RunSetup.seed(seed);
         Path directory = RunSetup.directory(this.directory, scenario.text().replace(',', '+') + "-" + number);
         PrintWriter out = output.messages();
-        out.println("seed " + number + ", journal " + ScenarioPlan.journal(directory));
+        out.println("seed " + number + ", journal " + ChaosRun.journal(directory));
         ScenarioPlan.Options options = new ScenarioPlan.Options(
                 distribution == null ? RunSetup.home() : distribution,
                 directory,

@@ -121,7 +121,7 @@ public final class AttackRun {
      * @throws IllegalStateException when the cluster does not start
      */
     public Outcome run() throws InterruptedException {
-        Path file = ScenarioPlan.journal(options.directory());
+        Path file = ChaosRun.journal(options.directory());
         boolean disks = options.attacks().stream().anyMatch(Attack::needsDisks);
 
         try (Journal journal = new Journal(file);

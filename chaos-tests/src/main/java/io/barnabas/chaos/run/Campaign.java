@@ -19,7 +19,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
- * The execution of a plan: it injects and heals the faults, and waits for the cluster to recover. For one thread and
+ * The steps of scenarios: it injects and heals the faults on time, and waits for the cluster to recover. For one thread and
  * one use.
  */
 final class Campaign {
@@ -33,7 +33,6 @@ final class Campaign {
     private static final long PROGRESS_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    private final Plan plan;
     private final ActiveFaults active;
     private final Victims victims;
     private final Recorder recorder;
@@ -41,8 +40,18 @@ final class Campaign {
     private final Commentary commentary;
     private final Optional<ProbeLoad> probes;
     private final InjectedFaults faults;
-    private final long beginNs = System.nanoTime();
-    private long nextProgressNs = beginNs + PROGRESS_NS;
+    private long beginNs;
+
+    /** The time from which the steps of the present scenario count. */
+    private long shiftedNs;
+
+    private long nextProgressNs;
+    private String scenario = "";
+    private String turn = "";
+
+    /** The kind of the last fault. */
+    private String kind = "";
+
     private boolean recovered = true;
 
     Campaign(
@@ -54,7 +63,6 @@ final class Campaign {
             Commentary commentary,
             Optional<ProbeLoad> probes) {
         this.probes = probes;
-        this.plan = plan;
         this.active = active;
         this.victims = victims;
         this.recorder = recorder;
@@ -63,78 +71,85 @@ final class Campaign {
         this.faults = new InjectedFaults(plan);
     }
 
+    /** Makes now the time from which the steps count. */
+    void start() {
+        beginNs = System.nanoTime();
+        shiftedNs = beginNs;
+        nextProgressNs = beginNs + PROGRESS_NS;
+    }
+
     /**
-     * Executes the plan, and heals all faults as far as possible.
+     * Heals all faults as far as possible.
      *
      * @return whether the cluster was available again each time
      */
-    boolean run() {
-        follow();
+    boolean finish() {
         healAll();
         recorder.turnBegins("");
         waitUntil(System.nanoTime() + CALM_NS);
         return recovered;
     }
 
-    /** Returns the result of the check that {@link #run} has injected a fault of each scenario. */
+    /** Returns the result of the check that a fault of each scenario was injected. */
     Judgement judgement(List<String> named) {
         return faults.judgement(named);
     }
 
     /**
-     * Executes the steps. When the cluster or a command is slow, the later steps of the scenario are postponed, so that
+     * Executes a step. When the cluster or a command is slow, the later steps of the scenario are postponed, so that
      * faults keep their durations. A fault that would begin after the end of its turn is skipped, unless its scenario has had none.
+     *
+     * @return false if the cluster is not available although it should be
      */
-    private void follow() {
-        long shiftedNs = beginNs;
-        String scenario = "";
-        String turn = "";
-        String kind = "";
-        for (Step step : plan.steps()) {
-            if (step instanceof Step.Begin begin && !begin.scenario().equals(scenario)) {
-                scenario = begin.scenario();
-                shiftedNs = beginNs;
-            }
-            if (skips(step)) {
-                continue;
-            }
-            waitUntil(shiftedNs + step.at().toNanos());
-            commentary.note(active.startEnded());
-            switch (step) {
-                case Step.Begin begin -> {
-                    if (begin.expectsService() && !serves()) {
-                        faults.missed(begin, "the cluster did not serve");
-                        return;
-                    }
-                    kind = begin.what().kind();
-                    if (ProbedFaults.isProbed(kind)) {
-                        awaitCalm();
-                    }
-                    shiftedNs = System.nanoTime() - step.at().toNanos();
-                    if (!skips(begin)) {
-                        if (!begin.scenario().equals(turn)) {
-                            turn = begin.scenario();
-                            recorder.turnBegins(turn);
-                        }
-                        inject(begin);
-                    }
-                }
-                case Step.Heal heal -> {
-                    if (heal.expectsService() && !serves()) {
-                        return;
-                    }
-                    if (ProbedFaults.isProbed(kind)) {
-                        awaitProgress(kind);
-                    }
-                    active.heal(heal.fault()).ifPresent(trouble -> commentary.say("healing is postponed: " + trouble));
-                    if (ProbedFaults.isProbed(kind)) {
-                        // Even if the run is late, the next fault must not delay the clients that this repair has to
-                        // serve.
-                        waitUntil(System.nanoTime() + ServiceResumes.WINDOW.toNanos() + PROMPT_NS);
-                    }
-                }
-            }
+    boolean execute(Step step) {
+        if (step instanceof Step.Begin begin && !begin.scenario().equals(scenario)) {
+            scenario = begin.scenario();
+            shiftedNs = beginNs;
         }
+        if (skips(step)) {
+            return true;
+        }
+        waitUntil(shiftedNs + step.at().toNanos());
+        commentary.note(active.startEnded());
+        return switch (step) {
+            case Step.Begin begin -> begin(begin);
+            case Step.Heal heal -> heal(heal);
+        };
+    }
+
+    private boolean begin(Step.Begin begin) {
+        if (begin.expectsService() && !serves()) {
+            faults.missed(begin, "the cluster did not serve");
+            return false;
+        }
+        kind = begin.what().kind();
+        if (ProbedFaults.isProbed(kind)) {
+            awaitCalm();
+        }
+        shiftedNs = System.nanoTime() - begin.at().toNanos();
+        if (!skips(begin)) {
+            if (!begin.scenario().equals(turn)) {
+                turn = begin.scenario();
+                recorder.turnBegins(turn);
+            }
+            inject(begin);
+        }
+        return true;
+    }
+
+    private boolean heal(Step.Heal heal) {
+        if (heal.expectsService() && !serves()) {
+            return false;
+        }
+        if (ProbedFaults.isProbed(kind)) {
+            awaitProgress();
+        }
+        active.heal(heal.fault()).ifPresent(trouble -> commentary.say("healing is postponed: " + trouble));
+        if (ProbedFaults.isProbed(kind)) {
+            // Even if the run is late, the next fault must not delay the clients that this repair has to serve.
+            waitUntil(System.nanoTime() + ServiceResumes.WINDOW.toNanos() + PROMPT_NS);
+        }
+        return true;
     }
 
     /** Waits until every node leads its partitions again, and no client is delayed by the last fault or a cold start. */
@@ -146,7 +161,7 @@ final class Campaign {
     }
 
     /** Waits until the clients that are at work now have been served, or have passed the limit. */
-    private void awaitProgress(String kind) {
+    private void awaitProgress() {
         long nowNs = System.nanoTime();
         await(
                 () -> probes.orElseThrow().hasEnded(task -> ProbedFaults.covers(kind, task), nowNs),

@@ -4,8 +4,8 @@ import io.barnabas.chaos.bucket.S3Server;
 import io.barnabas.chaos.cluster.ChaosCluster;
 import io.barnabas.chaos.cluster.NodeClock;
 import io.barnabas.chaos.rules.Promises;
-import io.barnabas.chaos.rules.check.Judgement;
 import io.barnabas.chaos.rules.check.Report;
+import io.barnabas.chaos.rules.history.Event;
 import io.barnabas.chaos.rules.plan.Fault;
 import io.barnabas.chaos.rules.plan.Plan;
 import io.barnabas.chaos.rules.plan.Powers;
@@ -15,13 +15,11 @@ import io.barnabas.chaos.rules.plan.Schedule;
 import io.barnabas.chaos.run.load.BacklogLoad;
 import io.barnabas.chaos.run.load.DelayedLoad;
 import io.barnabas.chaos.run.load.HealthPoller;
-import io.barnabas.chaos.run.load.Inspections;
-import io.barnabas.chaos.run.load.Journal;
 import io.barnabas.chaos.run.load.LoadContext;
 import io.barnabas.chaos.run.load.ProbeLoad;
-import io.barnabas.chaos.run.load.Recorder;
 import io.barnabas.chaos.run.load.Workload;
 import io.barnabas.chaos.run.load.Workloads;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -33,30 +31,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 
-/**
- * A whole run. It starts a cluster and the workloads, executes a plan of faults, heals them, reads all records back,
- * and checks the journal. For one thread.
- */
-public final class ScenarioPlan {
-
+/** The plan of some scenarios: one cluster, the workloads, and the faults that {@link Schedule} draws from a seed. For one use. */
+public final class ScenarioPlan implements RunPlan<ScenarioExecution> {
     private static final int FEW_NODES = 3;
     private static final int CROWDED_EASE = 4;
 
     /** On a small machine, the optimizing compilers of the nodes would delay the clients in the first minutes. */
     private static final Map<String, String> QUICK_COMPILER = Map.of("BARNABAS_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
 
-    private static final Duration READING = Duration.ofSeconds(120);
     private static final int DISK_MB = 512;
     /** Twice the amount that the workloads write in a minute. */
     private static final int DISK_MB_PER_MINUTE = 40;
@@ -117,22 +103,13 @@ public final class ScenarioPlan {
 
     private final Options options;
     private final Consumer<String> tell;
-    private final List<String> troubles = new ArrayList<>();
-
-    /** The results of the checks that single scenarios make on the running cluster. */
-    private final List<Judgement> judgements = new ArrayList<>();
-
-    private boolean recovered = true;
+    private final LiveFigures figures = new LiveFigures(Promises.UNAVAILABLE_NS);
+    private Optional<S3Bucket> bucket = Optional.empty();
 
     /** @param tell receives progress messages */
     public ScenarioPlan(Options options, Consumer<String> tell) {
         this.options = options;
         this.tell = tell;
-    }
-
-    /** Returns the journal file in a run's directory. */
-    public static Path journal(Path directory) {
-        return directory.resolve("journal.jsonl");
     }
 
     /**
@@ -142,33 +119,65 @@ public final class ScenarioPlan {
      * @throws IllegalStateException when the cluster does not start
      */
     public Outcome run() {
-        Path file = journal(options.directory());
-        Plan plan;
-        try (Journal journal = new Journal(file);
-                S3Bucket bucket = needs(Fault.Needs.BUCKET)
-                        ? S3Bucket.start(options.directory().resolve("bucket"), options.nodes() + 1, options.seed())
-                        : null;
-                ChaosCluster cluster = ChaosCluster.start(clusterOptions(), tell)) {
-            plan = Schedule.of(
-                    options.scenarios(), options.preferred(), powers(cluster), options.duration(), options.seed());
-            tell.accept(options.nodes() + " nodes serve: " + cluster.description());
-            plan.leftOut().forEach(scenario -> tell.accept("skipped: " + scenario));
-            LiveFigures figures = new LiveFigures(Promises.UNAVAILABLE_NS);
-            Recorder recorder = new Recorder(System::nanoTime, journal, figures);
-            recorder.started(options.name(), options.seed(), options.nodes(), System.currentTimeMillis());
-            runOn(cluster, Optional.ofNullable(bucket), plan, recorder, figures);
-            judgements.forEach(judgement -> recorder.note(judgement.fact()));
-            Inspections.finish(
-                    List.of(cluster),
-                    recovered ? List.of() : List.of("the cluster did not recover: " + String.join("; ", troubles)),
-                    recorder);
+        Path file = ChaosRun.journal(options.directory());
+        try {
+            ChaosRun.Result<ScenarioExecution> result = ChaosRun.run(this, tell);
+            ScenarioExecution ended = result.execution();
+            return new Outcome(ended.plan(), result.report(), file, ended.troubles(), ended.hasRecovered());
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write " + file, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("the run was interrupted", e);
         }
-        return new Outcome(plan, Promises.examine(Journal.of(file)), file, troubles, recovered);
+    }
+
+    @Override
+    public Setup setup() {
+        return new Setup(
+                options.name(),
+                options.seed(),
+                options.nodes(),
+                options.directory(),
+                clusterOptions(),
+                Optional.empty(),
+                Duration.ZERO);
+    }
+
+    @Override
+    public Closeable startServices() throws IOException {
+        if (!needs(Fault.Needs.BUCKET)) {
+            return () -> {};
+        }
+        S3Bucket started = S3Bucket.start(options.directory().resolve("bucket"), options.nodes() + 1, options.seed());
+        bucket = Optional.of(started);
+        return started::close;
+    }
+
+    @Override
+    public void observe(Event event) {
+        figures.accept(event);
+    }
+
+    @Override
+    public ScenarioExecution prepare(Stage stage) throws InterruptedException {
+        ChaosCluster cluster = stage.first();
+        Plan plan = Schedule.of(
+                options.scenarios(), options.preferred(), powers(cluster), options.duration(), options.seed());
+        tell.accept(options.nodes() + " nodes serve: " + cluster.description());
+        plan.leftOut().forEach(scenario -> tell.accept("skipped: " + scenario));
+        LoadContext context = context(plan, stage);
+        Admin admin = cluster.admin();
+        try {
+            ScenarioExecution.Load load = load(plan, context, admin);
+            for (Workload workload : load.all()) {
+                workload.prepare(admin);
+            }
+            return new ScenarioExecution(options, plan, stage, admin, load, bucket, figures);
+        } catch (RuntimeException | InterruptedException e) {
+            admin.close();
+            throw e;
+        }
     }
 
     private ChaosCluster.Options clusterOptions() {
@@ -281,78 +290,24 @@ public final class ScenarioPlan {
         return new Powers(options.nodes(), met);
     }
 
-    private void runOn(
-            ChaosCluster cluster, Optional<S3Bucket> bucket, Plan plan, Recorder recorder, LiveFigures figures)
-            throws InterruptedException {
-        boolean balances = plan.has(Fault.OfBalancer.class);
+    private LoadContext context(Plan plan, Stage stage) {
         // With few replicas, a topic can be created while nodes are down. It must still survive the plan.
         int fewestReplicas = plan.has(Fault.DestroysReplicas.class) ? 2 : 1;
-        int churnReplicas = balances ? BalanceTrial.REPLICAS : fewestReplicas;
-        LoadContext context = new LoadContext(
-                recorder, cluster.bootstrap(), cluster::addresses, options.seed(), ease(), churnReplicas);
-        List<Workload> workloads = workloads(plan, context);
-        workloads.add(new HealthPoller(context));
-        BacklogLoad backlog = new BacklogLoad(context);
-        bucket.ifPresent(_ -> workloads.add(backlog));
-        try (Admin admin = cluster.admin()) {
-            Victims victims = new Victims(admin, cluster::members);
-            Optional<ProbeLoad> probes =
-                    checksAvailability() ? Optional.of(new ProbeLoad(context, admin)) : Optional.empty();
-            probes.ifPresent(workloads::add);
-            for (Workload workload : workloads) {
-                workload.prepare(admin);
-            }
-            Commentary commentary = new Commentary(tell, troubles, System.nanoTime());
-            Optional<BucketTrial> trial =
-                    bucket.map(present -> new BucketTrial(cluster, present, admin, backlog, victims, commentary));
-            Optional<BalanceTrial> balance = balances
-                    ? Optional.of(new BalanceTrial(cluster, admin, victims, recorder, commentary))
-                    : Optional.empty();
-            balance.ifPresent(BalanceTrial::noteTopics);
-            Moves moves = new Moves(cluster, victims, recorder);
-            Machines machines = new Machines(cluster, System::currentTimeMillis, commentary);
-            ActiveFaults active = new ActiveFaults(
-                    cluster, recorder, victims, new Nemesis(machines, commentary, Optional.of(moves), trial, balance));
-            workloads.forEach(Workload::start);
-            Campaign campaign = new Campaign(plan, active, victims, recorder, figures, commentary, probes);
-            recovered = campaign.run();
-            judgements.add(campaign.judgement(
-                    options.preferred().stream().map(Scenario::name).toList()));
+        int churnReplicas = plan.has(Fault.OfBalancer.class) ? BalanceTrial.REPLICAS : fewestReplicas;
+        ChaosCluster cluster = stage.first();
+        return new LoadContext(
+                stage.recorder(), cluster.bootstrap(), cluster::addresses, options.seed(), ease(), churnReplicas);
+    }
 
-            moves.lostJournals().ifPresent(judgements::add);
-            if (cluster.hasEarlierRelease()) {
-                UpgradeFinish finish = new UpgradeFinish(cluster, victims, active, commentary);
-                LongSupplier acknowledged = () ->
-                        workloads.stream().mapToLong(Workload::acknowledged).sum();
-                afterwards(() -> finish.run(acknowledged, Long.hashCode(options.seed())), commentary);
-            }
-            if (trial.isPresent()) {
-                afterwards(trial.get()::stopDamage, commentary);
-            }
-            commentary.say("stopping the clients");
-            afterwards(workloads, workload -> workload::stop, commentary);
-            balance.map(BalanceTrial::finish).ifPresent(judgements::addAll);
-            if (trial.isPresent()) {
-                afterwards(trial.get()::awaitUploads, commentary);
-            }
-            commentary.say("reading all records back");
-            afterwards(workloads, workload -> () -> workload.readBack(READING), commentary);
-            if (recovered) {
-                Inspections.compareReplicas(cluster, recorder);
-            }
-            if (trial.isPresent()) {
-                ClusterLoss loss = new ClusterLoss(cluster, bucket.orElseThrow(), commentary);
-                // A cluster that has not recovered has already failed the run, and this step would only wait for
-                // minutes.
-                if (recovered) {
-                    afterwards(() -> loss.run(admin, trial.get().topics()), commentary);
-                }
-                judgements.addAll(trial.get().judgements());
-                judgements.addAll(loss.judgements());
-            }
-        } finally {
-            workloads.forEach(Workload::close);
-        }
+    private ScenarioExecution.Load load(Plan plan, LoadContext context, Admin admin) {
+        List<Workload> all = workloads(plan, context);
+        all.add(new HealthPoller(context));
+        BacklogLoad backlog = new BacklogLoad(context);
+        bucket.ifPresent(_ -> all.add(backlog));
+        Optional<ProbeLoad> probes =
+                checksAvailability() ? Optional.of(new ProbeLoad(context, admin)) : Optional.empty();
+        probes.ifPresent(all::add);
+        return new ScenarioExecution.Load(all, backlog, probes);
     }
 
     private List<Workload> workloads(Plan plan, LoadContext context) {
@@ -377,46 +332,5 @@ public final class ScenarioPlan {
                 new ArrayList<>(manyPartitions ? Workloads.all(context) : Workloads.withFewPartitions(context));
         workloads.removeIf(workload -> workload instanceof DelayedLoad && !canDelay);
         return workloads;
-    }
-
-    /** A step at the end of a run. */
-    @FunctionalInterface
-    private interface LastAct {
-        void run() throws InterruptedException;
-    }
-
-    /** Runs a step for all workloads concurrently, since they mostly wait. */
-    private void afterwards(List<Workload> workloads, Function<Workload, LastAct> act, Commentary commentary)
-            throws InterruptedException {
-        List<Callable<Boolean>> tasks = workloads.stream()
-                .<Callable<Boolean>>map(workload -> () -> {
-                    act.apply(workload).run();
-                    return true;
-                })
-                .toList();
-        try (ExecutorService threads = Executors.newCachedThreadPool()) {
-            for (Future<Boolean> done : threads.invokeAll(tasks)) {
-                if (done.state() == Future.State.FAILED) {
-                    afterwards(() -> rethrow(done.exceptionNow()), commentary);
-                }
-            }
-        }
-    }
-
-    private static void rethrow(Throwable failure) {
-        throw failure instanceof RuntimeException unchecked ? unchecked : new CompletionException(failure);
-    }
-
-    /**
-     * Runs a step. Its failure after all faults are healed counts as a failed recovery, and the journal is still
-     * checked.
-     */
-    private void afterwards(LastAct act, Commentary commentary) throws InterruptedException {
-        try {
-            act.run();
-        } catch (IllegalStateException e) {
-            recovered = false;
-            commentary.note(List.of(e.getMessage()));
-        }
     }
 }

@@ -1,41 +1,36 @@
 package io.barnabas.chaos.run.everything;
 
-import io.barnabas.chaos.cluster.ChaosCluster;
 import io.barnabas.chaos.cluster.ChaosNode;
 import io.barnabas.chaos.cluster.ClusterPair;
 import io.barnabas.chaos.rules.everything.RandomPlan;
 import io.barnabas.chaos.rules.history.Fact;
 import io.barnabas.chaos.rules.history.Write;
 import io.barnabas.chaos.run.Commentary;
-import io.barnabas.chaos.run.load.Recorder;
+import io.barnabas.chaos.run.RunPlan;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** The cluster that the faults of a plan hit, and its standby if it has one. */
 record Clusters(PlanSite first, Optional<Standby> standby, Path directory, PlanLedger ledger, Commentary commentary) {
 
-    static Clusters of(ChaosCluster cluster, Path directory, Recorder recorder, Consumer<String> tell)
-            throws IOException {
-        PlanLedger ledger = new PlanLedger(recorder);
-        Commentary commentary = new Commentary(tell, new ArrayList<>(), System.nanoTime());
+    static Clusters of(RunPlan.Stage stage, Path directory) throws IOException {
+        PlanLedger ledger = new PlanLedger(stage.recorder());
+        Commentary commentary = stage.commentary();
+        PlanSite first = PlanSite.of(stage.first(), directory, ledger, commentary);
+        if (stage.pair().isEmpty()) {
+            return new Clusters(first, Optional.empty(), directory, ledger, commentary);
+        }
+        ClusterPair pair = stage.pair().get();
+        PlanSite second = PlanSite.of(pair.second(), directory.resolve(Standby.NAME), ledger, commentary);
         return new Clusters(
-                PlanSite.of(cluster, directory, ledger, commentary), Optional.empty(), directory, ledger, commentary);
-    }
-
-    static Clusters of(ClusterPair pair, Path directory, Recorder recorder, Consumer<String> tell) throws IOException {
-        Clusters one = of(pair.first(), directory, recorder, tell);
-        PlanSite second = PlanSite.of(pair.second(), directory.resolve(Standby.NAME), one.ledger, one.commentary);
-        Standby standby = new Standby(pair, one.first, second, one.ledger);
-        return new Clusters(one.first, Optional.of(standby), directory, one.ledger, one.commentary);
+                first, Optional.of(new Standby(pair, first, second, ledger)), directory, ledger, commentary);
     }
 
     List<PlanSite> all() {

@@ -1,20 +1,13 @@
 package io.barnabas.chaos.run.everything;
 
 import io.barnabas.chaos.cluster.ChaosCluster;
-import io.barnabas.chaos.cluster.ClusterPair;
 import io.barnabas.chaos.cluster.NodeClock;
 import io.barnabas.chaos.cluster.TrustStore;
-import io.barnabas.chaos.rules.Promises;
 import io.barnabas.chaos.rules.check.Judgement;
 import io.barnabas.chaos.rules.everything.Action;
 import io.barnabas.chaos.rules.everything.RandomPlan;
-import io.barnabas.chaos.rules.history.Excuse;
-import io.barnabas.chaos.rules.history.Fact;
-import io.barnabas.chaos.run.ScenarioPlan;
-import io.barnabas.chaos.run.load.Inspections;
-import io.barnabas.chaos.run.load.Journal;
-import io.barnabas.chaos.run.load.Recorder;
-import io.barnabas.chaos.run.load.facts.Clients;
+import io.barnabas.chaos.run.ChaosRun;
+import io.barnabas.chaos.run.RunPlan;
 import io.barnabas.chaos.run.load.facts.Registry;
 import io.barnabas.chaos.run.load.facts.RevokedReader;
 import io.barnabas.cli.conditions.HostCommandException;
@@ -29,11 +22,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 
-/** Runs one plan on new clusters, and judges it. */
-public final class EverythingPlan {
+/** A plan of the scenario {@code everything}, with the clusters that its features need. */
+public final class EverythingPlan implements RunPlan<EverythingExecution> {
 
     private static final int DISK_MB = 512;
     private static final int SINGLE_DISK_MB = 1024;
@@ -49,6 +41,7 @@ public final class EverythingPlan {
 
     private final RandomPlan plan;
     private final Path home;
+    private final Path directory;
     private final Optional<Path> earlier;
     private final Map<String, String> settings;
     private final Optional<TrustStore> trustStore;
@@ -58,6 +51,7 @@ public final class EverythingPlan {
         this.earlier = earlier.filter(_ -> plan.has(RandomPlan.Feature.UPGRADE));
         this.plan = plan;
         this.home = home;
+        this.directory = directory;
         this.trustStore = Optional.of(new TrustStore(directory.resolve("trusted.pem")))
                 .filter(_ -> plan.has(RandomPlan.Feature.SECURE));
         this.settings = new TreeMap<>(Map.of(
@@ -98,41 +92,47 @@ public final class EverythingPlan {
         if (plan.has(RandomPlan.Feature.UPGRADE) && earlier.isEmpty()) {
             throw new IllegalStateException("the plan has the feature 'upgrade', so it needs --upgrade-from");
         }
-        EverythingPlan run = new EverythingPlan(plan, home, earlier, directory, settings);
-        Path file = ScenarioPlan.journal(directory);
-        try (Journal journal = new Journal(file)) {
-            Recorder recorder = new Recorder(System::nanoTime, journal);
-            recorder.started("everything", plan.seed(), RandomPlan.FIRST_NODES, System.currentTimeMillis());
-            run.start(directory, recorder, tell);
+        try {
+            return ChaosRun.run(new EverythingPlan(plan, home, earlier, directory, settings), tell)
+                    .report()
+                    .tried();
         } catch (HostCommandException e) {
             throw new IllegalStateException(Causes.message(e), e);
         }
-        return Promises.examine(Journal.of(file)).tried();
     }
 
-    private void start(Path directory, Recorder recorder, Consumer<String> tell)
-            throws IOException, InterruptedException {
-        ChaosCluster.Options first = firstCluster(directory);
-        if (!plan.has(RandomPlan.Feature.STANDBY)) {
-            try (ChaosCluster cluster = ChaosCluster.start(first, _ -> {})) {
-                prepare(cluster);
-                runOn(Clusters.of(cluster, directory, recorder, tell));
-                return;
-            }
-        }
-        ChaosCluster.Options second = singleNode(directory.resolve(Standby.NAME));
-        try (ClusterPair pair = ClusterPair.start(first, second, Duration.ZERO, _ -> {})) {
-            prepare(pair.first());
-            runOn(Clusters.of(pair, directory, recorder, tell));
-        }
+    @Override
+    public Setup setup() {
+        Optional<ChaosCluster.Options> second = plan.has(RandomPlan.Feature.STANDBY)
+                ? Optional.of(singleNode(directory.resolve(Standby.NAME)))
+                : Optional.empty();
+        return new Setup(
+                "everything", plan.seed(), RandomPlan.FIRST_NODES, directory, firstCluster(), second, Duration.ZERO);
     }
 
-    private ChaosCluster.Options singleNode(Path directory) {
+    @Override
+    public EverythingExecution prepare(Stage stage) throws IOException, InterruptedException {
+        stage.first().links().impose(plan.conditions());
+        grow(stage.first());
+        Clusters clusters = Clusters.of(stage, directory);
+        return new EverythingExecution(plan, clusters, new OtherClusters(plan, clusters, this::singleNode));
+    }
+
+    private ChaosCluster.Options singleNode(Path ownDirectory) {
         return new ChaosCluster.Options(
-                home, directory, 1, 0, true, SINGLE_DISK_MB, settings, Optional.empty(), _ -> QUICK_START, trustStore);
+                home,
+                ownDirectory,
+                1,
+                0,
+                true,
+                SINGLE_DISK_MB,
+                settings,
+                Optional.empty(),
+                _ -> QUICK_START,
+                trustStore);
     }
 
-    private ChaosCluster.Options firstCluster(Path directory) {
+    private ChaosCluster.Options firstCluster() {
         int nodes = plan.has(RandomPlan.Feature.GROWN) ? 1 : RandomPlan.FIRST_NODES;
         Map<String, String> all = new TreeMap<>(settings);
         if (plan.has(RandomPlan.Feature.GROWN) && earlier.isPresent()) {
@@ -162,11 +162,6 @@ public final class EverythingPlan {
                 trustStore);
     }
 
-    private void prepare(ChaosCluster cluster) throws InterruptedException {
-        cluster.links().impose(plan.conditions());
-        grow(cluster);
-    }
-
     /** Adds nodes to a cluster that has begun with one, and waits until they are voters. */
     private void grow(ChaosCluster cluster) throws InterruptedException {
         if (!plan.has(RandomPlan.Feature.GROWN)) {
@@ -187,53 +182,5 @@ public final class EverythingPlan {
         } catch (ExecutionException e) {
             throw new IllegalStateException("the cluster does not grow: " + Causes.message(e), e);
         }
-    }
-
-    private void runOn(Clusters clusters) throws IOException, InterruptedException {
-        PlanLedger ledger = clusters.ledger();
-
-        OtherClusters others = new OtherClusters(plan, clusters, this::singleNode);
-        Optional<BusyLoad> load =
-                plan.has(RandomPlan.Feature.BUSY) ? Optional.of(new BusyLoad(plan, clusters)) : Optional.empty();
-        try (others;
-                PlanClients clients = new PlanClients(plan, clusters, load)) {
-            FailingJobs jobs = new FailingJobs(clusters);
-            Topics topics = new Topics(plan, clusters, clients);
-            CaReplacement ca = new CaReplacement(clusters.first(), ledger);
-            if (plan.has(Action.REPLACE_CA)) {
-                ca.prepare();
-            }
-            topics.prepare();
-            Revocations revocations = new Revocations(plan, clusters);
-            revocations.prepare();
-            new Operator(plan, clusters, clients, topics, others, jobs, ca).run();
-            if (load.isPresent() ? load.get().checkHealing(topics) : clusters.heal(topics)) {
-                if (clusters.hasFailedOver()) {
-                    clients.restartAll();
-                }
-                ledger.endExcuses(Excuse.Kind.FAILOVER, Excuse.Kind.CHOSEN_RECOVERY, Excuse.Kind.ADVISED_RECOVERY);
-                topics.resolveDeletions();
-                clients.setPaused(false);
-                ca.finish();
-                revocations.finish();
-                new FinalReader(plan, clusters, topics).read(clients);
-                jobs.check();
-            }
-            clients.stop(Clients.Role.values());
-            topics.noteExpiry();
-        }
-        ledger.excuses.stream()
-                .filter(excuse -> excuse.kind() != Excuse.Kind.EXPIRED)
-                .forEach(excuse ->
-                        clusters.commentary().say("the checks allow for " + excuse.kind() + " in " + excuse.topic()));
-        ledger.excuses.forEach(ledger::note);
-        ledger.note(clusters.countCopies(plan));
-        ledger.note(new Fact.Checkpoint());
-        clusters.all().forEach(site -> ledger.note(site.machines().unexplainedEnds()));
-        Inspections.finish(
-                Stream.concat(clusters.all().stream().map(PlanSite::cluster), others.all().stream())
-                        .toList(),
-                ledger.unresolved,
-                ledger.recorder());
     }
 }

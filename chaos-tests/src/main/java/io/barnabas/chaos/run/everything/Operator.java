@@ -44,6 +44,7 @@ final class Operator {
     private final Machines machines;
     private final Disks disks;
     private final Set<Integer> slowLeaders = new HashSet<>();
+    private boolean mustBeAvailable;
 
     Operator(
             RandomPlan plan,
@@ -66,27 +67,27 @@ final class Operator {
         this.cluster = site.cluster();
         this.machines = site.machines();
         this.disks = site.disks();
+        this.mustBeAvailable = !plan.has(RandomPlan.Feature.UPGRADE);
     }
 
-    void run() throws InterruptedException {
-        boolean mustBeAvailable = !plan.has(RandomPlan.Feature.UPGRADE);
-        for (PlanStep step : plan.steps()) {
-            clusters.commentary().say(PlanText.line(step));
-            long number = clusters.ledger().recorder().faultBegins("step", List.of(PlanText.line(step)));
-            carryOut(step);
-            clusters.ledger().recorder().faultEnds(number);
-            Thread.sleep(Duration.ofSeconds(step.pauseSeconds()));
-            mustBeAvailable &= step.action().keepsTopicsAvailable();
-            if (mustBeAvailable) {
-                for (String failure : passingClients.writeToAll(name ->
-                        plan.topics().stream().anyMatch(topic -> topic.name().equals(name)))) {
-                    clusters.ledger()
-                            .unresolved
-                            .add("after '" + PlanText.line(step) + "', without any fault, " + failure);
-                    mustBeAvailable = false;
-                }
+    void execute(PlanStep step) throws InterruptedException {
+        clusters.commentary().say(PlanText.line(step));
+        long number = clusters.ledger().recorder().faultBegins("step", List.of(PlanText.line(step)));
+        carryOut(step);
+        clusters.ledger().recorder().faultEnds(number);
+        Thread.sleep(Duration.ofSeconds(step.pauseSeconds()));
+        mustBeAvailable &= step.action().keepsTopicsAvailable();
+        if (mustBeAvailable) {
+            for (String failure : passingClients.writeToAll(name ->
+                    plan.topics().stream().anyMatch(topic -> topic.name().equals(name)))) {
+                clusters.ledger().unresolved.add("after '" + PlanText.line(step) + "', without any fault, " + failure);
+                mustBeAvailable = false;
             }
         }
+    }
+
+    /** Ends what the steps have left running. */
+    void finish() throws InterruptedException {
         operations.finish();
         others.stopClones();
     }

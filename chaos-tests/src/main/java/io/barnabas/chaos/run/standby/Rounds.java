@@ -253,7 +253,7 @@ final class Rounds {
         return lastFailover;
     }
 
-    /** Ends the clients. */
+    /** Ends the clients, if they still run. */
     void stop() throws InterruptedException {
         if (sampler != null) {
             sampler.stop();

@@ -1,40 +1,25 @@
 package io.barnabas.chaos.run.standby;
 
 import io.barnabas.chaos.cluster.ChaosCluster;
-import io.barnabas.chaos.cluster.ClusterPair;
-import io.barnabas.chaos.rules.Promises;
 import io.barnabas.chaos.rules.check.Judgement;
 import io.barnabas.chaos.rules.checkpoint.LagFigures;
-import io.barnabas.chaos.rules.checkpoint.LagNotUnderstated;
-import io.barnabas.chaos.rules.history.Fact;
-import io.barnabas.chaos.rules.history.Round;
-import io.barnabas.chaos.rules.history.Write;
-import io.barnabas.chaos.rules.plan.RoundPlan;
-import io.barnabas.chaos.run.Commentary;
-import io.barnabas.chaos.run.ScenarioPlan;
-import io.barnabas.chaos.run.load.Inspections;
-import io.barnabas.chaos.run.load.Journal;
-import io.barnabas.chaos.run.load.Recorder;
-import io.barnabas.chaos.run.load.facts.FactRecorder;
+import io.barnabas.chaos.run.ChaosRun;
+import io.barnabas.chaos.run.RunPlan;
 import io.barnabas.chaos.run.load.facts.GroupReader;
 import io.barnabas.cli.shared.CommandFailedException;
-import io.barnabas.net.common.text.Causes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import org.apache.kafka.common.KafkaException;
 
-/** A whole run: it starts two clusters, executes the rounds of a seed, and checks the journal. */
-public final class StandbyPlan {
-
-    /** Added to the line's delay: a fetch reports the source's end as it was when the response left. */
-    private static final Duration LAG_TOLERANCE = Duration.ofMillis(200);
+/** The plan of a standby run: two clusters, the clients of {@link RoundClients}, and the rounds of a seed. */
+public final class StandbyPlan implements RunPlan<StandbyExecution> {
+    static final String EAST = "east";
+    static final String WEST = "west";
 
     /** Most nodes live for two rounds, in which the optimizing compiler would only take CPU time from the others. */
     private static final String JAVA_OPTIONS = "-Xmx256m -XX:TieredStopAtLevel=1";
@@ -105,64 +90,29 @@ public final class StandbyPlan {
      * @throws CommandFailedException when the clusters do not start
      */
     public Outcome run() throws IOException, InterruptedException {
+        ChaosRun.Result<StandbyExecution> result = ChaosRun.run(this, tell);
+        return result.execution().outcome(result.report());
+    }
+
+    @Override
+    public Setup setup() {
         Clusters clusters = options.clusters();
-        LagNotUnderstated lag = new LagNotUnderstated();
-        Path file = ScenarioPlan.journal(options.directory());
-        String network;
-        List<String> troubles = new ArrayList<>();
-        List<RoundFigures> figures = new ArrayList<>();
-        Commentary commentary = new Commentary(tell, troubles, System.nanoTime());
-        try (Journal journal = new Journal(file);
-                ClusterPair pair = ClusterPair.start(
-                        cluster("east", clusters.firstNodes()),
-                        cluster("west", clusters.secondNodes()),
-                        clusters.delay(),
-                        tell);
-                RoundSite east = new RoundSite("east", pair.first(), options.directory(), commentary);
-                RoundSite west = new RoundSite("west", pair.second(), options.directory(), commentary)) {
-            tell.accept("east has " + clusters.firstNodes() + " and west " + clusters.secondNodes() + " nodes: "
-                    + pair.description());
-            Recorder recorder = new Recorder(System::nanoTime, journal);
-            recorder.started(
-                    "standby",
-                    options.seed(),
-                    clusters.firstNodes() + clusters.secondNodes(),
-                    System.currentTimeMillis());
-            FactRecorder facts = new FactRecorder(recorder);
-            Rounds rounds = new Rounds(pair, east, west, commentary, options.seed(), facts);
-            try {
-                rounds.prepare();
-                for (RoundPlan plan : RoundPlan.of(options.seed(), options.rounds())) {
-                    Round round = rounds.run(
-                            plan, clusters.delay().plus(LAG_TOLERANCE).toMillis());
-                    facts.note(round);
-                    lag.check(facts.facts());
-                    List<Write> committed = facts.facts().committed(round);
-                    facts.note(new Fact.Checkpoint());
-                    RoundFigures done = new RoundFigures(
-                            round.number(),
-                            round.drained(),
-                            committed.size(),
-                            (int) committed.stream().filter(round::isBeyondFork).count(),
-                            rounds.lastFailover().toMillis());
-                    figures.add(done);
-                    commentary.say("    " + done.acknowledged() + " records were acknowledged, " + done.beyondFork()
-                            + " beyond the reported ends");
-                }
-            } catch (IllegalStateException | CommandFailedException | KafkaException e) {
-                commentary.note(List.of("round " + (figures.size() + 1) + " did not end: " + Causes.message(e)));
-            } finally {
-                rounds.stop();
-            }
-            if (troubles.isEmpty()) {
-                Inspections.compareReplicas(pair.first(), recorder);
-                Inspections.compareReplicas(pair.second(), recorder);
-            }
-            List.of(east, west).forEach(site -> recorder.note(site.machines().unexplainedEnds()));
-            Inspections.finish(List.of(pair.first(), pair.second()), troubles, recorder);
-            network = pair.description();
-        }
-        return new Outcome(network, figures, Promises.examine(Journal.of(file)).tried(), lag.figures(), troubles);
+        return new Setup(
+                "standby",
+                options.seed(),
+                clusters.firstNodes() + clusters.secondNodes(),
+                options.directory(),
+                cluster(EAST, clusters.firstNodes()),
+                Optional.of(cluster(WEST, clusters.secondNodes())),
+                clusters.delay());
+    }
+
+    @Override
+    public StandbyExecution prepare(Stage stage) {
+        Clusters clusters = options.clusters();
+        tell.accept(EAST + " has " + clusters.firstNodes() + " and " + WEST + " " + clusters.secondNodes() + " nodes: "
+                + stage.pair().orElseThrow().description());
+        return new StandbyExecution(options, stage);
     }
 
     private ChaosCluster.Options cluster(String name, int nodes) {
