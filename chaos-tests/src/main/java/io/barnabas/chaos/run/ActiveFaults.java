@@ -99,22 +99,12 @@ final class ActiveFaults {
     /** Returns whether a fault affects a node's process or disk. A node has at most one such fault at a time. */
     private static boolean endangers(Fault fault) {
         return switch (fault) {
-            case Fault.Kill f -> true;
-            case Fault.Stop f -> true;
-            case Fault.Freeze f -> true;
-            case Fault.DiskFull f -> true;
-            case Fault.PowerLoss f -> true;
-            case Fault.DiskErrors f -> true;
-            case Fault.DiskStalls f -> true;
-            case Fault.Replace f -> true;
-            case Fault.ReplaceDisk f -> true;
-            case Fault.LoseFiles f -> true;
-            case Fault.LoseJournal f -> true;
-            case Fault.ChangeRelease f -> true;
-            case Fault.KillUploader f -> true;
-            case Fault.FreezeUploader f -> true;
-            case Fault.KillWithoutBucket f -> true;
-            default -> false;
+            case Fault.Kill _, Fault.Stop _, Fault.StopInTurn _, Fault.Freeze _, Fault.ChangeRelease _ -> true;
+            case Fault.DiskFull _, Fault.OfDevices _, Fault.DestroysReplicas _ -> true;
+            case Fault.KillUploader _, Fault.FreezeUploader _, Fault.KillWithoutBucket _ -> true;
+            case Fault.OfLinks _, Fault.WrongClock _, Fault.FloodWithoutBucket _ -> false;
+            case Fault.KillConverters _, Fault.FreezeConverters _ -> false;
+            case Fault.Drain _, Fault.TransferMetadata _, Fault.Reassign _, Fault.OfBalancer _ -> false;
         };
     }
 
