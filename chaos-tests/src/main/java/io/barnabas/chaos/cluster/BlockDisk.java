@@ -2,6 +2,7 @@ package io.barnabas.chaos.cluster;
 
 import io.barnabas.cli.conditions.HostCommand;
 import io.barnabas.cli.conditions.HostCommandException;
+import io.barnabas.tasks.Waits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,8 +10,6 @@ import java.time.Duration;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
@@ -28,9 +27,9 @@ final class BlockDisk extends NodeDisk {
     private static final int OVERHEAD_MB = 32;
 
     /** The kernel may hold files for a moment after the process that had them open has ended. */
-    private static final long RELEASE_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final Duration RELEASE = Duration.ofSeconds(5);
 
-    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final Duration POLL = Duration.ofMillis(50);
 
     private static final int PAGE = 4096;
     private static final int PAGES_WRITTEN_BACK = 3;
@@ -140,12 +139,8 @@ final class BlockDisk extends NodeDisk {
     }
 
     private void await(BooleanSupplier released) {
-        long deadline = System.nanoTime() + RELEASE_NS;
-        while (!released.getAsBoolean()) {
-            if (System.nanoTime() - deadline > 0) {
-                throw new HostCommandException("a process still uses " + directory());
-            }
-            LockSupport.parkNanos(POLL_NS);
+        if (!Waits.UNCHECKED.until(RELEASE, POLL, released::getAsBoolean)) {
+            throw new HostCommandException("a process still uses " + directory());
         }
     }
 

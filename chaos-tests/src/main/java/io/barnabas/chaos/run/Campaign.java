@@ -10,12 +10,12 @@ import io.barnabas.chaos.rules.plan.Plan;
 import io.barnabas.chaos.rules.plan.Step;
 import io.barnabas.chaos.run.load.ProbeLoad;
 import io.barnabas.chaos.run.load.Recorder;
+import io.barnabas.tasks.Waits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -31,7 +31,8 @@ final class Campaign {
     private static final long PROMPT_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long CALM_NS = TimeUnit.SECONDS.toNanos(3);
     private static final long PROGRESS_NS = TimeUnit.SECONDS.toNanos(10);
-    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final Duration POLL = Duration.ofMillis(100);
+    private static final Duration BETWEEN_HEALINGS = Duration.ofSeconds(1);
 
     private final ActiveFaults active;
     private final Victims victims;
@@ -169,10 +170,10 @@ final class Campaign {
     }
 
     private void await(BooleanSupplier condition, Duration limit) {
-        long deadline = System.nanoTime() + limit.toNanos();
-        while (!condition.getAsBoolean() && System.nanoTime() - deadline < 0) {
-            waitUntil(System.nanoTime() + POLL_NS);
-        }
+        Waits.UNCHECKED.until(limit, POLL, () -> {
+            reportProgress();
+            return condition.getAsBoolean();
+        });
     }
 
     private void inject(Step.Begin begin) {
@@ -194,12 +195,14 @@ final class Campaign {
     }
 
     private void healAll() {
-        long deadline = System.nanoTime() + RECOVERY.toNanos();
-        List<String> left = active.healAll();
-        while (!active.atRest() && System.nanoTime() - deadline < 0) {
-            waitUntil(System.nanoTime() + TimeUnit.SECONDS.toNanos(1));
-            left = active.healAll();
-        }
+        List<String> left = Waits.UNCHECKED.poll(
+                RECOVERY,
+                BETWEEN_HEALINGS,
+                () -> {
+                    reportProgress();
+                    return active.healAll();
+                },
+                _ -> active.atRest());
         commentary.note(left);
         if (!active.atRest()) {
             recovered = false;
@@ -229,20 +232,22 @@ final class Campaign {
                 nextWordNs += PROGRESS_NS;
                 commentary.say("waits: " + why);
             }
-            waitUntil(System.nanoTime() + POLL_NS);
+            waitUntil(System.nanoTime() + POLL.toNanos());
         }
     }
 
     private void waitUntil(long timeNs) {
         while (timeNs - System.nanoTime() > 0) {
-            long wake = Math.min(timeNs, nextProgressNs);
-            if (wake - System.nanoTime() > 0) {
-                LockSupport.parkNanos(wake - System.nanoTime());
-            }
-            if (System.nanoTime() - nextProgressNs >= 0) {
-                nextProgressNs = System.nanoTime() + PROGRESS_NS;
-                progress(figures.now());
-            }
+            Waits.UNCHECKED.pause(Duration.ofNanos(Math.min(timeNs, nextProgressNs) - System.nanoTime()));
+            reportProgress();
+        }
+    }
+
+    /** Prints the figures if that is due. */
+    private void reportProgress() {
+        if (System.nanoTime() - nextProgressNs >= 0) {
+            nextProgressNs = System.nanoTime() + PROGRESS_NS;
+            progress(figures.now());
         }
     }
 

@@ -15,9 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -37,7 +35,7 @@ final class Moves {
 
     private static final Duration POLL = Duration.ofMillis(100);
 
-    private static final long REPAIR_NS = TimeUnit.SECONDS.toNanos(2);
+    private static final Duration REPAIR_POLL = Duration.ofSeconds(2);
 
     private final ChaosCluster cluster;
     private final Victims victims;
@@ -175,20 +173,20 @@ final class Moves {
     /** Starts a node that has lost files, and returns whether it needed a repair or another disk. */
     private boolean startAndRepair(int node) {
         cluster.node(node).start();
-        long deadline = System.nanoTime() + EVACUATION.toNanos();
         ReplicaRepair repair = new ReplicaRepair(cluster.bootstrap());
-        boolean isReplaced = false;
-        while (!repair.isDone(node)) {
-            if (!cluster.node(node).isRunning()) {
+        AtomicBoolean isReplaced = new AtomicBoolean();
+        boolean isRepaired = Waits.UNCHECKED.until(EVACUATION, REPAIR_POLL, () -> {
+            boolean isDone = repair.isDone(node);
+            if (!isDone && !cluster.node(node).isRunning()) {
                 replaceDisk(node).run();
-                isReplaced = true;
+                isReplaced.set(true);
             }
-            if (System.nanoTime() - deadline > 0) {
-                throw new HostCommandException("node " + node + " has replicas that have failed");
-            }
-            LockSupport.parkNanos(REPAIR_NS);
+            return isDone;
+        });
+        if (!isRepaired) {
+            throw new HostCommandException("node " + node + " has replicas that have failed");
         }
-        return isReplaced || repair.hasFoundFailures();
+        return isReplaced.get() || repair.hasFoundFailures();
     }
 
     private boolean isMissed(int node) {

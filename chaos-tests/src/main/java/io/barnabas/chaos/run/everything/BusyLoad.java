@@ -5,6 +5,7 @@ import io.barnabas.chaos.rules.everything.RandomPlan;
 import io.barnabas.chaos.run.load.ReplicatedTopics;
 import io.barnabas.chaos.run.load.facts.BusyTraffic;
 import io.barnabas.net.common.text.Causes;
+import io.barnabas.tasks.Waits;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,13 +63,14 @@ final class BusyLoad {
         InSyncUnderLoad check = new InSyncUnderLoad(bytesPerSecond, served());
         boolean isHealthy = clusters.heal(topics);
         // A cluster that has not become healthy has had its time already.
-        long deadlineMs = ledger.nowMs() + (isHealthy ? CATCH_UP.toMillis() : 0);
+        Duration limit = isHealthy ? CATCH_UP : Duration.ZERO;
         try (Admin admin = site.admin()) {
-            do {
+            Waits.INTERRUPTIBLE.until(limit, Duration.ZERO, () -> {
                 Thread.sleep(SAMPLE_PAUSE);
                 List<String> lagging = lagging(admin);
                 check.add(served(), lagging);
-            } while (!check.holds() && ledger.nowMs() < deadlineMs);
+                return check.holds();
+            });
         }
         ledger.note(check.judgement().fact());
         return isHealthy;

@@ -13,6 +13,7 @@ import io.barnabas.chaos.run.load.facts.RevokedReader;
 import io.barnabas.cli.conditions.HostCommandException;
 import io.barnabas.cli.conditions.SlowStorage;
 import io.barnabas.net.common.text.Causes;
+import io.barnabas.tasks.Waits;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,6 +32,7 @@ public final class EverythingPlan implements RunPlan<EverythingExecution> {
     private static final int SINGLE_DISK_MB = 1024;
     private static final int BUSY_LANES = 4;
     private static final Duration GROWTH = Duration.ofSeconds(90);
+    private static final Duration GROWTH_POLL = Duration.ofMillis(500);
 
     /**
      * The nodes live too briefly, and share too few processors, to gain from the optimizing compiler or a parallel collector.
@@ -172,13 +174,15 @@ public final class EverythingPlan implements RunPlan<EverythingExecution> {
         }
         cluster.startMembers(_ -> {});
         try (Admin admin = cluster.admin()) {
-            long deadlineNs = System.nanoTime() + GROWTH.toNanos();
-            while (admin.describeMetadataQuorum().quorumInfo().get().voters().size() < RandomPlan.FIRST_NODES) {
-                if (System.nanoTime() - deadlineNs > 0) {
-                    throw new IllegalStateException("the nodes that have joined do not become voters");
-                }
-                Thread.sleep(Duration.ofMillis(500));
+            if (!Waits.INTERRUPTIBLE.until(GROWTH, GROWTH_POLL, () -> voters(admin) >= RandomPlan.FIRST_NODES)) {
+                throw new IllegalStateException("the nodes that have joined do not become voters");
             }
+        }
+    }
+
+    private static int voters(Admin admin) throws InterruptedException {
+        try {
+            return admin.describeMetadataQuorum().quorumInfo().get().voters().size();
         } catch (ExecutionException e) {
             throw new IllegalStateException("the cluster does not grow: " + Causes.message(e), e);
         }

@@ -11,6 +11,7 @@ import io.barnabas.chaos.rules.everything.StepFaults;
 import io.barnabas.chaos.run.Machines;
 import io.barnabas.chaos.run.Terminal;
 import io.barnabas.chaos.run.load.ProbeRounds;
+import io.barnabas.tasks.Waits;
 import java.time.Duration;
 import org.apache.kafka.clients.admin.Admin;
 
@@ -83,18 +84,21 @@ record LastingFault(Clusters clusters, PlanStep step) {
             return false;
         }
         machines.awaitServing(machines.members());
-        long deadlineMs = clusters.ledger().nowMs() + RECOVERY.toMillis();
-        while (machines.areWell()
-                && machines.areUnhindered()
-                && clusters.ledger().nowMs() < deadlineMs) {
-            if (machines.members().stream()
-                            .allMatch(node -> site.cluster().node(node).serves())
-                    && isReportedHealthy()) {
-                return true;
-            }
-            Thread.sleep(PAUSE);
-        }
-        return false;
+        // A further fault does not end while the operator waits.
+        return Waits.INTERRUPTIBLE.poll(
+                RECOVERY,
+                PAUSE,
+                () -> hasNoFault(machines) && allServe(site) && isReportedHealthy(),
+                isHealthy -> isHealthy || !hasNoFault(machines));
+    }
+
+    private static boolean hasNoFault(Machines machines) {
+        return machines.areWell() && machines.areUnhindered();
+    }
+
+    private static boolean allServe(PlanSite site) {
+        return site.machines().members().stream()
+                .allMatch(node -> site.cluster().node(node).serves());
     }
 
     private boolean isReportedHealthy() throws InterruptedException {

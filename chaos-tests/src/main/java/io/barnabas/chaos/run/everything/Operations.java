@@ -9,6 +9,7 @@ import io.barnabas.chaos.rules.history.Write;
 import io.barnabas.chaos.run.Machines;
 import io.barnabas.chaos.run.Terminal;
 import io.barnabas.net.common.text.Causes;
+import io.barnabas.tasks.Waits;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -162,14 +164,13 @@ final class Operations {
         for (int node : first.machines().installed()) {
             first.machines().upgrade(node);
         }
-        long deadlineMs = ledger.nowMs() + UPGRADE.toMillis();
-        for (PlanStep.Manner manner = step.manner();
-                !first.terminal().succeeds("upgrade finish --yes", manner);
-                manner = PlanStep.Manner.ONCE) {
-            if (ledger.nowMs() > deadlineMs) {
-                ledger.unresolved.add("the upgrade cannot be finished");
-                return;
-            }
+        // Only the first attempt is made in the step's manner.
+        AtomicReference<PlanStep.Manner> manner = new AtomicReference<>(step.manner());
+        if (!Waits.INTERRUPTIBLE.until(
+                UPGRADE,
+                Duration.ZERO,
+                () -> first.terminal().succeeds("upgrade finish --yes", manner.getAndSet(PlanStep.Manner.ONCE)))) {
+            ledger.unresolved.add("the upgrade cannot be finished");
         }
     }
 
@@ -248,11 +249,11 @@ final class Operations {
     void keepUploads() throws InterruptedException {
         if (first.terminal().offers("storage")) {
             first.machines().awaitServing(first.machines().members());
-            long deadlineMs = ledger.nowMs() + TAKE_OVER.toMillis();
-            Terminal.Result result;
-            do {
-                result = first.terminal().run("storage take-over --yes --uploads keep", Terminal.Wait.LONG);
-            } while (result.exit() != 0 && ledger.nowMs() < deadlineMs);
+            Terminal.Result result = Waits.INTERRUPTIBLE.poll(
+                    TAKE_OVER,
+                    Duration.ZERO,
+                    () -> first.terminal().run("storage take-over --yes --uploads keep", Terminal.Wait.LONG),
+                    last -> last.exit() == 0);
             if (result.exit() != 0) {
                 ledger.unresolved.add(
                         "the directory cannot be taken over: " + result.output().strip());

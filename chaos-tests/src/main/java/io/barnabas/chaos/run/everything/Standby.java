@@ -199,15 +199,17 @@ final class Standby {
         if (!hasFailedOver) {
             noticeFailover();
         }
-        long deadlineMs = ledger.nowMs() + TIMEOUT.toMillis();
-        while (hasFailedOver && !isReversed) {
-            if (ledger.nowMs() > deadlineMs) {
-                ledger.unresolved.add("the reverse does not succeed: " + lastOutput);
-                return false;
-            }
-            reverse(List.of(Terminal.Wait.LONG));
+        if (!hasFailedOver || isReversed) {
+            return true;
         }
-        return true;
+        Waits.INTERRUPTIBLE.until(TIMEOUT, Duration.ZERO, () -> {
+            reverse(List.of(Terminal.Wait.LONG));
+            return isReversed;
+        });
+        if (!isReversed) {
+            ledger.unresolved.add("the reverse does not succeed: " + lastOutput);
+        }
+        return isReversed;
     }
 
     /**

@@ -106,9 +106,7 @@ final class Topics {
         }
         long deadlineMs = ledger.nowMs() + SETUP.toMillis();
         for (PlanTopic topic : plan.topicsWith(PlanTopic.Feature.LATE)) {
-            while (!ensure(topic) && ledger.nowMs() < deadlineMs) {
-                Thread.sleep(PAUSE);
-            }
+            Waits.INTERRUPTIBLE.until(Duration.ofMillis(deadlineMs - ledger.nowMs()), PAUSE, () -> ensure(topic));
         }
 
         List<String> failures =

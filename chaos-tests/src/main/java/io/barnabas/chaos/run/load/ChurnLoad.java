@@ -3,6 +3,7 @@ package io.barnabas.chaos.run.load;
 import io.barnabas.chaos.rules.history.Answer;
 import io.barnabas.chaos.rules.history.Call;
 import io.barnabas.net.common.text.Causes;
+import io.barnabas.tasks.Waits;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -14,7 +15,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
@@ -230,11 +230,9 @@ final class ChurnLoad implements Workload {
                     .mapToObj(topic -> named(topic, lives.get(topic)))
                     .toList()) {
                 for (TopicQuestions node : nodes) {
-                    while (!describe(node, client, topic)) {
-                        if (System.nanoTime() - giveUp > 0) {
-                            throw new IllegalStateException(topic + " was not described within " + timeout);
-                        }
-                        LockSupport.parkNanos(BETWEEN_TRIES.toNanos());
+                    Duration left = Duration.ofNanos(giveUp - System.nanoTime());
+                    if (!Waits.UNCHECKED.until(left, BETWEEN_TRIES, () -> describe(node, client, topic))) {
+                        throw new IllegalStateException(topic + " was not described within " + timeout);
                     }
                 }
             }

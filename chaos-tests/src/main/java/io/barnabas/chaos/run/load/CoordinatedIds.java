@@ -1,6 +1,8 @@
 package io.barnabas.chaos.run.load;
 
 import io.barnabas.chaos.cluster.Endpoint;
+import io.barnabas.net.common.text.Causes;
+import io.barnabas.tasks.Waits;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,25 +37,30 @@ final class CoordinatedIds {
                 .setKeyType(type.id())
                 .setCoordinatorKeys(
                         IntStream.range(0, CANDIDATES).mapToObj(i -> prefix + i).toList());
-        String problem = "";
-        long deadlineNs = System.nanoTime() + TIMEOUT.toNanos();
-        while (System.nanoTime() - deadlineNs < 0) {
-            try (NodeConnection node = new NodeConnection(cluster.at(nodes.getFirst()))) {
-                Map<Integer, List<String>> byNode = new TreeMap<>();
-                node.ask(new FindCoordinatorRequest.Builder(request), FindCoordinatorResponse.class)
-                        .coordinators()
-                        .forEach(found -> byNode.computeIfAbsent(found.nodeId(), _ -> new ArrayList<>())
-                                .add(found.key()));
-                if (byNode.size() == nodes.size() && !byNode.containsKey(-1)) {
-                    return interleave(List.copyOf(byNode.values()));
-                }
-                problem = "the coordinators are " + byNode.keySet();
-            } catch (IOException e) {
-                problem = e.toString();
-            }
-            Thread.sleep(PAUSE);
+        try {
+            return Waits.INTERRUPTIBLE.retry(
+                    Waits.Backoff.on(IOException.class, TIMEOUT, PAUSE),
+                    () -> ask(cluster.at(nodes.getFirst()), request, nodes.size()));
+        } catch (IOException e) {
+            throw new IllegalStateException(
+                    "not every node is a coordinator of " + prefix + "*: " + Causes.message(e), e);
         }
-        throw new IllegalStateException("not every node is a coordinator of " + prefix + "*: " + problem);
+    }
+
+    /** @throws IOException also when not all nodes are coordinators */
+    private static List<String> ask(Endpoint endpoint, FindCoordinatorRequestData request, int nodes)
+            throws IOException {
+        try (NodeConnection node = new NodeConnection(endpoint)) {
+            Map<Integer, List<String>> byNode = new TreeMap<>();
+            node.ask(new FindCoordinatorRequest.Builder(request), FindCoordinatorResponse.class)
+                    .coordinators()
+                    .forEach(found -> byNode.computeIfAbsent(found.nodeId(), _ -> new ArrayList<>())
+                            .add(found.key()));
+            if (byNode.size() != nodes || byNode.containsKey(-1)) {
+                throw new IOException("the coordinators are " + byNode.keySet());
+            }
+            return interleave(List.copyOf(byNode.values()));
+        }
     }
 
     private static List<String> interleave(List<List<String>> lists) {

@@ -1,9 +1,12 @@
 package io.barnabas.chaos.run.load;
 
+import io.barnabas.net.common.text.Causes;
+import io.barnabas.tasks.Waits;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -87,27 +90,31 @@ final class QueueLoad extends TopicLoad {
                 .setMemberId(Uuid.randomUuid().toString())
                 .setMemberEpoch(0)
                 .setSubscribedTopicNames(List.of(NAME));
-        long endNanos = System.nanoTime() + TIMEOUT.toNanos();
-        String answers = "";
-        while (System.nanoTime() - endNanos < 0) {
-            // Every node but the group's coordinator refuses.
-            for (String node : bootstrap().split(",")) {
-                try (NodeConnection connection = new NodeConnection(node)) {
-                    Errors error = Errors.forCode(connection
-                            .ask(new ShareGroupHeartbeatRequest.Builder(joins), ShareGroupHeartbeatResponse.class)
-                            .data()
-                            .errorCode());
-                    if (error == Errors.NONE) {
-                        return;
-                    }
-                    answers = error.name();
-                } catch (IOException e) {
-                    answers = e.getMessage();
+        Waits.UNCHECKED
+                .poll(TIMEOUT, WORK, () -> join(joins), Optional::isEmpty)
+                .ifPresent(error -> {
+                    throw new IllegalStateException("group " + GROUP + " cannot be joined: " + error);
+                });
+    }
+
+    /** Asks every node, since all but the group's coordinator refuse. Returns the last error if none accepts. */
+    private Optional<String> join(ShareGroupHeartbeatRequestData request) {
+        String last = "";
+        for (String node : bootstrap().split(",")) {
+            try (NodeConnection connection = new NodeConnection(node)) {
+                Errors error = Errors.forCode(connection
+                        .ask(new ShareGroupHeartbeatRequest.Builder(request), ShareGroupHeartbeatResponse.class)
+                        .data()
+                        .errorCode());
+                if (error == Errors.NONE) {
+                    return Optional.empty();
                 }
+                last = error.name();
+            } catch (IOException e) {
+                last = Causes.message(e);
             }
-            LockSupport.parkNanos(WORK.toNanos());
         }
-        throw new IllegalStateException("group " + GROUP + " cannot be joined: " + answers);
+        return Optional.of(last);
     }
 
     @Override

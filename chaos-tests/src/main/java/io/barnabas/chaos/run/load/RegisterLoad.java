@@ -3,6 +3,7 @@ package io.barnabas.chaos.run.load;
 import io.barnabas.chaos.rules.history.Answer;
 import io.barnabas.chaos.rules.history.Call;
 import io.barnabas.net.common.text.Causes;
+import io.barnabas.tasks.Waits;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -121,10 +122,10 @@ final class RegisterLoad extends TopicLoad {
         for (TopicPartition partition : topic().partitions()) {
             for (int i = 0; i < LAST_READERS; i++) {
                 try (RegisterReader last = new RegisterReader(ledger(), bootstrap(), partition)) {
-                    while (!last.read(registers(partition), READ_TIMEOUT)) {
-                        if (System.nanoTime() - giveUp > 0) {
-                            throw new IllegalStateException(partition + " could not be read within " + timeout);
-                        }
+                    Duration left = Duration.ofNanos(giveUp - System.nanoTime());
+                    if (!Waits.INTERRUPTIBLE.until(
+                            left, Duration.ZERO, () -> last.read(registers(partition), READ_TIMEOUT))) {
+                        throw new IllegalStateException(partition + " could not be read within " + timeout);
                     }
                 }
             }

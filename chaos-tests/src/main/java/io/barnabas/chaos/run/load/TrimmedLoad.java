@@ -1,7 +1,9 @@
 package io.barnabas.chaos.run.load;
 
 import io.barnabas.chaos.rules.history.Call;
+import io.barnabas.tasks.Waits;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -147,7 +149,7 @@ final class TrimmedLoad extends TopicLoad {
         long giveUp = System.nanoTime() + timeout.toNanos();
         try (Admin admin = admin();
                 Reader beginnings = new Reader(ledger(), bootstrap(), topic().partitions())) {
-            keepEverything(admin, giveUp);
+            keepEverything(admin, timeout);
             Map<TopicPartition, Long> before = Map.of();
             Map<TopicPartition, Long> now = beginnings.ask(Call.ListOffsets.EARLIEST, QUESTION_TIMEOUT);
             while (now.isEmpty() || !now.equals(before)) {
@@ -163,15 +165,16 @@ final class TrimmedLoad extends TopicLoad {
         super.readBack(timeout);
     }
 
-    private void keepEverything(Admin admin, long giveUp) throws InterruptedException {
+    private void keepEverything(Admin admin, Duration timeout) throws InterruptedException {
         AlterConfigOp keep =
                 new AlterConfigOp(new ConfigEntry(TopicConfig.RETENTION_MS_CONFIG, "-1"), AlterConfigOp.OpType.SET);
         ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic().name());
-        while (!tried(
-                admin.incrementalAlterConfigs(Map.of(resource, List.of(keep))).all())) {
-            if (System.nanoTime() - giveUp > 0) {
-                throw new IllegalStateException("retention of " + NAME + " cannot be switched off");
-            }
+        Map<ConfigResource, Collection<AlterConfigOp>> change = Map.of(resource, List.of(keep));
+        if (!Waits.INTERRUPTIBLE.until(
+                timeout,
+                Duration.ZERO,
+                () -> tried(admin.incrementalAlterConfigs(change).all()))) {
+            throw new IllegalStateException("retention of " + NAME + " cannot be switched off");
         }
     }
 }
