@@ -1,7 +1,7 @@
 /**
- * The execution of a chaos run. {@link io.barnabas.chaos.run.ScenarioPlan} is the entry point:
- * {@link io.barnabas.chaos.run.ActiveFaults} injects the faults of a plan while clients put the cluster under load, and
- * {@link io.barnabas.chaos.run.load.Recorder} records every event.
+ * The execution of chaos runs. {@link io.barnabas.chaos.run.ChaosRun} runs any {@link io.barnabas.chaos.run.RunPlan}, and
+ * {@link io.barnabas.chaos.run.Nemesis} injects its faults. The plan of scenarios,
+ * {@link io.barnabas.chaos.run.ScenarioPlan}, is here too.
  */
 @NullMarked
 package io.barnabas.chaos.run;

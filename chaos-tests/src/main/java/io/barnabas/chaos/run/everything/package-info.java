@@ -1,4 +1,7 @@
-/** The execution of the scenario {@code everything}. {@link io.barnabas.chaos.run.everything.EverythingPlan} is the entry point. */
+/**
+ * The execution of the scenario {@code everything}. {@link io.barnabas.chaos.run.everything.EverythingPlan} is the entry
+ * point.
+ */
 @NullMarked
 package io.barnabas.chaos.run.everything;
 

@@ -1,7 +1,8 @@
 /**
- * The clients that use a cluster during faults. Each {@link io.barnabas.chaos.run.load.Workload} uses real Kafka
- * clients, and records every call and response with the run's recorder. {@link io.barnabas.chaos.run.load.Workloads}
- * lists them.
+ * The clients that use a cluster during faults. {@link io.barnabas.chaos.run.load.KafkaClients} creates them, and
+ * {@link io.barnabas.chaos.run.load.Workers} runs and restarts them. Those of scenarios, which
+ * {@link io.barnabas.chaos.run.load.Workloads} lists, record every call and response. Those in {@code facts} record the
+ * fate of each record.
  */
 @NullMarked
 package io.barnabas.chaos.run.load;
