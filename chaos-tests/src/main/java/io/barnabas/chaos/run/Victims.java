@@ -31,6 +31,8 @@ import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.config.TopicConfig;
 
 /** Resolves the victim of a fault to node ids, and checks the cluster's health. It uses only the admin API. */
 final class Victims {
@@ -264,7 +266,7 @@ final class Victims {
      * has all its voters, all replicas are in sync, and the leader of every partition responds.
      *
      * @param down the nodes that are expected to be down, and so must have left every ISR. Partitions whose whole ISR
-     *     is among them are ignored.
+     *     is among them are ignored, and so are those that need one of them for their {@code min.insync.replicas}.
      */
     Optional<String> lacking(Set<Integer> down) {
         Set<Integer> dead = new TreeSet<>(members.get());
@@ -280,7 +282,8 @@ final class Victims {
             return Optional.of("the voters of the metadata quorum are missing nodes " + voteless);
         }
         List<Replicas> shown = partitions().stream()
-                .filter(partition -> down.isEmpty() || !down.containsAll(partition.inSync()))
+                .filter(partition ->
+                        down.isEmpty() || !(down.containsAll(partition.inSync()) || needsAny(partition, down)))
                 .toList();
         Optional<String> behind = shown.stream()
                 .filter(partition -> partition.missed()
@@ -309,6 +312,24 @@ final class Victims {
                 .filter(silent::contains)
                 .findFirst()
                 .map(partition -> "the leader of " + partition + " does not answer");
+    }
+
+    /** Whether a partition is left with one running replica, which its settings do not let continue alone. */
+    private boolean needsAny(Replicas partition, Set<Integer> down) {
+        long running = partition.replicas().stream()
+                .filter(node -> !down.contains(node))
+                .count();
+        if (running > 1 || running == partition.replicas().size()) {
+            return false;
+        }
+        ConfigResource topic = new ConfigResource(
+                ConfigResource.Type.TOPIC, partition.partition().topic());
+        return ask(admin.describeConfigs(List.of(topic)).all())
+                .map(configs -> configs.get(topic))
+                .filter(config -> Integer.parseInt(config.get(TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG)
+                                .value())
+                        > 1)
+                .isPresent();
     }
 
     private static <T> Optional<T> ask(KafkaFuture<T> answer) {
