@@ -275,4 +275,15 @@ class TieredOldDiskTest {
 
         until(() -> assertThat(partition.send(Batches.of("new"))).isInstanceOf(AppendOutcome.Appended.class));
     }
+
+    @Test
+    void aLeaderReportsUploadsBeyondItsLogWhenTheBucketIsBack() throws Exception {
+        putBackCopy(5, FlushMode.ASYNC);
+        startDuringOutage();
+        assertThat(partition.store.count("report")).isZero();
+
+        partition.store.fail("put", "replace");
+
+        until(() -> assertThat(partition.store.count("report")).isPositive());
+    }
 }

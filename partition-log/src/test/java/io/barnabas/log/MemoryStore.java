@@ -42,6 +42,11 @@ public final class MemoryStore implements ObjectStore {
         return ancestry;
     }
 
+    @Override
+    public void reportUploadsAhead() {
+        calls.add("report");
+    }
+
     void ancestry(Ancestry next) {
         ancestry = next;
     }

@@ -112,6 +112,9 @@ public interface ObjectStore {
         return Ancestry.OWN;
     }
 
+    /** Reports that a leader's log ends before its uploads, while the ancestry is {@link Ancestry#UNCONFIRMED}. */
+    default void reportUploadsAhead() throws IOException {}
+
     /** What a cluster knows about the writer of the newest objects. */
     enum Ancestry {
         /** It is this cluster, a later clone, or one about whose objects an operator has decided. */

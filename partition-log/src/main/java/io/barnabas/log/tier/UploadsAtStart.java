@@ -22,7 +22,7 @@ final class UploadsAtStart {
 
     private final LocalLog local;
     private final TieredStorage node;
-    private final AtomicBoolean isReading = new AtomicBoolean();
+    private final AtomicBoolean isWorking = new AtomicBoolean();
     /** The end of the uploads at this replica's start, until it is known that the cluster is no old copy; else 0. */
     private final AtomicLong endOffset = new AtomicLong();
 
@@ -52,26 +52,38 @@ final class UploadsAtStart {
         endOffset.compareAndSet(UNREAD, manifest.map(Manifest::endOffset).orElse(0L));
     }
 
-    /** Repeats a read that has failed at the start, if writes wait for it. Does not block. */
+    /** On the leader, repeats a read that has failed at the start, and reports uploads beyond the log. Does not block. */
     void tick(RemoteStorageConfig config) {
-        if (endOffset.get() == UNREAD
-                && ancestry() == Ancestry.DISPUTED
-                && TieredStorage.elapsedMs() >= retryAtMs
-                && isReading.compareAndSet(false, true)) {
-            node.downloads().execute(() -> readAgain(config));
+        long end = endOffset.get();
+        if (end == 0 || TieredStorage.elapsedMs() < retryAtMs) {
+            return;
+        }
+        Ancestry ancestry = ancestry();
+        boolean hasWork = end == UNREAD ? ancestry != Ancestry.OWN : ancestry == Ancestry.UNCONFIRMED && isBehind(end);
+        if (hasWork && isWorking.compareAndSet(false, true)) {
+            node.downloads().execute(() -> readOrReport(config));
         }
     }
 
-    private void readAgain(RemoteStorageConfig config) {
+    private void readOrReport(RemoteStorageConfig config) {
         try {
-            // A copy that has written since the start is not this cluster's lost future, and must not stop it.
-            found(read(config).filter(manifest -> manifest.stamp().writtenMs() < startedMs));
+            if (endOffset.get() == UNREAD) {
+                // A copy that has written since the start is not this cluster's lost future, and must not stop it.
+                found(read(config).filter(manifest -> manifest.stamp().writtenMs() < startedMs));
+            }
+            if (local.leadership().local() && isBehind(endOffset.get())) {
+                config.store().reportUploadsAhead();
+            }
         } catch (IOException e) {
-            LOG.debug("{}: the manifest cannot be read, so writes wait", local.name(), e);
-            retryAtMs = TieredStorage.elapsedMs() + Math.min(RETRY_MS, config.maxBackoffMs());
+            LOG.debug("{}: the comparison with the uploads will be retried", local.name(), e);
         } finally {
-            isReading.set(false);
+            retryAtMs = TieredStorage.elapsedMs() + Math.min(RETRY_MS, config.maxBackoffMs());
+            isWorking.set(false);
         }
+    }
+
+    private boolean isBehind(long end) {
+        return local.offsets().logEndOffset() < end;
     }
 
     /** Why appends are refused; empty when they are not. */
@@ -81,7 +93,7 @@ final class UploadsAtStart {
             return Optional.empty();
         }
         Ancestry ancestry = ancestry();
-        if (ancestry == Ancestry.OWN || (end != UNREAD && local.offsets().logEndOffset() >= end)) {
+        if (ancestry == Ancestry.OWN || (end != UNREAD && !isBehind(end))) {
             // A later clone must not stop this partition.
             endOffset.set(0);
             return Optional.empty();

@@ -57,7 +57,7 @@ public final class ClaimRules {
             return new Renewal();
         } else if (claim.phase() instanceof Overtaken) {
             return new Objection();
-        } else if (!claim.last().exists() && found.exists() && !found.wasWritten()) {
+        } else if (!claim.last().exists() && found.wasImplied()) {
             return new Adoption();
         }
         // A cluster that has just started may be a clone, whose original renews that very record in a moment.
@@ -77,6 +77,13 @@ public final class ClaimRules {
      */
     public static StorageClaim adopting(StorageClaim claim, OwnerRecord implied) {
         return claim.with(new Renewals(implied, claim.renewals().pending(), List.of()), claim.phase());
+    }
+
+    /** Returns the claim after a leader has found uploads beyond its log. They show that adopted backups are not this cluster's. */
+    public static StorageClaim behindUploads(StorageClaim claim, String newId) {
+        return claim.phase() instanceof Owner && claim.last().wasImplied()
+                ? overtaken(claim.with(Renewals.NONE, claim.phase()), claim.last(), newId, false)
+                : claim;
     }
 
     /** A cluster that has just started may be an old copy, so it must see the newer uploads. A running one keeps seeing its own. */

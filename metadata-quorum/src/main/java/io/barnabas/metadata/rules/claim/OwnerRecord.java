@@ -87,10 +87,15 @@ public record OwnerRecord(
         return counter > 0;
     }
 
+    public boolean wasImplied() {
+        return exists() && !wasWritten();
+    }
+
     /** Returns how long this record must stay unchanged to show that its cluster has stopped. */
     public long msUntilSilent(long nowMs) {
         long silenceMs = 2 * Math.min(periodMs, Long.MAX_VALUE / 4) + LATE_MS;
-        return nowMs - renewedMs > OLD_MS + silenceMs ? 0 : silenceMs;
+        // The leaders compare their logs with the uploads while the backups are watched.
+        return nowMs - renewedMs > OLD_MS && !wasImplied() ? 0 : silenceMs;
     }
 
     Optional<String> run() {

@@ -59,7 +59,7 @@ abstract class Format {
     abstract Object missing() throws IOException;
 
     /** Whether a field with this value is left out. */
-    boolean isImplied(Object value) {
+    boolean wasImplied(Object value) {
         return false;
     }
 
@@ -88,7 +88,7 @@ abstract class Format {
             }
 
             @Override
-            boolean isImplied(Object value) {
+            boolean wasImplied(Object value) {
                 return value.equals(missing);
             }
         };

@@ -39,7 +39,9 @@ final class ClaimRenewal {
     private long counter = -1;
     private long counterSeenNs;
     private String watchedToken = "";
-    private long watchedSinceNs;
+    private long watchedAtNs;
+    /** The time for which the store has shown the watched record. */
+    private long silentNs;
 
     ClaimRenewal(Ownership ownership, LongSupplier clockNs) {
         this.ownership = ownership;
@@ -89,7 +91,7 @@ final class ClaimRenewal {
 
     /**
      * Whether the writer of a record may still renew it. It does not if a node of this cluster now runs at its address, as after an
-     * ordinary restart, or if the record has stayed unchanged for long enough.
+     * ordinary restart, or if the store has shown the record for long enough.
      */
     private boolean mayRunElsewhere(OwnerRecord watched, StorageClaim claim, boolean isConfirmed) {
         if (ownership.image().nodes().values().stream()
@@ -102,13 +104,17 @@ final class ClaimRenewal {
         long silentMs = watched.msUntilSilent(ownership.nowMs());
         if (!watched.token().equals(watchedToken)) {
             watchedToken = watched.token();
-            watchedSinceNs = nowNs;
+            watchedAtNs = nowNs;
+            silentNs = 0;
             LOG.info(
                     "uploads wait for up to {} ms, in case the node at {} still owns the remote storage",
                     silentMs,
                     watched.nodes());
         }
-        return TimeUnit.NANOSECONDS.toMillis(nowNs - watchedSinceNs) < silentMs;
+        // While the store fails or hangs, the writer cannot renew either.
+        silentNs += Math.min(nowNs - watchedAtNs, TimeUnit.MILLISECONDS.toNanos(OwnerRecord.LATE_MS));
+        watchedAtNs = nowNs;
+        return TimeUnit.NANOSECONDS.toMillis(silentNs) < silentMs;
     }
 
     /** Whether a command, or a node that has started, waits for the next renewal. */

@@ -4,12 +4,14 @@ import io.barnabas.log.store.ObjectStore;
 import io.barnabas.log.store.ObjectStore.Content;
 import io.barnabas.log.store.ObjectStore.Listed;
 import io.barnabas.log.store.ObjectStore.Versioned;
+import io.barnabas.metadata.rules.claim.ClaimRules;
 import io.barnabas.metadata.rules.claim.StorageClaim;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Predicate;
 
 /** The cluster's objects for all parts of a node. Only the owner of the directory can change them. */
@@ -74,6 +76,13 @@ final class OwnedStore implements ObjectStore {
             // This instance is being replaced by that of the new directory, which decides.
             return Ancestry.UNCONFIRMED;
         }
+    }
+
+    @Override
+    public void reportUploadsAhead() throws IOException {
+        StorageClaim claim = ownership.claim();
+        ownership.commit(
+                claim, ClaimRules.behindUploads(claim, UUID.randomUUID().toString()));
     }
 
     /** A running cluster never gets the manifest of one that has overtaken it. */

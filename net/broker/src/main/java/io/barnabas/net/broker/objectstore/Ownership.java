@@ -152,7 +152,7 @@ final class Ownership {
 
     private IOException notRenewed(OwnerRecord found) {
         return new IOException(
-                found.exists() && !found.wasWritten()
+                found.wasImplied()
                         ? "after the upgrade, the cluster watches for up to "
                                 + Math.ceilDiv(found.msUntilSilent(nowMs()), 1_000)
                                 + " s whether another copy of it still uses the directory " + storageId

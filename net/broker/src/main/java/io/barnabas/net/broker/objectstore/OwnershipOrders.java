@@ -83,7 +83,7 @@ public record OwnershipOrders(ClusterStorage storage) {
             ownership.commit(claim, claim.forking(claim.undoable(found), forkId));
         }
         List<String> effects = new ArrayList<>();
-        if (claim.state() == State.OWNER && claim.standing(found) != Standing.FOREIGN) {
+        if (claim.state() == State.OWNER && claim.standing(found) != Standing.FOREIGN && !found.wasImplied()) {
             effects.add(
                     "This cluster OWNS " + claim.storageId()
                             + ", so it is probably the original. Fork it only if it is the clone. It needs the new directory for as long as it runs.");

@@ -90,7 +90,19 @@ class OwnershipTest {
         }
 
         Cluster tick() throws IOException {
-            nowNs += Duration.ofSeconds(15).toNanos();
+            return tickAfter(Duration.ofSeconds(15));
+        }
+
+        /** Reads the store each second, as a cluster does while it watches a record. */
+        Cluster watch(int seconds) throws IOException {
+            for (int i = 0; i < seconds; i++) {
+                tickAfter(Duration.ofSeconds(1));
+            }
+            return this;
+        }
+
+        Cluster tickAfter(Duration pause) throws IOException {
+            nowNs += pause.toNanos();
             renewal.tick();
             new ClaimWork(ownership, Duration.ZERO).tick();
             return this;
@@ -252,9 +264,9 @@ class OwnershipTest {
         assertThat(original.tick().owns()).isTrue();
         assertThat(early.tick().claim().state()).isEqualTo(State.OVERTAKEN);
 
-        Cluster moved = original.copyAt("moved:2").tick().tick().tick();
+        Cluster moved = original.copyAt("moved:2").watch(35);
         assertThat(moved.owns()).isFalse();
-        assertThat(moved.tick().owns()).isTrue();
+        assertThat(moved.watch(1).owns()).isTrue();
     }
 
     @Test
@@ -293,11 +305,8 @@ class OwnershipTest {
 
     /** Lets two intervals of the backups pass, and a little more. */
     private static Cluster afterWatch(Cluster cluster) throws IOException {
-        for (int i = 0; i < 11; i++) {
-            assertThat(cluster.owns()).isFalse();
-            cluster.tick();
-        }
-        return cluster;
+        assertThat(cluster.watch(120).owns()).isFalse();
+        return cluster.watch(10);
     }
 
     @ParameterizedTest
@@ -314,6 +323,32 @@ class OwnershipTest {
         assertThat(later.claim().state()).isEqualTo(State.OVERTAKEN);
         assertThatThrownBy(() -> later.upload("b")).hasMessageContaining("another copy");
         assertThat(bucket.texts).doesNotContainKey(OwnerRecord.KEY);
+    }
+
+    @Test
+    void anOutageOfTheStoreIsNoSilenceOfTheOriginal() throws IOException {
+        Cluster original = founded();
+        Cluster clone = original.copyAt("clone:2").watch(5);
+        bucket.losesRequest = () -> true;
+        assertThatThrownBy(clone::tick).hasMessage("no response");
+        bucket.losesRequest = () -> false;
+
+        assertThat(clone.tickAfter(Duration.ofHours(1)).watch(20).owns()).isFalse();
+        assertThat(original.tick().owns()).isTrue();
+        assertThat(clone.tick().claim().state()).isEqualTo(State.OVERTAKEN);
+    }
+
+    @Test
+    void uploadsBeyondALogDisputeADirectoryWithoutAnOwner() throws IOException {
+        // The backups are days old, and still watched.
+        backUp(-3 * 86_400_000L);
+        Cluster old = new Cluster("", 0).watch(5);
+
+        old.store.reportUploadsAhead();
+
+        assertThat(afterWatch(old).store.ancestry()).isEqualTo(ObjectStore.Ancestry.DISPUTED);
+        assertThat(old.claim().standing(owner())).isEqualTo(Renewals.Standing.FOREIGN);
+        assertThat(objectsIn("objections/")).hasSize(1);
     }
 
     @Test
