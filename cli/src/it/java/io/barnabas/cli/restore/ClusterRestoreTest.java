@@ -110,7 +110,7 @@ class ClusterRestoreTest {
 
         try (OneNode fresh = new OneNode(directory.resolve("new"), false)) {
             fresh.addUser("ben", "new");
-            limit(fresh, 2e9);
+            limit(fresh, "producer_byte_rate", 2e9);
             fresh.admin()
                     .createTopics(List.of(
                             new NewTopic("_schemas", 1, (short) 1).configs(Map.of("cleanup.policy", "compact"))))
@@ -125,7 +125,7 @@ class ClusterRestoreTest {
                     .contains(
                             "without records: scratch",
                             "keep their current passwords: ben",
-                            "keep their current values: user",
+                            "keep their current values: producer_byte_rate of user",
                             "the ACLs were not restored");
             assertThat(unsecured.out()).contains("Restored 5 topics, 2 groups, 3 users, 1 quota, 0 ACLs");
             assertThat(unsecured.exit()).isOne();
@@ -134,8 +134,8 @@ class ClusterRestoreTest {
                             .describeClientQuotas(ClientQuotaFilter.all())
                             .entities()
                             .get())
-                    .isEqualTo(Map.of(ANY_USER, Map.of("producer_byte_rate", 2e9)));
-            limit(fresh, null);
+                    .isEqualTo(Map.of(ANY_USER, Map.of("producer_byte_rate", 2e9, "consumer_byte_rate", 1e9)));
+            limit(fresh, "producer_byte_rate", null);
 
             fresh.close();
             fresh.nodes().changeAll(OneNode.AUTHORIZER);
@@ -165,10 +165,10 @@ class ClusterRestoreTest {
         }
     }
 
-    private static void limit(OneNode cluster, Double bytesPerSecond) throws Exception {
+    private static void limit(OneNode cluster, String key, Double bytesPerSecond) throws Exception {
         cluster.admin()
                 .alterClientQuotas(List.of(new ClientQuotaAlteration(
-                        ANY_USER, List.of(new ClientQuotaAlteration.Op("producer_byte_rate", bytesPerSecond)))))
+                        ANY_USER, List.of(new ClientQuotaAlteration.Op(key, bytesPerSecond)))))
                 .all()
                 .get();
     }
@@ -230,7 +230,8 @@ class ClusterRestoreTest {
         old.addUser("anna", "geheim ü");
         old.addUser("ben", "old");
         old.admin().createAcls(List.of(ACL)).all().get();
-        limit(old, 1e9);
+        limit(old, "producer_byte_rate", 1e9);
+        limit(old, "consumer_byte_rate", 1e9);
         assertThat(register(old, "first", "string")).contains("\"id\":1");
         assertThat(register(old, "second", "long")).contains("\"id\":2");
     }

@@ -272,40 +272,42 @@ final class RestoredSettings {
         }
     }
 
-    /** Sets the quotas of the users, clients and addresses that have none in the target. */
+    /** Sets the limits that the target's users, clients and addresses lack. */
     void quotas() {
-        Map<String, ClientQuotaEntity> entities = new HashMap<>();
-        Map<String, Map<String, Double>> old = new HashMap<>();
-        for (BackupEntry.Quota quota : backup.all(BackupEntry.Quota.class)) {
-            entities.put(nameOf(quota.entity()), new ClientQuotaEntity(quota.entity()));
-            old.put(nameOf(quota.entity()), quota.limits());
-        }
-        if (old.isEmpty()) {
+        List<BackupEntry.Quota> all = backup.all(BackupEntry.Quota.class);
+        if (all.isEmpty()) {
             return;
         }
-        Map<String, Map<String, Double>> present = new HashMap<>();
+        Map<String, Double> old = new HashMap<>();
+        all.forEach(quota -> quota.limits().forEach((key, limit) -> old.put(nameOf(quota.entity(), key), limit)));
+        Map<String, Double> present = new HashMap<>();
         Optional<String> unread = refusal(() -> target.ask(admin ->
                         admin.describeClientQuotas(ClientQuotaFilter.all()).entities())
-                .forEach((entity, limits) -> present.put(nameOf(entity.entries()), limits)));
+                .forEach((entity, limits) ->
+                        limits.forEach((key, limit) -> present.put(nameOf(entity.entries(), key), limit))));
         if (unread.isPresent()) {
             notes.failed("the quotas were not restored: " + unread.get());
             return;
         }
-        for (String name : lacking(old, present, "these quotas already exist and keep their current values")) {
-            ClientQuotaAlteration alteration = new ClientQuotaAlteration(
-                    entities.get(name),
-                    Objects.requireNonNull(old.get(name)).entrySet().stream()
-                            .map(limit -> new ClientQuotaAlteration.Op(limit.getKey(), limit.getValue()))
-                            .toList());
-            refusal(() -> target.ask(admin -> admin.alterClientQuotas(
-                                    List.of(alteration), new AlterClientQuotasOptions().validateOnly(validateOnly))
-                            .all()))
-                    .ifPresent(why -> notes.failed("the quota of " + name + " was not restored: " + why));
+        Set<String> lacking = lacking(old, present, "these quotas already exist and keep their current values");
+        for (BackupEntry.Quota quota : all) {
+            List<ClientQuotaAlteration.Op> limits = quota.limits().entrySet().stream()
+                    .filter(limit -> lacking.contains(nameOf(quota.entity(), limit.getKey())))
+                    .map(limit -> new ClientQuotaAlteration.Op(limit.getKey(), limit.getValue()))
+                    .toList();
+            if (!limits.isEmpty()) {
+                ClientQuotaAlteration alteration =
+                        new ClientQuotaAlteration(new ClientQuotaEntity(quota.entity()), limits);
+                refusal(() -> target.ask(admin -> admin.alterClientQuotas(
+                                        List.of(alteration), new AlterClientQuotasOptions().validateOnly(validateOnly))
+                                .all()))
+                        .ifPresent(why -> notes.failed("the quota of " + quota.entity() + " was not restored: " + why));
+            }
         }
     }
 
-    private static String nameOf(Map<String, @Nullable String> entity) {
-        return ItemKind.name(ItemKind.quotaEntity(entity));
+    private static String nameOf(Map<String, @Nullable String> entity, String limit) {
+        return limit + " of " + ItemKind.name(ItemKind.quotaEntity(entity));
     }
 
     /** Adds the ACLs in one request, after which this user may be locked out; returns whether the target has them. */
