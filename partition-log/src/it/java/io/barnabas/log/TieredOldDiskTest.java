@@ -163,6 +163,7 @@ class TieredOldDiskTest {
         Manifest before = partition.manifest();
         awaitStop(start());
         assertThat(partition.manifest().segments()).isEqualTo(before.segments());
+        until(() -> assertThat(partition.store.count("report")).isOne());
 
         swapDisk("copy", "real");
         start();

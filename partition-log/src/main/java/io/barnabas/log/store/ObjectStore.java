@@ -112,7 +112,7 @@ public interface ObjectStore {
         return Ancestry.OWN;
     }
 
-    /** Reports that a leader's log ends before its uploads, while the ancestry is {@link Ancestry#UNCONFIRMED}. */
+    /** Reports that the log of a leader, or of a partition's only replica, ends before its uploads. */
     default void reportUploadsAhead() throws IOException {}
 
     /** What a cluster knows about the writer of the newest objects. */

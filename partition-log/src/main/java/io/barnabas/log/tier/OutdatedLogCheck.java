@@ -48,7 +48,8 @@ public record OutdatedLogCheck(LocalLog local, RemoteLog remote, TieredStorage n
                 .limit(CompletableFuture.supplyAsync(() -> read(config.get()), node.downloads()))
                 .thenAccept(found -> {
                     uploads.found(found);
-                    found.filter(manifest -> mayStop && continuesLog(manifest)).ifPresent(this::stop);
+                    found.filter(manifest -> mayStop && continuesLog(manifest))
+                            .ifPresent(manifest -> stop(manifest, config.get().store()));
                 })
                 .exceptionally(error -> {
                     Throwable cause = error.getCause();
@@ -93,11 +94,19 @@ public record OutdatedLogCheck(LocalLog local, RemoteLog remote, TieredStorage n
                 || local.endOf(epoch).equals(new EpochEnd(epoch, end));
     }
 
-    private void stop(Manifest manifest) {
+    private void stop(Manifest manifest, ObjectStore store) {
         String reason = "ends at offset " + local.offsets().logEndOffset() + " in epoch " + knownEpoch
                 + ", but its uploads end at offset " + manifest.endOffset() + " in epoch "
                 + manifest.stamp().leaderEpoch() + ", so its disk may be an old copy"
                 + " (first read docs/operate/clones.md), unless a clone had made those uploads";
         local.fail(reason, new LostDataException(reason));
+        try {
+            store.reportUploadsAhead();
+        } catch (IOException e) {
+            LOG.warn(
+                    "{}: the cluster has not learned that its uploads are newer than its disks: {}",
+                    local.name(),
+                    e.getMessage());
+        }
     }
 }

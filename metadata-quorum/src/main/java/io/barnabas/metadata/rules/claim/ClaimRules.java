@@ -79,10 +79,10 @@ public final class ClaimRules {
         return claim.with(new Renewals(implied, claim.renewals().pending(), List.of()), claim.phase());
     }
 
-    /** Returns the claim after a leader has found uploads beyond its log. They show that adopted backups are not this cluster's. */
-    public static StorageClaim behindUploads(StorageClaim claim, String newId) {
-        return claim.phase() instanceof Owner && claim.last().wasImplied()
-                ? overtaken(claim.with(Renewals.NONE, claim.phase()), claim.last(), newId, false)
+    /** Returns the claim after a replica that must have all records has found uploads beyond its log. They show that backups which stand in for a record are not this cluster's. */
+    public static StorageClaim behindUploads(StorageClaim claim, OwnerRecord found, String newId) {
+        return claim.phase() instanceof Owner && found.wasImplied()
+                ? overtaken(claim.with(Renewals.NONE, claim.phase()), found, newId, false)
                 : claim;
     }
 

@@ -117,10 +117,11 @@ final class ClaimRenewal {
         return TimeUnit.NANOSECONDS.toMillis(silentNs) < silentMs;
     }
 
-    /** Whether a command, or a node that has started, waits for the next renewal. */
+    /** Whether a command, or a node that has started, waits for the next renewal. A watch has its own pace. */
     private boolean isAwaited(StorageClaim claim) {
         return claim.state() == State.TAKING
                 || (claim.state() != State.OVERTAKEN
+                        && watchedToken.isEmpty()
                         && ownership.image().nodes().values().stream()
                                 .anyMatch(node -> node.epoch() > claim.last().index()));
     }

@@ -6,8 +6,10 @@ import io.barnabas.log.store.ObjectStore.Listed;
 import io.barnabas.log.store.ObjectStore.Versioned;
 import io.barnabas.metadata.rules.claim.ClaimRules;
 import io.barnabas.metadata.rules.claim.StorageClaim;
+import io.barnabas.tasks.Waits;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +18,9 @@ import java.util.function.Predicate;
 
 /** The cluster's objects for all parts of a node. Only the owner of the directory can change them. */
 final class OwnedStore implements ObjectStore {
+
+    private static final Duration CONFLICT_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration CONFLICT_PAUSE = Duration.ofMillis(100);
 
     private final Ownership ownership;
     private final ObjectStore objects;
@@ -80,9 +85,19 @@ final class OwnedStore implements ObjectStore {
 
     @Override
     public void reportUploadsAhead() throws IOException {
-        StorageClaim claim = ownership.claim();
-        ownership.commit(
-                claim, ClaimRules.behindUploads(claim, UUID.randomUUID().toString()));
+        // The adoption of the backups may change the claim at the same time.
+        Waits.IO.retry(Waits.Backoff.on(ClaimChangedException.class, CONFLICT_TIMEOUT, CONFLICT_PAUSE), () -> {
+            StorageClaim claim = ownership.claim();
+            if (!claim.last().wasWritten()) {
+                ownership.commit(
+                        claim,
+                        ClaimRules.behindUploads(
+                                claim,
+                                ownership.find().owner(),
+                                UUID.randomUUID().toString()));
+            }
+            return true;
+        });
     }
 
     /** A running cluster never gets the manifest of one that has overtaken it. */

@@ -338,11 +338,12 @@ class OwnershipTest {
         assertThat(clone.tick().claim().state()).isEqualTo(State.OVERTAKEN);
     }
 
-    @Test
-    void uploadsBeyondALogDisputeADirectoryWithoutAnOwner() throws IOException {
+    @ParameterizedTest
+    @ValueSource(ints = {0, 5})
+    void uploadsBeyondALogDisputeADirectoryWithoutAnOwner(int watchedSeconds) throws IOException {
         // The backups are days old, and still watched.
         backUp(-3 * 86_400_000L);
-        Cluster old = new Cluster("", 0).watch(5);
+        Cluster old = new Cluster("", 0).watch(watchedSeconds);
 
         old.store.reportUploadsAhead();
 

@@ -21,6 +21,16 @@ final class OwnershipFindings {
         StorageClaim claim = StorageLayout.claim(image);
         String directory = "the directory " + claim.storageId() + " in the remote storage";
         return switch (claim.phase()) {
+            case StorageClaim.Owner _
+            when claim.last().wasImplied() ->
+                List.of(Finding.of(
+                        Severity.WARNING,
+                        Finding.Kind.REMOTE_STORAGE,
+                        "After the upgrade, uploads and backups wait until no other copy of this cluster has used "
+                                + directory + " for "
+                                + Math.ceilDiv(claim.last().msUntilSilent(0), 1_000)
+                                + " s. Clients are served meanwhile.",
+                        "Wait. The failures of uploads and backups with this cause end by themselves"));
             case StorageClaim.Owner(List<String> objectors) ->
                 objectors.isEmpty()
                         ? List.of()
