@@ -86,6 +86,12 @@ final class Disks {
         taken.computeIfAbsent(node, _ -> new HashSet<>()).addAll(removed);
     }
 
+    /** Notes records that a restored disk has without their commit, so that compaction erases them as aborted. */
+    void loseCommits(int node, Set<String> keys) {
+        taken.computeIfAbsent(node, _ -> new HashSet<>()).addAll(keys);
+        destroyed.addAll(keys);
+    }
+
     /** Replaces the disk by an empty one, which is not formatted. */
     void replace(int node) {
         withoutMetadata.add(node);

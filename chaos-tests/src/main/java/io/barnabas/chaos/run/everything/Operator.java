@@ -5,19 +5,24 @@ import io.barnabas.chaos.cluster.ChaosNode;
 import io.barnabas.chaos.rules.everything.Action;
 import io.barnabas.chaos.rules.everything.PlanStep;
 import io.barnabas.chaos.rules.everything.PlanText;
+import io.barnabas.chaos.rules.everything.PlanTopic;
 import io.barnabas.chaos.rules.everything.RandomPlan;
 import io.barnabas.chaos.rules.everything.StepFaults;
 import io.barnabas.chaos.rules.history.Excuse;
+import io.barnabas.chaos.rules.history.Write;
 import io.barnabas.chaos.rules.plan.Fault;
 import io.barnabas.chaos.rules.plan.Victim;
 import io.barnabas.chaos.run.Machines;
 import io.barnabas.chaos.run.Terminal;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Carries out the steps of a plan. For one thread. */
 final class Operator {
@@ -44,6 +49,7 @@ final class Operator {
     private final Machines machines;
     private final Disks disks;
     private final Set<Integer> slowLeaders = new HashSet<>();
+    private final Map<Integer, Long> snapshotsMs = new HashMap<>();
     private boolean mustBeAvailable;
 
     Operator(
@@ -117,7 +123,7 @@ final class Operator {
             case MOUNT_TABLES -> site.tables().mount();
             case THAW_CONVERTERS -> cluster.nodes().forEach(ChaosNode::thawConverters);
             case HANG_DISK, SLOW_DISK, READ_ONLY_DISK -> new LastingFault(clusters, step).inject();
-            case COPY_DISK -> machines.whileFrozen(step.nodes(), node -> disks.takeCopy(node, SNAPSHOT));
+            case COPY_DISK -> machines.whileFrozen(step.nodes(), this::takeSnapshot);
             case START_CLONE -> others.startClone();
             case STOP_CLONE -> others.stopClones();
             case FORK_CLONE -> others.forkClones();
@@ -223,6 +229,7 @@ final class Operator {
                 clients.awaitPause();
                 clusters.ledger().expectLoss();
                 if (restore(node, SNAPSHOT)) {
+                    disks.loseCommits(node, compactedAndOpenAt(Objects.requireNonNull(snapshotsMs.get(node))));
                     clusters.ledger()
                             .excuses
                             .add(new Excuse(Excuse.Kind.OUTDATED_DISK, Excuse.ALL_TOPICS, Long.MAX_VALUE));
@@ -261,5 +268,26 @@ final class Operator {
             machines.start(node);
         }
         return exists;
+    }
+
+    private void takeSnapshot(int node) {
+        if (!disks.hasCopy(node, SNAPSHOT)) {
+            snapshotsMs.put(node, clusters.ledger().nowMs());
+            disks.takeCopy(node, SNAPSHOT);
+        }
+    }
+
+    /** Returns the keys in compacted topics whose transactions were open at a time, and were committed later. */
+    private Set<String> compactedAndOpenAt(long timeMs) {
+        Set<String> compacted = plan.topicsWith(PlanTopic.Feature.COMPACTION).stream()
+                .map(PlanTopic::name)
+                .collect(Collectors.toSet());
+        return clusters.ledger()
+                .placed()
+                .filter(write ->
+                        compacted.contains(write.topic()) && write.origin().transaction() != 0)
+                .filter(write -> write.sentMs() <= timeMs && timeMs <= write.changedMs())
+                .map(Write::key)
+                .collect(Collectors.toSet());
     }
 }
