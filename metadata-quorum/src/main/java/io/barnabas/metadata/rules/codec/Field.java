@@ -41,7 +41,7 @@ abstract class Field {
         return new Field(number, format) {
             @Override
             void write(BackwardWriter out, Object value) {
-                if (!mayBeLeftOut || !format.wasImplied(value)) {
+                if (!mayBeLeftOut || !format.isImplied(value)) {
                     writeOne(out, value);
                 }
             }

@@ -59,7 +59,7 @@ abstract class Format {
     abstract Object missing() throws IOException;
 
     /** Whether a field with this value is left out. */
-    boolean wasImplied(Object value) {
+    boolean isImplied(Object value) {
         return false;
     }
 
@@ -88,7 +88,7 @@ abstract class Format {
             }
 
             @Override
-            boolean wasImplied(Object value) {
+            boolean isImplied(Object value) {
                 return value.equals(missing);
             }
         };
