@@ -122,6 +122,30 @@ class TransactionsTest {
     }
 
     @Test
+    void aBatchThatComesBeforeTheLastMarkerWaitsForItAndIsAskedForAgainAtOnce() throws Exception {
+        try (LocalHosts hosts = new LocalHosts(directory, 1, FlushMode.SYNC)) {
+            PartitionReplica leader = hosts.leader(hosts.create("t", LogConfig.DEFAULT));
+            write(leader, 1, 0, 0, "a");
+            Coordinator coordinator = new Coordinator();
+            CompletableFuture<AppendOutcome> next = coordinator.send(leader, Batches.transactional(1, 1, 0, "b"));
+            await().until(() -> coordinator.questions.size() == 1);
+
+            end(leader, 1, 1, true);
+            await().until(() -> coordinator.questions.size() == 2);
+            coordinator.answer(Optional.empty());
+            coordinator.answer(Optional.empty());
+            assertThat(next.get()).isEqualTo(new AppendOutcome.Appended(2, 0));
+
+            CompletableFuture<AppendOutcome> unended = coordinator.send(leader, Batches.transactional(1, 2, 0, "c"));
+            coordinator.answer(Optional.empty());
+            assertThat(unended.get())
+                    .isInstanceOfSatisfying(
+                            AppendOutcome.Refused.class,
+                            refused -> assertThat(refused.reason()).isEqualTo(AppendRefusal.TRANSACTION_BEFORE));
+        }
+    }
+
+    @Test
     void noBatchOvertakesThoseThatWaitForTheCoordinator() throws Exception {
         try (LocalHosts hosts = new LocalHosts(directory, 1, FlushMode.SYNC)) {
             PartitionReplica leader = hosts.leader(hosts.create("t", LogConfig.DEFAULT));

@@ -203,7 +203,14 @@ final class LeaderRole {
             return;
         }
         switch (check) {
-            case SequenceCheck.Next next -> store(append, term);
+            case SequenceCheck.Next next -> {
+                boolean isMarker = append.origin() instanceof PendingAppend.Origin.Marker;
+                BatchHeader header = append.batch().header();
+                store(append, term);
+                if (isMarker) {
+                    gate.ended(header, new TransactionPermit(term.epoch(), log.endOffset()));
+                }
+            }
             case SequenceCheck.Duplicate duplicate -> {
                 append.release().run();
                 // The first batch may still be lost while it has too few copies, so the duplicate waits for them too.
@@ -215,6 +222,9 @@ final class LeaderRole {
             }
             case SequenceCheck.NotInTransaction unknown ->
                 gate.hold(append, new TransactionPermit(term.epoch(), log.endOffset()));
+            // The coordinator answers only after this partition has the marker of the earlier transaction.
+            case SequenceCheck.TransactionBefore before
+            when permit.isEmpty() -> gate.hold(append, new TransactionPermit(term.epoch(), log.endOffset()));
             case SequenceCheck.Wrong wrong -> append.reject(Refusals.of(wrong));
         }
     }

@@ -20,12 +20,18 @@ final class TransactionGate {
 
     private final BiConsumer<PendingAppend, Optional<TransactionPermit>> append;
     private final Consumer<Runnable> runInOrder;
-    private final Map<Writer, Deque<PendingAppend>> held = new HashMap<>();
+    private final Map<Writer, Held> held = new HashMap<>();
+
+    /** A writer's batches, and the permit for which the coordinator was last asked. */
+    private record Held(Deque<PendingAppend> batches, TransactionPermit permit) {}
 
     private record Writer(long producerId, short epoch) {
 
         static Writer of(PendingAppend append) {
-            BatchHeader header = append.batch().header();
+            return of(append.batch().header());
+        }
+
+        static Writer of(BatchHeader header) {
             return new Writer(header.producerId(), header.producerEpoch());
         }
     }
@@ -43,13 +49,13 @@ final class TransactionGate {
 
     /** Takes a batch as it comes. A transaction marker is never held: the coordinator may ask for it before it answers. */
     void arrive(PendingAppend next, Optional<TransactionPermit> permit) {
-        Deque<PendingAppend> before = held.isEmpty() || next.origin() instanceof PendingAppend.Origin.Marker
+        Held before = held.isEmpty() || next.origin() instanceof PendingAppend.Origin.Marker
                 ? null
                 : held.get(Writer.of(next));
         if (before == null) {
             append.accept(next, permit);
         } else {
-            before.add(next);
+            before.batches().add(next);
         }
     }
 
@@ -60,25 +66,51 @@ final class TransactionGate {
      */
     void hold(PendingAppend first, TransactionPermit permit) {
         Writer writer = Writer.of(first);
-        held.computeIfAbsent(writer, none -> new ArrayDeque<>()).addFirst(first);
-        Callbacks.watch(first.producer()
-                .enterTransaction()
-                .thenAccept(refusal -> runInOrder.accept(() -> open(writer, permit, refusal))));
+        Held earlier = held.get(writer);
+        Deque<PendingAppend> batches = earlier == null ? new ArrayDeque<>() : earlier.batches();
+        batches.addFirst(first);
+        ask(writer, new Held(batches, permit));
     }
 
-    private void open(Writer writer, TransactionPermit permit, Optional<AppendOutcome.Refused> refusal) {
-        Deque<PendingAppend> due = held.remove(writer);
-        while (due != null && !due.isEmpty()) {
+    /**
+     * Asks again for the batches whose permit a marker has just voided. A producer begins its next transaction while the markers of
+     * the last are under way, and would otherwise lose a round trip.
+     */
+    void ended(BatchHeader marker, TransactionPermit permit) {
+        Writer writer = Writer.of(marker);
+        Held waiting = held.get(writer);
+        if (waiting != null) {
+            ask(writer, new Held(waiting.batches(), permit));
+        }
+    }
+
+    private void ask(Writer writer, Held asked) {
+        held.put(writer, asked);
+        Callbacks.watch(asked.batches()
+                .getFirst()
+                .producer()
+                .enterTransaction()
+                .thenAccept(refusal -> runInOrder.accept(() -> open(writer, asked, refusal))));
+    }
+
+    @SuppressWarnings("ReferenceEquality") // The same instance is meant.
+    private void open(Writer writer, Held asked, Optional<AppendOutcome.Refused> refusal) {
+        if (held.get(writer) != asked) {
+            return;
+        }
+        held.remove(writer);
+        Deque<PendingAppend> due = asked.batches();
+        while (!due.isEmpty()) {
             PendingAppend next = due.remove();
             if (refusal.isPresent()) {
                 next.reject(refusal.get());
                 continue;
             }
-            append.accept(next, Optional.of(permit));
-            Deque<PendingAppend> again = held.get(writer);
+            append.accept(next, Optional.of(asked.permit()));
+            Held again = held.get(writer);
             if (again != null) {
                 // The transaction ended meanwhile, and the batch begins another one.
-                again.addAll(due);
+                again.batches().addAll(due);
                 return;
             }
         }
@@ -86,7 +118,7 @@ final class TransactionGate {
 
     /** Refuses all batches that are held. */
     void close(AppendOutcome answer) {
-        held.values().forEach(waiting -> waiting.forEach(next -> next.reject(answer)));
+        held.values().forEach(waiting -> waiting.batches().forEach(next -> next.reject(answer)));
         held.clear();
     }
 }
