@@ -59,17 +59,18 @@ final class ConfirmedRecords implements GroupRecords {
      * next coordinator, but its offsets are read by the coordinator of their group.
      */
     static boolean canKeep(AppendGroupRecords command) {
-        for (ShardRecords shard : command.shards()) {
-            for (GroupRecord record : shard.records()) {
-                if (!record.replacesPosition()) {
-                    return false;
-                }
+        return command.shards().stream().allMatch(ConfirmedRecords::canKeep);
+    }
+
+    static boolean canKeep(ShardRecords shard) {
+        for (GroupRecord record : shard.records()) {
+            if (!record.replacesPosition()) {
+                return false;
             }
-            for (TransactionRecord record : shard.transactions()) {
-                if (record instanceof TransactionRecord.OffsetPending
-                        || record instanceof TransactionRecord.OffsetsDecided) {
-                    return false;
-                }
+        }
+        for (TransactionRecord record : shard.transactions()) {
+            if (record.groupOfOffsets().isPresent()) {
+                return false;
             }
         }
         return true;

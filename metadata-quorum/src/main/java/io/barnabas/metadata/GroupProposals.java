@@ -26,15 +26,13 @@ final class GroupProposals {
 
     /** See {@link MetadataQuorum#append}. */
     CompletableFuture<CommandResult> append(AppendGroupRecords command, ScheduledExecutorService timer) {
-        boolean canKeep = ConfirmedRecords.canKeep(command);
-        long callId = canKeep ? UnawaitedEntries.mark(requests.nextProposalId()) : requests.nextProposalId();
+        long callId = UnawaitedEntries.mark(requests.nextProposalId());
         return requests.write(CommandCodec.message(command), callId, timeout, timer)
-                .thenCompose(reply -> onceReadable(command, canKeep, reply));
+                .thenCompose(reply -> onceReadable(command, reply));
     }
 
     /** Has no timeout, or the coordinator would take committed records for lost, and read all groups of their shards again. */
-    private CompletableFuture<CommandResult> onceReadable(
-            AppendGroupRecords command, boolean canKeep, RaftClientReply reply) {
+    private CompletableFuture<CommandResult> onceReadable(AppendGroupRecords command, RaftClientReply reply) {
         CommandResult result;
         try {
             result = ResultCodec.decode(reply.getMessage().getContent().toByteArray());
@@ -42,7 +40,9 @@ final class GroupProposals {
             return CompletableFuture.failedFuture(LeaderRequests.unavailable(e));
         }
         if (!(result instanceof CommandResult.Accepted(CommandReply.GroupRecordsAppended appended, long index))
-                || canKeep && appended.refusedShards().isEmpty() && confirmed.keep(index, command)) {
+                || ConfirmedRecords.canKeep(command)
+                        && appended.refusedShards().isEmpty()
+                        && confirmed.keep(index, command)) {
             return CompletableFuture.completedFuture(result);
         }
         return publisher.reached(index).thenApply(_ -> result);

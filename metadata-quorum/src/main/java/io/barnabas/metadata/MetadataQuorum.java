@@ -71,10 +71,10 @@ public interface MetadataQuorum extends AutoCloseable {
     long appliedIndex();
 
     /**
-     * The index of the last applied command that the leader announces to all nodes at once, which is any but those of {@link
-     * UnawaitedEntries}. Another node has {@link #reached} it sooner than {@link #appliedIndex}.
+     * The index of the last applied command that the leader announces to a node at once, which some {@link UnawaitedEntries} are
+     * not. That node has {@link #reached} it sooner than {@link #appliedIndex}.
      */
-    default long announcedIndex() {
+    default long announcedIndex(int nodeId) {
         return appliedIndex();
     }
 
@@ -83,7 +83,7 @@ public interface MetadataQuorum extends AutoCloseable {
 
     /**
      * The records of groups that this node has applied, and the positions that its coordinator has confirmed. Those of other
-     * coordinators come some tens of milliseconds later, or with the next proposal. Readable until the quorum is closed.
+     * coordinators come up to 0.3 s later, or with the next {@link #catchUp}. Readable until the quorum is closed.
      */
     GroupRecords groupRecords();
 

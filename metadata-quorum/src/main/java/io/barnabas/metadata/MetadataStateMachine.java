@@ -11,8 +11,10 @@ import java.io.UncheckedIOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -74,7 +76,11 @@ final class MetadataStateMachine extends BaseStateMachine implements CheckedSnap
     private volatile Consumer<LogEntryProto> trimRetryCache = _ -> {};
 
     private volatile boolean isTakingSnapshot;
+
+    /** The last applied entry that all nodes got at once, and the last that only some did, by node. */
     private volatile long announcedIndex = -1;
+
+    private final Map<Integer, Long> announcedByNode = new ConcurrentHashMap<>();
 
     /** Callbacks to the quorum; called on Ratis' threads, must not block. */
     interface Events {
@@ -224,8 +230,8 @@ final class MetadataStateMachine extends BaseStateMachine implements CheckedSnap
     }
 
     /** See {@link MetadataQuorum#announcedIndex}. */
-    long announcedIndex() {
-        return announcedIndex;
+    long announcedIndex(int nodeId) {
+        return Math.max(announcedIndex, announcedByNode.getOrDefault(nodeId, -1L));
     }
 
     GroupRecords groupRecords() {
@@ -254,6 +260,16 @@ final class MetadataStateMachine extends BaseStateMachine implements CheckedSnap
                 .build();
     }
 
+    /** Called on the leader just before the entry is appended. */
+    @Override
+    public TransactionContext preAppendTransaction(TransactionContext transaction) {
+        if (transaction.getStateMachineContext() instanceof MetadataCommand.AppendGroupRecords records) {
+            UnawaitedEntries.awaitingNodes(image, records)
+                    .forEach(LogReaders.of(getServer().join())::sendAtOnce);
+        }
+        return transaction;
+    }
+
     @Override
     public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
         try {
@@ -276,6 +292,8 @@ final class MetadataStateMachine extends BaseStateMachine implements CheckedSnap
         trimRetryCache.accept(entry);
         if (!UnawaitedEntries.includes(entry)) {
             announcedIndex = Math.max(announcedIndex, entry.getIndex());
+        } else if (command instanceof MetadataCommand.AppendGroupRecords records) {
+            UnawaitedEntries.awaitingNodes(image, records).forEach(node -> announcedByNode.put(node, entry.getIndex()));
         }
         events.applied(image, entry.getIndex());
         bytesSinceSnapshot += entry.getStateMachineLogEntry().getLogData().size();

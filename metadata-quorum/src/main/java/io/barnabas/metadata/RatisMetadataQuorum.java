@@ -276,8 +276,8 @@ public final class RatisMetadataQuorum implements MetadataQuorum {
     }
 
     @Override
-    public long announcedIndex() {
-        return stateMachine.announcedIndex();
+    public long announcedIndex(int nodeId) {
+        return stateMachine.announcedIndex(nodeId);
     }
 
     @Override

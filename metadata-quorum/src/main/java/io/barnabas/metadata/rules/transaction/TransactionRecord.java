@@ -12,6 +12,15 @@ public sealed interface TransactionRecord {
     @Tag(1)
     String transactionalId();
 
+    /** Returns the group whose offsets this record changes. */
+    default Optional<String> groupOfOffsets() {
+        return switch (this) {
+            case OffsetPending pending -> Optional.of(pending.offset().group());
+            case OffsetsDecided decided -> Optional.of(decided.group());
+            case State _, PartitionsAdded _, GroupAdded _, Forgotten _ -> Optional.empty();
+        };
+    }
+
     /**
      * The state of a transactional id. A phase in which no transaction is under way removes the partitions and groups
      * of the last one.

@@ -59,7 +59,8 @@ final class CallReceiver {
         CompletableFuture<? extends MessageLite> run() throws IOException;
     }
 
-    void call(Frame frame, Channel channel) throws GarbageException {
+    /** @param polled runs after the answer to a question about the log has been made */
+    void call(Frame frame, Channel channel, Runnable polled) throws GarbageException {
         long id = frame.number8();
         byte code = frame.number1();
         Optional<CallMethod> known = CallMethod.of(code);
@@ -96,6 +97,9 @@ final class CallReceiver {
                     Callbacks.whenComplete(action.run(), (reply, error) -> {
                         frame.handled();
                         if (error == null) {
+                            if (method == CallMethod.GROUP_INFO) {
+                                polled.run();
+                            }
                             answer(channel, id, reply);
                         } else {
                             fail(channel, id, error);

@@ -47,7 +47,8 @@ final class EventLogAppender extends LogAppenderBase {
      */
     private static final int MAX_LAG_IN_MEMORY = 1_000;
 
-    private static final int MAX_DEFERRED_ENTRIES = 32;
+    private static final int MAX_DEFERRED_ENTRIES = 256;
+    private static final int MAX_DEFERRED_BYTES = 1 << 20;
 
     /** Numbers appenders of this process, so that a late reply is never taken for one to a later appender. */
     private static final AtomicLong IDS = new AtomicLong(System.nanoTime());
@@ -73,6 +74,12 @@ final class EventLogAppender extends LogAppenderBase {
     private final SendWindow window;
     private volatile boolean paused;
     private volatile @Nullable Question question;
+
+    /** The unsent entries that are known to be unawaited, and their size. For the thread that fills the window. */
+    private long deferredFirst;
+
+    private long deferredEnd;
+    private long deferredBytes;
 
     /** Waits for the follower's commit index in the answer to a heartbeat with this call id, or a later one. */
     private record Question(long callId, CompletableFuture<Long> commitIndex) {}
@@ -161,6 +168,16 @@ final class EventLogAppender extends LogAppenderBase {
         if (pacing.announces(committedAtFollower())) {
             sendHeartbeat();
         }
+    }
+
+    /** See {@link io.barnabas.metadata.LogReaders#sendAtOnce}. */
+    void sendAtOnce() {
+        pacing.await(getRaftLog().getNextIndex());
+        schedule(() -> {
+            if (isRunning()) {
+                notifyLogAppender();
+            }
+        });
     }
 
     private long committedAtFollower() {
@@ -278,17 +295,15 @@ final class EventLogAppender extends LogAppenderBase {
 
     /** Returns whether the unsent entries are left for later, and then has them sent in time. */
     private boolean defers() throws RaftLogIOException {
-        long delayNs = pacing.sendDelayNs(System.nanoTime());
         long first = getFollower().getNextIndex();
         long end = getRaftLog().getNextIndex();
-        if (delayNs == 0 || first >= end || end - first > MAX_DEFERRED_ENTRIES || !followers.isSpare(this)) {
+        if (first >= end || end - first > MAX_DEFERRED_ENTRIES) {
             return false;
         }
-        for (long index = end - 1; index >= first; index--) {
-            LogEntryProto entry = getRaftLog().get(index);
-            if (entry == null || !UnawaitedEntries.includes(entry)) {
-                return false;
-            }
+        boolean isListener = getServer().getRaftConf().getPeer(getFollowerId()) == null;
+        long delayNs = pacing.sendDelayNs(first, isListener, System.nanoTime());
+        if (delayNs == 0 || !followers.isSpare(this) || !areUnawaited(first, end)) {
+            return false;
         }
         if (isDeferring.compareAndSet(false, true)) {
             peer.data()
@@ -302,6 +317,23 @@ final class EventLogAppender extends LogAppenderBase {
                             TimeUnit.NANOSECONDS);
         }
         return true;
+    }
+
+    /** Whether entries are all unawaited, and small enough to wait. It reads each only once. */
+    private boolean areUnawaited(long first, long end) throws RaftLogIOException {
+        if (deferredFirst != first) {
+            deferredFirst = first;
+            deferredEnd = first;
+            deferredBytes = 0;
+        }
+        for (; deferredEnd < end; deferredEnd++) {
+            LogEntryProto entry = getRaftLog().get(deferredEnd);
+            if (entry == null || !UnawaitedEntries.includes(entry)) {
+                return false;
+            }
+            deferredBytes += entry.getSerializedSize();
+        }
+        return deferredBytes <= MAX_DEFERRED_BYTES;
     }
 
     private @Nullable ByteBuf next() throws IOException {

@@ -27,6 +27,15 @@ final class Followers {
         appenders.forEach(appender -> appender.backlog().keep(upTo));
     }
 
+    /** See {@link io.barnabas.metadata.LogReaders#sendAtOnce}. */
+    void sendAtOnce(String node) {
+        for (EventLogAppender appender : appenders) {
+            if (appender.getFollowerId().toString().equals(node)) {
+                appender.sendAtOnce();
+            }
+        }
+    }
+
     /** Returns the bytes that the followers lack that are catching up, by node id. */
     Map<Integer, CatchUp.Trend> backlogs() {
         Map<Integer, CatchUp.Trend> backlogs = new TreeMap<>();

@@ -64,7 +64,10 @@ final class NettyServerRpc implements RaftServerRpc, LogReaders {
         this.transport = transport;
         this.loops = transport.acquire();
         RequestReceiver receiver = new RequestReceiver(server, loops);
-        this.acceptor = new Acceptor(transport, loops, (channel, hello) -> receiver.connection(channel));
+        this.acceptor = new Acceptor(
+                transport,
+                loops,
+                (channel, hello) -> receiver.connection(channel, () -> followers.sendAtOnce(hello.from())));
         this.leaderships = new LeadershipWatch(server, loops.blocking());
         // The division may get longer timeouts later on.
         this.electionTimeoutMs =
@@ -129,6 +132,11 @@ final class NettyServerRpc implements RaftServerRpc, LogReaders {
     @Override
     public void keepLog(long upTo) {
         followers.keepLog(upTo);
+    }
+
+    @Override
+    public void sendAtOnce(int nodeId) {
+        followers.sendAtOnce(Integer.toString(nodeId));
     }
 
     Peer peer(RaftPeer peer) {

@@ -9,8 +9,11 @@ import java.util.concurrent.TimeUnit;
  */
 final class Pacing {
 
-    /** The least time between requests to a follower that the majority does not need. A stalled voter delays a commit by as much. */
+    /** The least time between requests to a voter that the majority does not need. A stalled voter delays a commit by as much. */
     static final long SEND_NS = TimeUnit.MILLISECONDS.toNanos(10);
+
+    /** The least time between requests to a listener. */
+    static final long LISTENER_SEND_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
     /** The least time between requests that raise the follower's commit index. A heartbeat does it after twice as long. */
     static final long COMMIT_NS = TimeUnit.MILLISECONDS.toNanos(20);
@@ -24,17 +27,22 @@ final class Pacing {
     /** The commit index for which a heartbeat was last requested. Unlike a request with entries, it does not wait for the disk. */
     private long announced = -1;
 
-    /** The last entry that was sent, and that a node may wait to apply. */
+    /** The last entry that the follower's node may wait to apply. */
     private long awaited = -1;
 
     Pacing(long nowNs) {
-        sentNs = nowNs - SEND_NS;
+        sentNs = nowNs - LISTENER_SEND_NS;
         toldNs = nowNs - 2 * COMMIT_NS;
     }
 
-    /** Returns how long unawaited entries wait if the majority does not need this follower. */
-    synchronized long sendDelayNs(long nowNs) {
-        return Math.max(0, SEND_NS - (nowNs - sentNs));
+    /** Notes that the follower's node waits for the entries up to an index, although they are marked as unawaited. */
+    synchronized void await(long index) {
+        awaited = Math.max(awaited, index);
+    }
+
+    /** Returns how long unawaited entries from an index on wait if the majority does not need this follower. */
+    synchronized long sendDelayNs(long first, boolean isListener, long nowNs) {
+        return first <= awaited ? 0 : Math.max(0, (isListener ? LISTENER_SEND_NS : SEND_NS) - (nowNs - sentNs));
     }
 
     /**

@@ -52,16 +52,22 @@ final class RequestReceiver {
         this.calls = new CallReceiver(server, loops.blocking(), inbox, snapshots);
     }
 
-    /** Returns the last handler of a new connection's pipeline. */
-    ChannelHandler connection(Channel channel) {
-        return new Connection(channel);
+    /**
+     * Returns the last handler of a new connection's pipeline.
+     *
+     * @param polled runs when the other node asks how far the log is committed, since it is about to wait for those entries
+     */
+    ChannelHandler connection(Channel channel, Runnable polled) {
+        return new Connection(channel, polled);
     }
 
     private final class Connection extends ChannelInboundHandlerAdapter {
 
         private final ReplyQueue replies;
+        private final Runnable polled;
 
-        Connection(Channel channel) {
+        Connection(Channel channel, Runnable polled) {
+            this.polled = polled;
             this.replies = new ReplyQueue(channel);
         }
 
@@ -76,7 +82,7 @@ final class RequestReceiver {
                 switch (frame.type()) {
                     case APPEND -> append(frame, replies);
                     case HEARTBEATS -> heartbeats(frame, ctx.channel(), replies);
-                    case CALL -> calls.call(frame, ctx.channel());
+                    case CALL -> calls.call(frame, ctx.channel(), polled);
                     case HELLO, WELCOME, REFUSED, APPEND_REPLIES, ANSWER, FAILURE, REPLICAS, QUESTION, PROBE ->
                         throw new GarbageException(frame.type() + " is not a request");
                 }

@@ -13,11 +13,23 @@ class PacingTest {
 
     @Test
     void onlyEntriesThatFollowARequestCloselyWait() {
-        assertThat(pacing.sendDelayNs(0)).isZero();
+        assertThat(pacing.sendDelayNs(1, false, 0)).isZero();
         pacing.sending(NONE, 0, 100);
 
-        assertThat(pacing.sendDelayNs(130)).isEqualTo(Pacing.SEND_NS - 30);
-        assertThat(pacing.sendDelayNs(100 + Pacing.SEND_NS)).isZero();
+        assertThat(pacing.sendDelayNs(1, false, 130)).isEqualTo(Pacing.SEND_NS - 30);
+        assertThat(pacing.sendDelayNs(1, false, 100 + Pacing.SEND_NS)).isZero();
+    }
+
+    @Test
+    void aListenerWaitsLongerUnlessItsNodeAwaitsAnEntry() {
+        pacing.sending(NONE, 0, 0);
+        assertThat(pacing.sendDelayNs(7, true, Pacing.SEND_NS)).isEqualTo(Pacing.LISTENER_SEND_NS - Pacing.SEND_NS);
+
+        pacing.await(7);
+
+        assertThat(pacing.sendDelayNs(7, true, 1)).isZero();
+        assertThat(pacing.sendDelayNs(8, true, 1)).isPositive();
+        assertThat(pacing.announces(7)).isTrue();
     }
 
     @Test

@@ -56,7 +56,7 @@ public final class PeerRpcServer implements PeerRpc.Answerer {
         try {
             PeerQuery asked = PeerQuery.parseFrom(question);
             return switch (asked.getQuestionCase()) {
-                case TRANSACTION -> ask(PeerRpcCodec.decode(asked.getTransaction()));
+                case TRANSACTION -> ask(from, PeerRpcCodec.decode(asked.getTransaction()));
                 case MARKERS -> partitions.end(asked.getMarkers()).thenApply(PeerRpcServer::bytes);
                 case CLIENT -> clients.thenCompose(answers -> answers.answer(asked.getClient()));
                 case PAGE -> pages.apply(asked.getPage()).thenApply(PeerRpcServer::bytes);
@@ -71,10 +71,10 @@ public final class PeerRpcServer implements PeerRpc.Answerer {
         }
     }
 
-    private CompletableFuture<ByteBuffer> ask(TransactionRequest request) {
+    private CompletableFuture<ByteBuffer> ask(int from, TransactionRequest request) {
         return coordinator
                 .submit(request)
-                .thenApply(response -> bytes(PeerRpcCodec.encode(response, appliedBefore(request))));
+                .thenApply(response -> bytes(PeerRpcCodec.encode(response, appliedBefore(from, request))));
     }
 
     /**
@@ -82,9 +82,9 @@ public final class PeerRpcServer implements PeerRpc.Answerer {
      * coordinator, so that it refuses late requests of a former one. A group's coordinator has to have the offsets that are
      * pending in the transaction, or it would give out the old ones as stable.
      */
-    private long appliedBefore(TransactionRequest request) {
+    private long appliedBefore(int from, TransactionRequest request) {
         return request instanceof TransactionRequest.CommitOffsets
-                ? quorum.announcedIndex()
+                ? quorum.announcedIndex(from)
                 : quorum.image().coordinator(request.transactionalId()).epoch();
     }
 

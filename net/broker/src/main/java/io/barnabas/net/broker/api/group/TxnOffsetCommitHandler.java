@@ -62,6 +62,7 @@ public final class TxnOffsetCommitHandler
                 Coordination.present(request.groupInstanceId()),
                 request.generationIdOrMemberEpoch(),
                 offsets.stream().map(TxnOffsetCommitHandler::toCommit).toList());
+        long epoch = broker.image().coordinator(request.groupId()).epoch();
         return coordination
                 .<Errors>ask(
                         allowed,
@@ -71,6 +72,11 @@ public final class TxnOffsetCommitHandler
                 .thenCompose(error -> error == Errors.NONE && !offsets.isEmpty()
                         ? commit(context, request, offsets)
                         : CompletableFuture.completedFuture(error))
+                // The group's next coordinator may not have the pending offsets yet, so the client repeats them there.
+                .thenApply(error -> error == Errors.NONE
+                                && broker.image().coordinator(request.groupId()).epoch() != epoch
+                        ? Errors.NOT_COORDINATOR
+                        : error)
                 .thenApply(error -> answer(context.access().quietly(), request, byId, error));
     }
 
