@@ -190,8 +190,8 @@ class FootprintTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 10})
     void transactions(int partitions) {
-        TransactionMachine machine =
-                new TransactionMachine(() -> TransactionSettings.DEFAULT, () -> OptionalLong.of(ids), _ -> true);
+        TransactionMachine machine = new TransactionMachine(
+                () -> TransactionSettings.DEFAULT, () -> OptionalLong.of(ids), _ -> true, () -> true);
         long before = HeapSize.of(machine);
         for (ids = 0; ids < COUNT; ids++) {
             String id = "t" + ids;

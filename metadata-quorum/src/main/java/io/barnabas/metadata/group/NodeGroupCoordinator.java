@@ -12,8 +12,8 @@ import io.barnabas.metadata.rules.group.GroupMachine;
 import io.barnabas.metadata.rules.group.GroupRecord;
 import io.barnabas.metadata.rules.group.GroupRequest;
 import io.barnabas.metadata.rules.group.GroupResponse;
-import io.barnabas.metadata.rules.group.GroupSummary;
 import io.barnabas.metadata.rules.image.Coordinator;
+import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.GroupShards;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.transaction.TransactionMachine;
@@ -368,8 +368,11 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
     private void load(Shard shard) {
         shards.put(shard.number(), shard);
         GroupMachine groups = new GroupMachine(config.settings(), records, UUID::randomUUID);
-        TransactionMachine transactions =
-                new TransactionMachine(config.transactionSettings(), producerIds::poll, producerIds::isCurrent);
+        TransactionMachine transactions = new TransactionMachine(
+                config.transactionSettings(),
+                producerIds::poll,
+                producerIds::isCurrent,
+                () -> image().has(FeatureLevels.Feature.OVERLAPPING_TRANSACTIONS));
         Thread.ofVirtual().name("group-shard-" + shard.number()).start(() -> {
             loading.acquireUninterruptibly();
             try {

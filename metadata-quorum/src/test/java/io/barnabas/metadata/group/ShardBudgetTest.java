@@ -210,7 +210,8 @@ class ShardBudgetTest implements Shard.Moment {
     private void load() {
         shard.loaded(
                 groups,
-                new TransactionMachine(() -> TransactionSettings.DEFAULT, () -> OptionalLong.of(ids++), _ -> true),
+                new TransactionMachine(
+                        () -> TransactionSettings.DEFAULT, () -> OptionalLong.of(ids++), _ -> true, () -> true),
                 this);
     }
 

@@ -125,7 +125,12 @@ public final class FeatureLevels {
         /** The {@link SafetyState} has commands and a stored form of its own, instead of settings. */
         TYPED_STATE(11, "commands for the state that protects records"),
         /** A follower may refuse to trim a tiered log. A leader of an earlier release would wait for that before it serves. */
-        WITHHELD_TRIMS(11, "replicas that erase only the uploads that their own node has seen");
+        WITHHELD_TRIMS(11, "replicas that erase only the uploads that their own node has seen"),
+
+        /** Shards of groups number their proposals, and the quorum's leader moves them by command. */
+        COORDINATION_AT_LEADER(11, "commits that wait for one round trip"),
+        /** The state of a transaction that is ending may name a group with offsets in the next one. */
+        OVERLAPPING_TRANSACTIONS(11, "offsets that do not wait for the markers of the previous transaction");
 
         private final int level;
         private final String words;

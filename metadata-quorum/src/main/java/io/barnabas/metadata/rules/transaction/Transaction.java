@@ -72,12 +72,18 @@ final class Transaction {
 
     /** Estimates the heap that adding a group would take. */
     long growth(String group) {
-        return groups.contains(group) ? 0 : PART_BYTES + 2L * group.length();
+        return groups.contains(group) ? 0 : bytesOf(group);
+    }
+
+    private static long bytesOf(String group) {
+        return PART_BYTES + 2L * group.length();
     }
 
     /** Estimates the heap that the partitions and groups take. */
     long contentBytes() {
-        return PART_BYTES * partitions.size() + groupBytes;
+        return PART_BYTES * partitions.size()
+                + groupBytes
+                + state.nextGroup().map(Transaction::bytesOf).orElse(0L);
     }
 
     boolean isNextAsked() {
@@ -92,8 +98,24 @@ final class Transaction {
         return waiting;
     }
 
-    /** Whether requests of the producer wait, so that its next request has to go behind them. */
+    /**
+     * Whether offsets may be written for the next transaction while this one waits for its markers. Only the producer's new epoch
+     * tells the two apart. The offsets must not overtake a request that could end the next transaction, or change its offsets.
+     */
+    boolean takesForNext(TransactionRequest.CommitOffsets commit) {
+        return phase().isEnding()
+                && state.former().isPresent()
+                && commit.addsGroup()
+                && commit.producer().equals(producer())
+                && state.nextGroup().orElse(commit.group()).equals(commit.group())
+                && waiting.stream().allMatch(one -> one.request() instanceof TransactionRequest.AddPartitions);
+    }
+
+    /** Whether the producer has begun its next transaction, so that its next request has to wait for the end of this one. */
     boolean isAwaitedBy(Producer producer) {
+        if (state.nextGroup().isPresent() && producer.equals(producer())) {
+            return true;
+        }
         return waiting.stream().anyMatch(one -> switch (one.request()) {
             case TransactionRequest.AddPartitions add -> add.producer().equals(producer);
             case TransactionRequest.AddGroup add -> add.producer().equals(producer);

@@ -6,7 +6,6 @@ import io.barnabas.metadata.rules.limit.StateLimit;
 import io.barnabas.metadata.rules.limit.StateSizes;
 import io.barnabas.metadata.rules.transaction.TransactionRecord.State;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -15,7 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  * committed no client may see its answers. Not safe for use by several threads at a time.
  *
  * <p>One record decides a transaction. After that its partitions get the markers; the producer's requests for its next
- * transaction wait here meanwhile, where Kafka would make the client try again.
+ * transaction wait here meanwhile, where Kafka would make the client try again. Only its offsets need not wait, since no
+ * partition has to know of them.
  *
  * <p>A coordinator that takes over calls {@link #replay} with every record of the shard, then {@link #loaded}; only
  * then requests.
@@ -45,27 +45,28 @@ public final class TransactionMachine {
     private final Supplier<TransactionSettings> settings;
     private final Supplier<OptionalLong> producerIds;
     private final LongPredicate isCurrent;
+    private final BooleanSupplier mayOverlap;
     private final Map<String, Transaction> byId = new HashMap<>();
-    private final Map<String, Deadline> deadlines = new HashMap<>();
-    private final TreeSet<Deadline> byTime = new TreeSet<>(Comparator.comparingLong(Deadline::atMs)
-            .thenComparing(deadline -> deadline.transaction().id()));
+    private final TransactionDeadlines deadlines = new TransactionDeadlines();
 
     private long footprint;
     private long contentBytes;
     private long loadedMs;
     private boolean isTimeKnown = true;
 
-    /** A deadline is postponed if it has passed while the time was unknown. */
-    private record Deadline(long atMs, Transaction transaction, boolean isPostponed) {}
-
     /**
      * Creates a shard without transactions.
      *
      * @param producerIds ids that no producer has had; none while they are being fetched
      * @param isCurrent whether a producer id belongs to the present history; partitions may know later epochs of any other
+     * @param mayOverlap whether the cluster's feature level has {@link State#nextGroup}
      */
     public TransactionMachine(
-            Supplier<TransactionSettings> settings, Supplier<OptionalLong> producerIds, LongPredicate isCurrent) {
+            Supplier<TransactionSettings> settings,
+            Supplier<OptionalLong> producerIds,
+            LongPredicate isCurrent,
+            BooleanSupplier mayOverlap) {
+        this.mayOverlap = mayOverlap;
         this.settings = settings;
         this.producerIds = producerIds;
         this.isCurrent = isCurrent;
@@ -161,7 +162,12 @@ public final class TransactionMachine {
                 }
             }
             case TransactionRequest.CommitOffsets commit -> {
-                if (isNext(commit, commit.producer(), transaction, ticket, out)) {
+                if (transaction.takesForNext(commit) && mayOverlap.getAsBoolean()) {
+                    if (transaction.state().nextGroup().isEmpty()) {
+                        transitionTo(transaction, transaction.state().withNextGroup(commit.group(), out.nowMs()), out);
+                    }
+                    writeOffsets(commit, ticket, out);
+                } else if (isNext(commit, commit.producer(), transaction, ticket, out)) {
                     commitOffsets(commit, transaction, ticket, out);
                 }
             }
@@ -335,30 +341,21 @@ public final class TransactionMachine {
                     "group " + commit.group() + " is not in the transaction of '" + transaction.id() + "'");
             return;
         }
+        writeOffsets(commit, ticket, out);
+    }
+
+    private static void writeOffsets(
+            TransactionRequest.CommitOffsets commit, long ticket, TransactionStep.Builder out) {
         for (GroupRecord.CommittedOffset offset : commit.offsets()) {
             out.write(new TransactionRecord.OffsetPending(
-                    transaction.id(), transaction.producer().id(), offset));
+                    commit.transactionalId(), commit.producer().id(), offset));
         }
         out.answer(ticket, new TransactionResponse.Done());
     }
 
     private void open(Transaction transaction, TransactionStep.Builder out) {
-        State state = transaction.state();
-        if (state.phase() != TransactionPhase.ONGOING) {
-            transitionTo(
-                    transaction,
-                    new State(
-                            state.transactionalId(),
-                            state.producer(),
-                            Optional.empty(),
-                            Optional.empty(),
-                            false,
-                            TransactionPhase.ONGOING,
-                            state.number(),
-                            state.timeoutMs(),
-                            out.nowMs(),
-                            out.nowMs()),
-                    out);
+        if (transaction.phase() != TransactionPhase.ONGOING) {
+            transitionTo(transaction, transaction.state().opened(out.nowMs(), out.nowMs()), out);
         }
     }
 
@@ -471,20 +468,11 @@ public final class TransactionMachine {
                 && transaction.phase().isEnding()
                 && transaction.state().marker().equals(Optional.of(marker))) {
             State state = transaction.state();
-            transitionTo(
-                    transaction,
-                    new State(
-                            state.transactionalId(),
-                            state.producer(),
-                            state.former(),
-                            Optional.empty(),
-                            state.isEpochNew(),
-                            state.phase().completed(),
-                            state.number(),
-                            state.timeoutMs(),
-                            -1,
-                            nowMs),
-                    out);
+            transitionTo(transaction, state.completed(nowMs), out);
+            state.nextGroup().ifPresent(group -> {
+                transitionTo(transaction, state.opened(state.changedMs(), nowMs), out);
+                addGroup(transaction, group, out);
+            });
             List<Transaction.Waiting> waiting = List.copyOf(transaction.waiting());
             transaction.waiting().clear();
             waiting.forEach(one -> handle(one.request(), one.ticket(), out));
@@ -505,10 +493,7 @@ public final class TransactionMachine {
     /** While the time is unknown, stored timestamps prove no age, so timeouts count from the loading at the earliest. */
     public void setTimeKnown(boolean isKnown) {
         if (isKnown && !isTimeKnown) {
-            for (Deadline deadline :
-                    byTime.stream().filter(Deadline::isPostponed).toList()) {
-                setDeadline(deadline.transaction(), loadedMs, false);
-            }
+            deadlines.resetPostponed(loadedMs);
         }
         isTimeKnown = isKnown;
     }
@@ -519,27 +504,45 @@ public final class TransactionMachine {
      */
     public TransactionStep tick(long nowMs) {
         TransactionStep.Builder out = new TransactionStep.Builder(nowMs);
-        while (!byTime.isEmpty() && byTime.first().atMs() <= nowMs) {
-            Transaction transaction = byTime.first().transaction();
+        for (Optional<Transaction> due = deadlines.due(nowMs); due.isPresent(); due = deadlines.due(nowMs)) {
+            Transaction transaction = due.get();
             boolean isOngoing = transaction.phase() == TransactionPhase.ONGOING;
             long certainMs = loadedMs
                     + (isOngoing
                             ? transaction.state().timeoutMs()
                             : settings.get().idExpirationMs());
             if (transaction.phase().isEnding()) {
+                abortLateNext(transaction, out);
                 refuseLate(transaction, out);
             } else if (!isTimeKnown && nowMs < certainMs) {
-                setDeadline(transaction, certainMs, true);
+                deadlines.postpone(transaction, certainMs);
             } else if (isOngoing) {
                 abortAndFence(transaction, out);
             } else {
                 byId.remove(transaction.id());
                 footprint -= footprint(transaction.id());
-                byTime.remove(deadlines.remove(transaction.id()));
+                deadlines.set(transaction, TransactionDeadlines.NEVER);
                 out.write(new TransactionRecord.Forgotten(transaction.id()));
             }
         }
         return out.build();
+    }
+
+    /** Pending offsets hold up their group's consumers, so they time out even while a partition cannot get its marker. */
+    private void abortLateNext(Transaction transaction, TransactionStep.Builder out) {
+        State state = transaction.state();
+        if (nextTimeoutMs(state, out.nowMs()) <= out.nowMs()) {
+            out.write(new TransactionRecord.OffsetsDecided(
+                    transaction.id(), state.producer().id(), state.nextGroup().orElseThrow(), false));
+            transitionTo(transaction, state.withNextAborted(out.nowMs()), out);
+        }
+    }
+
+    /** Counts from the loading at the earliest, since the clock of an earlier coordinator may have been different. */
+    private long nextTimeoutMs(State state, long nowMs) {
+        return state.nextGroup().isEmpty()
+                ? TransactionDeadlines.NEVER
+                : (state.changedMs() <= nowMs ? Math.max(loadedMs, state.changedMs()) : loadedMs) + state.timeoutMs();
     }
 
     private void refuseLate(Transaction transaction, TransactionStep.Builder out) {
@@ -555,9 +558,7 @@ public final class TransactionMachine {
 
     /** The time at which {@link #tick} has something to do next, in the clock of its argument. */
     public OptionalLong nextTickMs() {
-        return byTime.isEmpty()
-                ? OptionalLong.empty()
-                : OptionalLong.of(byTime.first().atMs());
+        return deadlines.nextMs();
     }
 
     /** Sets the time at which a transaction has to be checked again. */
@@ -567,25 +568,15 @@ public final class TransactionMachine {
             // The clock of an earlier coordinator may have been ahead.
             case ONGOING -> Math.min(state.startedMs(), nowMs) + state.timeoutMs();
             case PREPARE_COMMIT, PREPARE_ABORT ->
-                transaction.waiting().isEmpty()
-                        ? Long.MAX_VALUE
-                        : transaction.waiting().getFirst().sinceMs() + TIMEOUT_MS;
+                Math.min(
+                        nextTimeoutMs(state, nowMs),
+                        transaction.waiting().isEmpty()
+                                ? TransactionDeadlines.NEVER
+                                : transaction.waiting().getFirst().sinceMs() + TIMEOUT_MS);
             case EMPTY, COMPLETE_COMMIT, COMPLETE_ABORT ->
                 state.changedMs() + settings.get().idExpirationMs();
         };
-        setDeadline(transaction, atMs, false);
-    }
-
-    private void setDeadline(Transaction transaction, long atMs, boolean isPostponed) {
-        Deadline before = deadlines.remove(transaction.id());
-        if (before != null) {
-            byTime.remove(before);
-        }
-        if (atMs != Long.MAX_VALUE) {
-            Deadline next = new Deadline(atMs, transaction, isPostponed);
-            deadlines.put(transaction.id(), next);
-            byTime.add(next);
-        }
+        deadlines.set(transaction, atMs);
     }
 
     /** Estimates the heap that the transactional ids and their transactions take. */

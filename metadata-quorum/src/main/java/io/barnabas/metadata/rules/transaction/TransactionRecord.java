@@ -33,6 +33,7 @@ public sealed interface TransactionRecord {
      * @param number how many transactions were decided with the producer's epoch
      * @param startedMs when the transaction under way began, or -1
      * @param changedMs when this record was written
+     * @param nextGroup the group whose offsets have begun the producer's next transaction, while this one waits for its markers
      */
     @Tag(2)
     record State(
@@ -45,8 +46,96 @@ public sealed interface TransactionRecord {
             @Tag(9) int number,
             @Tag(6) int timeoutMs,
             @Tag(value = 7, form = Tag.Form.ZIGZAG) long startedMs,
-            @Tag(8) long changedMs)
-            implements TransactionRecord {}
+            @Tag(8) long changedMs,
+            @Tag(10) Optional<String> nextGroup)
+            implements TransactionRecord {
+
+        /** A state without a next transaction. */
+        public State(
+                String transactionalId,
+                Producer producer,
+                Optional<Producer> former,
+                Optional<Producer> marker,
+                boolean isEpochNew,
+                TransactionPhase phase,
+                int number,
+                int timeoutMs,
+                long startedMs,
+                long changedMs) {
+            this(
+                    transactionalId,
+                    producer,
+                    former,
+                    marker,
+                    isEpochNew,
+                    phase,
+                    number,
+                    timeoutMs,
+                    startedMs,
+                    changedMs,
+                    Optional.empty());
+        }
+
+        State withNextGroup(String group, long nowMs) {
+            return new State(
+                    transactionalId,
+                    producer,
+                    former,
+                    marker,
+                    isEpochNew,
+                    phase,
+                    number,
+                    timeoutMs,
+                    startedMs,
+                    nowMs,
+                    Optional.of(group));
+        }
+
+        /** Returns this state without the next transaction, and with its producer fenced. */
+        State withNextAborted(long nowMs) {
+            return new State(
+                    transactionalId,
+                    producer.next(),
+                    Optional.empty(),
+                    marker,
+                    isEpochNew,
+                    phase,
+                    number,
+                    timeoutMs,
+                    startedMs,
+                    nowMs);
+        }
+
+        /** Returns the state after all partitions have the markers. */
+        State completed(long nowMs) {
+            return new State(
+                    transactionalId,
+                    producer,
+                    former,
+                    Optional.empty(),
+                    isEpochNew,
+                    phase.completed(),
+                    number,
+                    timeoutMs,
+                    -1,
+                    nowMs);
+        }
+
+        /** Returns the state of a transaction that has begun at a time. */
+        State opened(long begunMs, long nowMs) {
+            return new State(
+                    transactionalId,
+                    producer,
+                    Optional.empty(),
+                    Optional.empty(),
+                    false,
+                    TransactionPhase.ONGOING,
+                    number,
+                    timeoutMs,
+                    begunMs,
+                    nowMs);
+        }
+    }
 
     /** Adds partitions to the transaction under way. */
     record PartitionsAdded(String transactionalId, Set<TransactionPartition> partitions) implements TransactionRecord {}

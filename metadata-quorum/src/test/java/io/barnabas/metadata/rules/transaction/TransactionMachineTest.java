@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.metadata.rules.group.GroupError;
 import io.barnabas.metadata.rules.group.GroupRecord;
+import io.barnabas.metadata.rules.limit.StateLimit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -27,13 +28,15 @@ class TransactionMachineTest {
     private long nowMs = 1_000;
     private long tickets;
     private long firstCurrentId;
+    private boolean mayOverlap = true;
     private TransactionMachine machine = empty();
 
     private TransactionMachine empty() {
         return new TransactionMachine(
                 () -> new TransactionSettings(60_000, 1_000_000),
                 () -> OptionalLong.of(nextId++),
-                id -> id >= firstCurrentId);
+                id -> id >= firstCurrentId,
+                () -> mayOverlap);
     }
 
     @Test
@@ -189,6 +192,68 @@ class TransactionMachineTest {
         call(new TransactionRequest.CommitOffsets("t", next, "g", List.of(offset), true));
         end("t", next, false);
         assertThat(records).contains(new TransactionRecord.OffsetsDecided("t", producer.id(), "g", false));
+    }
+
+    @Test
+    void offsetsOfTheNextTransactionDoNotWaitForMarkersAndSurviveTheCoordinator() {
+        Producer next = endingWithOffsetsOfTheNext();
+        long otherGroup = send(offsets(next, "h"));
+        long sameGroup = send(offsets(next, "g"));
+        assertThat(answers).doesNotContainKeys(otherGroup, sameGroup);
+
+        reloadAt(nowMs);
+        long committing = send(new TransactionRequest.End("t", next, true, true));
+        assertThat(answers).doesNotContainKey(committing);
+        assertThat(records).noneMatch(TransactionRecord.OffsetsDecided.class::isInstance);
+        ended();
+
+        assertThat(answers.get(committing)).isEqualTo(new TransactionResponse.Identity(next.next()));
+        assertThat(records).contains(new TransactionRecord.OffsetsDecided("t", next.id(), "g", true));
+        assertThat(machine.footprint()).containsEntry(StateLimit.OPEN_TRANSACTIONS, 0L);
+    }
+
+    @Test
+    void offsetsOfTheNextTransactionTimeOutWhileAPartitionHasNoLeader() {
+        Producer next = endingWithOffsetsOfTheNext();
+
+        pass(999);
+        assertThat(records).noneMatch(TransactionRecord.OffsetsDecided.class::isInstance);
+        pass(1);
+
+        assertThat(records).contains(new TransactionRecord.OffsetsDecided("t", next.id(), "g", false));
+        assertError(call(new TransactionRequest.End("t", next, true, true)), GroupError.PRODUCER_FENCED);
+        ended();
+        assertThat(phase("t")).isEqualTo(TransactionPhase.COMPLETE_COMMIT);
+    }
+
+    @Test
+    void offsetsWaitForMarkersBelowTheFeatureLevel() {
+        mayOverlap = false;
+        Producer producer = begin("t");
+        add("t", producer, ONE);
+
+        long sent = send(offsets(end("t", producer, true), "g"));
+
+        assertThat(answers).doesNotContainKey(sent);
+        ended();
+        assertThat(answers.get(sent)).isEqualTo(new TransactionResponse.Done());
+    }
+
+    private Producer endingWithOffsetsOfTheNext() {
+        Producer producer = begin("t");
+        add("t", producer, ONE);
+        Producer next = end("t", producer, true);
+        assertThat(call(offsets(next, "g"))).isEqualTo(new TransactionResponse.Done());
+        return next;
+    }
+
+    private TransactionRequest offsets(Producer producer, String group) {
+        return new TransactionRequest.CommitOffsets(
+                "t",
+                producer,
+                group,
+                List.of(new GroupRecord.CommittedOffset(group, TOPIC, "in", 0, 42, -1, "", nowMs, Optional.empty())),
+                true);
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.barnabas.log.rules.SequenceCheck;
 import io.barnabas.log.rules.TransactionEnd;
 import io.barnabas.log.rules.TransactionPermit;
 import io.barnabas.metadata.rules.group.GroupError;
+import io.barnabas.metadata.rules.group.GroupRecord;
 import io.barnabas.metadata.rules.transaction.Producer;
 import io.barnabas.metadata.rules.transaction.TransactionEnding;
 import io.barnabas.metadata.rules.transaction.TransactionMachine;
@@ -47,6 +48,11 @@ final class TransactionWorld {
     private final List<Runnable> underWay = new ArrayList<>();
     private final List<Partition> partitions = new ArrayList<>();
     private final Map<Integer, Fate> told = new HashMap<>();
+
+    /** The transactions whose offsets wait in the group store, and those whose offsets it has committed. */
+    private final Set<Integer> pendingOffsets = new HashSet<>();
+
+    private final Set<Integer> committedOffsets = new HashSet<>();
     private Coordinator coordinator;
     private Client client;
     private boolean takesRepeatedEnds;
@@ -59,6 +65,7 @@ final class TransactionWorld {
     private static final class Fate {
         private final Set<Integer> written = new HashSet<>();
         private Optional<Boolean> committed = Optional.empty();
+        private boolean hasOffsets;
     }
 
     TransactionWorld(SplittableRandom random, boolean takesNewEpochs) {
@@ -126,6 +133,7 @@ final class TransactionWorld {
                     .as("nothing is left open in %s", partition)
                     .isEqualTo(partition.log.size());
         }
+        assertThat(pendingOffsets).as("no offsets are left pending").isEmpty();
         told.forEach((transaction, fate) -> {
             Set<Boolean> ends = new HashSet<>();
             Set<Integer> found = new HashSet<>();
@@ -138,6 +146,9 @@ final class TransactionWorld {
                         ends.add(partition.isCommitted(i));
                     }
                 }
+            }
+            if (fate.hasOffsets || committedOffsets.contains(transaction)) {
+                ends.add(committedOffsets.contains(transaction));
             }
             assertThat(ends).as("transaction %d is not torn", transaction).hasSizeLessThan(2);
             fate.committed.ifPresent(committed -> {
@@ -197,7 +208,7 @@ final class TransactionWorld {
                     send(() -> answer.accept(true));
                 }
                 case SequenceCheck.Duplicate twin -> send(() -> answer.accept(true));
-                case SequenceCheck.NotInTransaction unknown -> {
+                case SequenceCheck.NotInTransaction _, SequenceCheck.TransactionBefore _ -> {
                     if (permit.isPresent()) {
                         send(() -> answer.accept(false));
                         return;
@@ -292,7 +303,10 @@ final class TransactionWorld {
             this.epoch = epoch;
             this.stored = new ArrayList<>(stored);
             this.machine = new TransactionMachine(
-                    () -> new TransactionSettings(60_000, 1L << 40), () -> OptionalLong.of(ids++), _ -> true);
+                    () -> new TransactionSettings(60_000, 1L << 40),
+                    () -> OptionalLong.of(ids++),
+                    _ -> true,
+                    () -> true);
             stored.forEach(machine::replay);
         }
 
@@ -345,6 +359,13 @@ final class TransactionWorld {
                     stored.clear();
                 }
                 stored.addFirst(state);
+            } else if (record instanceof TransactionRecord.OffsetPending pending) {
+                pendingOffsets.add((int) pending.offset().offset());
+            } else if (record instanceof TransactionRecord.OffsetsDecided decided) {
+                if (decided.committed()) {
+                    committedOffsets.addAll(pendingOffsets);
+                }
+                pendingOffsets.clear();
             } else {
                 stored.add(record);
             }
@@ -397,6 +418,32 @@ final class TransactionWorld {
             int transaction = transactions++;
             Fate fate = new Fate();
             told.put(transaction, fate);
+            if (takesNewEpochs && random.nextBoolean()) {
+                sendOffsets(transaction, fate);
+            } else {
+                write(transaction, fate);
+            }
+        }
+
+        private void sendOffsets(int transaction, Fate fate) {
+            var offset = new GroupRecord.CommittedOffset(
+                    "group", TOPIC, "input", 0, transaction, -1, "", nowMs, Optional.empty());
+            boolean[] isAnswered = new boolean[1];
+            ask(new TransactionRequest.CommitOffsets(ID, producer, "group", List.of(offset), true), (response, _) -> {
+                if (!isAlive || isAnswered[0]) {
+                    return;
+                }
+                isAnswered[0] = true;
+                fate.hasOffsets = response instanceof TransactionResponse.Done;
+                if (fate.hasOffsets && random.nextInt(4) != 0) {
+                    write(transaction, fate);
+                } else {
+                    end(fate, fate.hasOffsets && random.nextInt(4) != 0, false);
+                }
+            });
+        }
+
+        private void write(int transaction, Fate fate) {
             Set<Integer> to = new HashSet<>();
             for (int i = random.nextInt(PARTITIONS); i >= 0; i--) {
                 to.add(random.nextInt(PARTITIONS));

@@ -60,7 +60,10 @@ public final class FakeGroups implements GroupCoordinator, CommittedOffsets {
     private final Map<Long, CompletableFuture<GroupResponse>> waiting = new HashMap<>();
     private final AtomicLong producerIds = new AtomicLong(5_000);
     private final TransactionMachine transactions = new TransactionMachine(
-            () -> TransactionSettings.DEFAULT, () -> OptionalLong.of(producerIds.getAndIncrement()), _ -> true);
+            () -> TransactionSettings.DEFAULT,
+            () -> OptionalLong.of(producerIds.getAndIncrement()),
+            _ -> true,
+            () -> true);
     private final List<TransactionRecord.OffsetPending> pending = new ArrayList<>();
     private final Map<Long, CompletableFuture<TransactionResponse>> asked = new HashMap<>();
     private long nowMs = 1_000_000;
