@@ -103,6 +103,7 @@ class GroupFailoverTest {
                                     () -> true,
                                     () -> isTrusted,
                                     new StateBudget(Runtime.getRuntime().maxMemory(), faults.get(id)::image),
+                                    () -> 0,
                                     new TaskRunner()),
                             (shard, epoch, ending) -> CompletableFuture.completedFuture(null)));
         }
@@ -143,7 +144,8 @@ class GroupFailoverTest {
                         failed -> assertThat(failed.error()).isEqualTo(GroupError.NOT_COORDINATOR));
         int listed = 0;
         for (NodeGroupCoordinator coordinator : coordinators.values()) {
-            List<GroupSummary> groups = coordinator.list().get(60, TimeUnit.SECONDS);
+            List<GroupSummary> groups =
+                    coordinator.list().get(60, TimeUnit.SECONDS).groups();
             assertThat(groups).isNotEmpty();
             listed += groups.size();
         }

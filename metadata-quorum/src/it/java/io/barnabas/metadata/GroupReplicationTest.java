@@ -89,6 +89,37 @@ class GroupReplicationTest {
 
     @Test
     @RunsConcurrently
+    void theNumbersOfProposalsOutliveSnapshotsAndRestarts() throws Exception {
+        try (LocalQuorum quorum = new LocalQuorum(directory, 1, SNAPSHOT_EVERY)) {
+            quorum.leader();
+            // Without a registered node, no epoch changes.
+            long epoch = quorum.node(1).image().coordinator("g").epoch();
+            int last = 2 * SNAPSHOT_EVERY + 5;
+            for (int number = 1; number <= last; number++) {
+                propose(quorum.node(1), epoch, number);
+            }
+            awaitSnapshots(quorum, 1);
+            quorum.stop(1);
+            quorum.start(1);
+            quorum.leader();
+            RatisMetadataQuorum node = quorum.node(1);
+
+            propose(node, epoch, 1);
+            assertThat(propose(node, epoch, last + 2)).isInstanceOf(CommandResult.Refused.class);
+            assertThat(node.groupRecords().offsets("g")).containsExactly(offset("g", last));
+            propose(node, epoch, last + 1);
+            assertThat(node.groupRecords().offsets("g")).containsExactly(offset("g", last + 1));
+        }
+    }
+
+    private static CommandResult propose(MetadataQuorum node, long epoch, long number) throws Exception {
+        return node.propose(new MetadataCommand.AppendGroupRecords(List.of(
+                        new ShardRecords(GroupShards.of("g"), epoch, List.of(offset("g", number)), List.of(), number))))
+                .get(60, TimeUnit.SECONDS);
+    }
+
+    @Test
+    @RunsConcurrently
     void recordsOfAStaleEpochAreOnNoNode() throws Exception {
         try (LocalQuorum quorum = quorum()) {
             RatisMetadataQuorum node = quorum.node(quorum.leader());

@@ -174,6 +174,11 @@ final class ConfirmedRecords implements GroupRecords {
     }
 
     @Override
+    public boolean isEmpty(int shard) {
+        return store.isEmpty(shard);
+    }
+
+    @Override
     public GroupLog log() {
         return store.log();
     }

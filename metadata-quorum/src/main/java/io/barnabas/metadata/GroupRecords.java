@@ -21,6 +21,9 @@ public interface GroupRecords extends CommittedOffsets {
     /** Reads the transactions of a shard. The state of each transaction comes before its partitions and groups. */
     void scanTransactions(int shard, Consumer<TransactionRecord> reader);
 
+    /** Whether this node has applied no group and no transactional id of a shard. */
+    boolean isEmpty(int shard);
+
     /** Returns the records as the log that clients read as {@code __consumer_offsets}. */
     GroupLog log();
 }

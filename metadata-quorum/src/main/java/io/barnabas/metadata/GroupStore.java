@@ -260,6 +260,28 @@ final class GroupStore implements GroupRecords, AutoCloseable {
     }
 
     @Override
+    public boolean isEmpty(int shard) {
+        byte[] prefix = GroupKeys.shard(shard);
+        lock.readLock().lock();
+        try {
+            for (ColumnFamilyHandle family : List.of(open().membership(), open().transactions())) {
+                try (GroupDatabase.Range range = open().range(family, GroupKeys.after(prefix))) {
+                    range.entries().seek(prefix);
+                    if (range.entries().isValid()) {
+                        return false;
+                    }
+                    range.entries().status();
+                }
+            }
+            return true;
+        } catch (RocksDBException e) {
+            throw failed(e);
+        } finally {
+            lock.readLock().unlock();
+        }
+    }
+
+    @Override
     public Set<String> groupsWithPositions(int shard) {
         byte[] prefix = GroupKeys.shard(shard);
         Set<String> groups = new TreeSet<>();

@@ -133,6 +133,14 @@ final class LeaderRequests {
                 .thenCompose(Function.identity());
     }
 
+    /** Whether this node leads. It asks the division of the last request, since the server would wait for one that is being opened. */
+    boolean isLeader() {
+        RaftServer.Division division = lastDivision;
+        return division != null
+                && division.getInfo().getLifeCycleState().isRunning()
+                && division.getInfo().isLeaderReady();
+    }
+
     /** Returns the request to the known leader, unless sending it could block. */
     private Optional<RaftClientRequest> quickRequest(Message message, long callId) {
         // The server would wait for a division that is being opened.

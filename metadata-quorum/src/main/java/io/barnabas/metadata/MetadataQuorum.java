@@ -90,6 +90,11 @@ public interface MetadataQuorum extends AutoCloseable {
     /** The state of the quorum as this node knows it. */
     QuorumStatus status();
 
+    /** Whether this node is the quorum's leader, as far as it knows. Never blocks. */
+    default boolean isLeader() {
+        return false;
+    }
+
     /**
      * Whether this node has heard from no leader for much longer than an election takes. Its {@link #status} may still name one,
      * because only a node that stands for election forgets its leader.

@@ -67,6 +67,10 @@ final class MetadataStateMachine extends BaseStateMachine implements CheckedSnap
     /** Replaced each time that this node's Raft division is opened. */
     private volatile LifeCycle lifeCycle = new LifeCycle("metadata");
 
+    /** The state that commands change and snapshots store. For the thread that applies entries. */
+    private MetadataImage state = MetadataImage.EMPTY;
+
+    /** The state as others see it, which group records do not change. */
     private volatile MetadataImage image = MetadataImage.EMPTY;
 
     /** The size of the entries since the last snapshot was taken or requested. For the thread that applies entries. */
@@ -176,19 +180,24 @@ final class MetadataStateMachine extends BaseStateMachine implements CheckedSnap
         Optional<MetadataSnapshots.Snapshot> found = storage.load();
         restoreGroups(found.flatMap(MetadataSnapshots.Snapshot::groups));
         if (found.isEmpty()) {
-            image = MetadataImage.EMPTY;
+            setState(MetadataImage.EMPTY);
             setLastAppliedTermIndex(TermIndex.INITIAL_VALUE);
             return;
         }
         MetadataSnapshots.Snapshot snapshot = found.get();
         try {
-            image = ImageCodec.decode(snapshot.image());
+            setState(ImageCodec.decode(snapshot.image()));
         } catch (InvalidProtocolBufferException e) {
             throw new IOException("metadata snapshot " + snapshot.path() + " cannot be read: " + e.getMessage(), e);
         }
         setLastAppliedTermIndex(snapshot.applied());
         announcedIndex = Math.max(announcedIndex, snapshot.applied().getIndex());
         events.applied(image, snapshot.applied().getIndex());
+    }
+
+    private void setState(MetadataImage next) {
+        state = next;
+        image = next.withoutProposalNumbers();
     }
 
     private void restoreGroups(Optional<Path> checkpoint) throws IOException {
@@ -283,10 +292,14 @@ final class MetadataStateMachine extends BaseStateMachine implements CheckedSnap
     private CompletableFuture<Message> apply(TransactionContext transaction) {
         LogEntryProto entry = transaction.getLogEntry();
         MetadataCommand command = command(transaction, entry);
-        Outcome outcome = MetadataRules.apply(image, command, entry.getIndex());
+        Outcome outcome = MetadataRules.apply(state, command, entry.getIndex());
         if (outcome instanceof Outcome.Changed changed) {
             write(command, changed);
-            image = changed.image();
+            if (changed.image().index() == state.index()) {
+                state = changed.image();
+            } else {
+                setState(changed.image());
+            }
         }
         updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
         trimRetryCache.accept(entry);
@@ -364,7 +377,7 @@ final class MetadataStateMachine extends BaseStateMachine implements CheckedSnap
         long begunNs = System.nanoTime();
         isTakingSnapshot = true;
         try {
-            storage.save(applied, ImageCodec.encode(image), groups::checkpoint);
+            storage.save(applied, ImageCodec.encode(state), groups::checkpoint);
         } catch (RuntimeException | Error e) {
             InternalErrors.reportIfUnexpected("a metadata snapshot", e);
             throw e;

@@ -443,6 +443,11 @@ public final class RatisMetadataQuorum implements MetadataQuorum {
     }
 
     @Override
+    public boolean isLeader() {
+        return requests.isLeader();
+    }
+
+    @Override
     public boolean isLeaderSilent() {
         try {
             return DivisionStatus.isLeaderSilent(division());

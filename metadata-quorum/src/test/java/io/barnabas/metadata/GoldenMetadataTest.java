@@ -374,6 +374,24 @@ class GoldenMetadataTest {
         }
         commands.put("ReportDefaults", new MetadataCommand.ReportDefaults(1, 7, nodeFile(), List.of(1, 2)));
         commands.put("ReportDiskMarks", new MetadataCommand.ReportDiskMarks(1, 7, Map.of(ID, 9L)));
+        commands.put("MoveShards", new MetadataCommand.MoveShards(List.of(new MetadataCommand.ShardMove(5, 7, 2))));
+        Producer producer = new Producer(3, (short) 4);
+        TransactionRecord overlapping = new TransactionRecord.State(
+                "t",
+                producer,
+                Optional.of(producer),
+                Optional.of(producer),
+                true,
+                TransactionPhase.PREPARE_COMMIT,
+                1,
+                60,
+                8,
+                9,
+                Optional.of("g"));
+        commands.put(
+                "AppendGroupRecords.Numbered",
+                new MetadataCommand.AppendGroupRecords(
+                        List.of(new MetadataCommand.ShardRecords(5, 7, List.of(), List.of(overlapping), 9))));
         for (SafetyCommand command : List.of(
                 new SafetyCommand.StoreDifference(ID, "why"),
                 new SafetyCommand.ResolveDifference(ID),

@@ -67,7 +67,10 @@ class ReplayTest {
         for (int shard = 0; shard < before.coordinators().size(); shard++) {
             Coordinator then = before.coordinators().get(shard);
             Coordinator next = now.coordinators().get(shard);
-            assertThat(next.equals(then) || next.epoch() > then.epoch())
+            assertThat(next.epoch() > then.epoch()
+                            || (next.epoch() == then.epoch()
+                                    && next.nodeId() == then.nodeId()
+                                    && next.lastProposal() >= then.lastProposal()))
                     .as("%s then %s", then, next)
                     .isTrue();
         }

@@ -141,6 +141,7 @@ final class BenchQuorum implements AutoCloseable {
                                 () -> true,
                                 () -> true,
                                 new StateBudget(Runtime.getRuntime().maxMemory(), nodes.get(id)::image),
+                                () -> 0,
                                 new TaskRunner()),
                         (shard, term, ending) -> CompletableFuture.completedFuture(null)));
     }

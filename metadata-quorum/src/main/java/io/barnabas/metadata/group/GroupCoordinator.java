@@ -29,8 +29,14 @@ public interface GroupCoordinator extends AutoCloseable {
     /** The transactional ids that this node coordinates; empty until it has read them all. The future never fails. */
     CompletableFuture<Optional<List<TransactionSummary>>> transactions();
 
-    /** Returns the groups in the shards that this node coordinates and has loaded; never fails. */
-    CompletableFuture<List<GroupSummary>> list();
+    /** Returns the groups in the shards that this node coordinates; never fails. */
+    CompletableFuture<Listing> list();
+
+    /** The groups of a node. They are not complete while shards wait for a new epoch. */
+    record Listing(List<GroupSummary> groups, boolean isComplete) {}
+
+    /** Notes which share of its limits the last reading of the groups' lag has used. */
+    default void reportLagLoad(double share) {}
 
     /**
      * Reads the stored offsets of a group on the caller's thread, which may block. They include those of deleted topics.

@@ -6,6 +6,7 @@ import io.barnabas.metadata.rules.transaction.TransactionSettings;
 import io.barnabas.tasks.TaskRunner;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
+import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -22,6 +23,7 @@ import java.util.function.Supplier;
  * @param trusted whether the metadata quorum has heard from this node within its session timeout; when it has not,
  *     another node may coordinate its groups already, and all requests are refused
  * @param budget limits new groups, members and transactional ids
+ * @param connectionLoad the share that the node uses of its limit of client connections
  */
 public record GroupCoordinatorConfig(
         int nodeId,
@@ -32,4 +34,5 @@ public record GroupCoordinatorConfig(
         BooleanSupplier isTimeKnown,
         BooleanSupplier trusted,
         StateBudget budget,
+        DoubleSupplier connectionLoad,
         TaskRunner tasks) {}

@@ -7,13 +7,20 @@ package io.barnabas.metadata.group;
  *
  * <p>After a proposal, the next one waits until it has as many commits as were just answered or waiting, but at most twice
  * as long as the last one took. So a consumer that has the coordinator to itself and awaits each answer never waits, nor does
- * a commit that finds the coordinator idle. Times are in nanoseconds.
+ * a commit that finds the coordinator idle.
+ *
+ * <p>A proposal that has taken a while is overlapped by the next, so that no record waits for two round trips. On a fast network
+ * it has ended by then. Times are in nanoseconds.
  */
 final class Linger {
 
     static final long MAX_NS = 5_000_000;
 
+    static final int MAX_IN_FLIGHT = 16;
+    static final long MIN_OVERLAP_NS = 2_000_000;
+
     private int expected;
+    private long tookNs;
     private long untilNs;
 
     /**
@@ -23,11 +30,17 @@ final class Linger {
      */
     void ended(int commits, long begunNs, long nowNs) {
         expected = commits;
-        untilNs = nowNs + Math.min(2 * (nowNs - begunNs), MAX_NS);
+        tookNs = nowNs - begunNs;
+        untilNs = nowNs + Math.min(2 * tookNs, MAX_NS);
     }
 
     /** Returns how much longer this many commits wait; 0 if they are proposed now. */
     long delayNs(int commits, long nowNs) {
         return commits >= expected ? 0 : Math.max(0, untilNs - nowNs);
+    }
+
+    /** Returns how much longer any records wait while a proposal is in flight, so that proposals leave evenly in a round trip. */
+    long overlapDelayNs(long lastSentNs, long nowNs) {
+        return Math.max(0, Math.max(MIN_OVERLAP_NS, tookNs / MAX_IN_FLIGHT) - (nowNs - lastSentNs));
     }
 }

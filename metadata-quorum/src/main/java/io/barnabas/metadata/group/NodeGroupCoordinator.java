@@ -3,10 +3,8 @@ package io.barnabas.metadata.group;
 import io.barnabas.metadata.GroupRecords;
 import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.ProducerIds;
-import io.barnabas.metadata.rules.CommandReply;
 import io.barnabas.metadata.rules.CommandResult;
 import io.barnabas.metadata.rules.MetadataCommand;
-import io.barnabas.metadata.rules.MetadataCommand.ShardRecords;
 import io.barnabas.metadata.rules.group.GroupError;
 import io.barnabas.metadata.rules.group.GroupMachine;
 import io.barnabas.metadata.rules.group.GroupRecord;
@@ -25,17 +23,14 @@ import io.barnabas.tasks.InternalErrors;
 import io.barnabas.tasks.Task;
 import io.barnabas.tasks.TaskRunner;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -45,24 +40,18 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Runs the shards of groups and transactions that the metadata image gives to this node, all on one thread.
  *
- * <p>Records that gather while a proposal is under way go into the next proposal, so that under load more of them share
- * one entry of the Raft log. Offset commits may also {@link Linger linger}. When the outcome of a proposal is unknown, or
- * the quorum refuses it, its shards are dropped from memory: they get a new epoch, so that the old proposal can no longer
- * take effect, and are loaded again.
+ * <p>When the outcome of a {@link Proposer proposal} is unknown, or the quorum refuses it, its shards are dropped from memory:
+ * they get a new epoch, so that the old proposal can no longer take effect, and are loaded again.
  */
 public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Moment {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeGroupCoordinator.class);
-    /** Far below the 8 MB that one entry of the metadata log may hold. */
-    private static final long MAX_PROPOSAL_BYTES = 1 << 20;
-
     private static final int MAX_REQUESTS_QUEUED = 50_000;
     private static final long TICK_MS = 20;
     private static final long RETRY_MS = 200;
@@ -81,6 +70,7 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
 
     private final AtomicInteger queued = new AtomicInteger();
     private final MetadataQuorum.Subscription subscription;
+    private volatile double lagLoad;
 
     /** The coordinator's thread alone uses this field and those below. */
     private final Map<Integer, Shard> shards = new HashMap<>();
@@ -88,18 +78,12 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
     /** Shards that wait for a new epoch, with their old one, which is not used any more. */
     private final Map<Integer, Long> renewing = new HashMap<>();
 
-    private final Linger linger = new Linger();
-
-    /** Ends the present linger. */
-    private @Nullable Future<?> lingerEnd;
+    private final Proposer proposer = new Proposer(new ProposerOwner());
 
     private MetadataImage appliedImage = MetadataImage.EMPTY;
     private long clockOffsetMs;
     private boolean isTimeKnown;
-    private boolean proposing;
     private boolean askingForEpochs;
-    /** The shard with which the next proposal begins, so that none waits for ever when a proposal has no room for all. */
-    private int nextToPropose;
 
     private NodeGroupCoordinator(
             MetadataQuorum quorum, GroupRecords records, GroupCoordinatorConfig config, TransactionMarkers markers) {
@@ -119,6 +103,14 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
                                         this::tick)
                                 .delayed(),
                         thread);
+        ShardMover mover = new ShardMover(config.nodeId(), quorum, this::load);
+        config.tasks()
+                .start(new Task("moving the shards of groups", ShardMover.INTERVAL, mover::tick).delayed(), thread);
+    }
+
+    /** Returns the largest share that this node uses of a limit that more shards would bring closer. */
+    private double load() {
+        return Math.max(budget.load(), Math.max(lagLoad, config.connectionLoad().getAsDouble()));
     }
 
     /**
@@ -175,7 +167,7 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
                 // the latest at the next tick, and the producer's next transaction need not wait for a round of its
                 // own.
                 if (shard.isAwaited()) {
-                    propose();
+                    proposer.propose();
                 }
             }
         });
@@ -216,10 +208,7 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
 
     private <R> void dispatch(
             String key, ShardCall<R> call, BiFunction<GroupError, String, R> refusal, CompletableFuture<R> answer) {
-        if (appliedImage.index() < image().index()) {
-            // The image that takes a shard away may be here before this thread has followed it.
-            applyImage(image());
-        }
+        followImage();
         int number = GroupShards.of(key);
         Shard shard = shards.get(number);
         if (renewing.containsKey(number)) {
@@ -240,7 +229,7 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
                 });
                 shard.tick(this);
             });
-            propose();
+            proposer.propose();
         }
     }
 
@@ -251,6 +240,7 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
     private void inShard(Shard shard, Runnable step) {
         try {
             step.run();
+            proposer.changed(shard);
         } catch (RuntimeException e) {
             if (!InternalErrors.reportIfUnexpected("group shard " + shard.number(), e)) {
                 LOG.error("group shard {} failed; reloading it", shard.number(), e);
@@ -260,25 +250,42 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
     }
 
     @Override
-    public CompletableFuture<List<GroupSummary>> list() {
-        CompletableFuture<List<GroupSummary>> answer = new CompletableFuture<>();
-        if (!execute(() -> answer.complete(collectFromShards(Shard::groups)))) {
-            answer.complete(List.of());
+    public CompletableFuture<Listing> list() {
+        CompletableFuture<Listing> answer = new CompletableFuture<>();
+        if (!execute(() -> listOnceLoaded(answer))) {
+            answer.complete(new Listing(List.of(), false));
         }
         return answer;
+    }
+
+    /** Waits for shards that are loading, as other requests do, but not for new epochs, which need the quorum. */
+    private void listOnceLoaded(CompletableFuture<Listing> answer) {
+        boolean isComplete = hasLoadedAll();
+        if (isComplete || !renewing.isEmpty() || thread.isShutdown()) {
+            answer.complete(new Listing(collectFromShards(Shard::groups), isComplete));
+        } else {
+            thread.schedule(guarded(() -> listOnceLoaded(answer)), TICK_MS, TimeUnit.MILLISECONDS);
+        }
     }
 
     @Override
     public CompletableFuture<Optional<List<TransactionSummary>>> transactions() {
         CompletableFuture<Optional<List<TransactionSummary>>> answer = new CompletableFuture<>();
-        if (!execute(() -> {
-            applyImage(image());
-            boolean reading = !renewing.isEmpty() || shards.values().stream().anyMatch(Shard::isLoading);
-            answer.complete(reading ? Optional.empty() : Optional.of(collectFromShards(Shard::transactions)));
-        })) {
+        if (!execute(() -> answer.complete(
+                hasLoadedAll() ? Optional.of(collectFromShards(Shard::transactions)) : Optional.empty()))) {
             answer.complete(Optional.empty());
         }
         return answer;
+    }
+
+    private boolean hasLoadedAll() {
+        followImage();
+        return renewing.isEmpty() && shards.values().stream().noneMatch(Shard::isLoading);
+    }
+
+    @Override
+    public void reportLagLoad(double share) {
+        lagLoad = share;
     }
 
     @Override
@@ -299,7 +306,14 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
             renew(shards.values().stream().filter(Shard::hasRequests).collect(Collectors.toSet()));
         }
         List.copyOf(shards.values()).forEach(shard -> inShard(shard, () -> shard.tick(this)));
-        propose();
+        proposer.propose();
+    }
+
+    /** The image that takes a shard away may be here before this thread has followed it. */
+    private void followImage() {
+        if (appliedImage.index() < image().index()) {
+            applyImage(image());
+        }
     }
 
     private void applyImage(MetadataImage image) {
@@ -316,6 +330,7 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
             if (shard != null && (!mine || shard.epoch() != coordinator.epoch())) {
                 shards.remove(number);
                 shard.lost(GroupError.NOT_COORDINATOR, "another node coordinates the group now");
+                proposer.changed(shard);
             }
             if (!mine || renewing.getOrDefault(number, coordinator.epoch()) != coordinator.epoch()) {
                 renewing.remove(number);
@@ -340,7 +355,7 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
                                 > before.partitions().size());
         if (hasGrown) {
             List.copyOf(shards.values()).forEach(shard -> inShard(shard, () -> shard.partitionsAdded(nowMs(), image)));
-            propose();
+            proposer.propose();
         }
     }
 
@@ -357,7 +372,7 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
         });
         if (!gone.isEmpty()) {
             List.copyOf(shards.values()).forEach(shard -> inShard(shard, () -> shard.topicsDeleted(gone, nowMs())));
-            propose();
+            proposer.propose();
         }
     }
 
@@ -393,95 +408,56 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
     private void loaded(Shard shard, GroupMachine groups, TransactionMachine transactions) {
         if (shards.get(shard.number()) == shard) {
             inShard(shard, () -> shard.loaded(groups, transactions, this));
-            propose();
+            proposer.propose();
         }
     }
 
-    /** Proposes the records that have gathered, unless a proposal is under way or they linger. */
-    private void propose() {
-        if (proposing) {
-            return;
-        }
-        long nowNs = System.nanoTime();
-        int commits = unsentCommits();
-        if (lingers(commits, nowNs)) {
-            return;
-        }
-        Map<Shard, Integer> sent = new HashMap<>();
-        List<ShardRecords> batch = new ArrayList<>();
-        long room = MAX_PROPOSAL_BYTES;
-        for (int i = 0; i < GroupShards.COUNT && room > 0; i++) {
-            Shard shard = shards.get((nextToPropose + i) % GroupShards.COUNT);
-            if (shard != null && shard.hasUnsent()) {
-                Shard.Sent next = shard.send(room);
-                room -= next.bytes();
-                sent.put(shard, next.count());
-                batch.add(next.records());
-            }
-        }
-        if (batch.isEmpty()) {
-            return;
-        }
-        nextToPropose = batch.getLast().shard();
-        proposing = true;
-        Callbacks.whenComplete(
-                quorum.append(new MetadataCommand.AppendGroupRecords(batch), thread),
-                (result, error) -> execute(() -> {
-                    linger.ended(commits + unsentCommits(), nowNs, System.nanoTime());
-                    proposed(sent, result, error);
-                }));
-    }
+    private final class ProposerOwner implements Proposer.Owner {
 
-    private int unsentCommits() {
-        int commits = 0;
-        for (Shard shard : shards.values()) {
-            commits += shard.unsentCommits();
+        @Override
+        public long nowNs() {
+            return System.nanoTime();
         }
-        return commits;
-    }
 
-    /** Returns whether the unsent records wait for more, and then has them proposed in time. */
-    private boolean lingers(int commits, long nowNs) {
-        long delayNs = commits == 0 ? 0 : linger.delayNs(commits, nowNs);
-        if (delayNs == 0 || shards.values().stream().anyMatch(Shard::isUrgent)) {
-            if (lingerEnd != null) {
-                lingerEnd.cancel(false);
-                lingerEnd = null;
-            }
-            return false;
+        @Override
+        public boolean numbersProposals() {
+            return image().has(FeatureLevels.Feature.COORDINATION_AT_LEADER);
         }
-        if (lingerEnd == null) {
-            try {
-                lingerEnd = thread.schedule(guarded(this::propose), delayNs, TimeUnit.NANOSECONDS);
-            } catch (RejectedExecutionException e) {
-                return false;
-            }
-        }
-        return true;
-    }
 
-    private void proposed(Map<Shard, Integer> sent, @Nullable CommandResult result, @Nullable Throwable error) {
-        proposing = false;
-        // The image already has a new epoch or another coordinator for the shards that the quorum refused.
-        applyImage(image());
-        if (error == null
-                && result instanceof CommandResult.Accepted(CommandReply.GroupRecordsAppended appended, long index)) {
-            Set<Shard> refused = new HashSet<>();
-            sent.forEach((shard, records) -> {
-                if (appended.refusedShards().contains(shard.number())) {
-                    refused.add(shard);
-                } else if (shards.get(shard.number()) == shard) {
-                    inShard(shard, () -> shard.committed(records));
-                }
+        @Override
+        public CompletableFuture<CommandResult> append(MetadataCommand.AppendGroupRecords command) {
+            return quorum.append(command, thread);
+        }
+
+        @Override
+        public void run(Runnable task) {
+            execute(() -> {
+                // The image already has a new epoch or another coordinator for the shards that the quorum refused.
+                followImage();
+                task.run();
             });
-            renew(refused);
-        } else {
-            LOG.warn(
-                    "changes of groups or transactions were not committed, and their clients will retry: {}",
-                    reasonOf(result, error));
-            renew(sent.keySet());
         }
-        propose();
+
+        @Override
+        public Future<?> schedule(Runnable task, long delayNs) {
+            try {
+                return thread.schedule(guarded(task), delayNs, TimeUnit.NANOSECONDS);
+            } catch (RejectedExecutionException e) {
+                return CompletableFuture.failedFuture(e);
+            }
+        }
+
+        @Override
+        public void committed(Shard shard, int records) {
+            if (!shard.isLost()) {
+                inShard(shard, () -> shard.committed(records));
+            }
+        }
+
+        @Override
+        public void failed(Set<Shard> failed) {
+            renew(failed);
+        }
     }
 
     /** Drops shards whose memory may be ahead of the committed records, until they have a new epoch. */
@@ -490,6 +466,7 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
         for (Shard shard : dropped) {
             if (shards.remove(shard.number(), shard)) {
                 shard.lost(GroupError.COORDINATOR_NOT_AVAILABLE, "the group's coordinator is moving to a new epoch");
+                proposer.changed(shard);
                 renewing.put(shard.number(), shard.epoch());
                 any = true;
             }
@@ -518,18 +495,10 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
                         LOG.warn(
                                 "the groups and transactions of {} shards wait for the metadata quorum: {}",
                                 renewing.size(),
-                                reasonOf(result, error));
+                                Proposer.reasonOf(result, error));
                         thread.schedule(guarded(this::askForNewEpochs), RETRY_MS, TimeUnit.MILLISECONDS);
                     }
                 }));
-    }
-
-    private static String reasonOf(@Nullable CommandResult result, @Nullable Throwable error) {
-        Throwable cause = error instanceof CompletionException ? error.getCause() : error;
-        if (cause != null) {
-            return Objects.requireNonNullElse(cause.getMessage(), cause.toString());
-        }
-        return result instanceof CommandResult.Refused refused ? refused.message() : String.valueOf(result);
     }
 
     private boolean execute(Runnable task) {
@@ -562,6 +531,7 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
         subscription.close();
         execute(() -> {
             shards.values().forEach(shard -> shard.lost(GroupError.COORDINATOR_NOT_AVAILABLE, "the node is stopping"));
+            shards.values().forEach(proposer::changed);
             shards.clear();
             renewing.clear();
         });

@@ -72,6 +72,8 @@ final class Shard {
     private long tickets;
     private long written;
     private long committed;
+    private long proposals;
+    private boolean isLost;
 
     /** The offset commits among the unsent records. */
     private int unsentCommits;
@@ -354,8 +356,10 @@ final class Shard {
      * Hands over the records to be proposed next: whole steps, until the room is used. A step must be stored whole or not at all,
      * or the next coordinator could abort a transaction whose offsets are committed. Only a step that exceeds the room by more
      * than {@link #MAX_OVERRUN_BYTES} is divided, since a Raft entry has a limit.
+     *
+     * @param isNumbered whether the records get the shard's next {@link ShardRecords#number}
      */
-    Sent send(long roomBytes) {
+    Sent send(long roomBytes, boolean isNumbered) {
         List<GroupRecord> ofGroups = new ArrayList<>();
         List<TransactionRecord> ofTransactions = new ArrayList<>();
         long bytes = 0;
@@ -378,7 +382,8 @@ final class Shard {
         isUrgent = !unsent.isEmpty();
         unsentCommits = 0;
         return new Sent(
-                new ShardRecords(number, epoch, ofGroups, ofTransactions),
+                new ShardRecords(
+                        number, epoch, ofGroups, ofTransactions, isNumbered ? ++proposals : ShardRecords.UNNUMBERED),
                 ofGroups.size() + ofTransactions.size(),
                 bytes);
     }
@@ -402,6 +407,12 @@ final class Shard {
         ending.clear();
         waiting.clear();
         whenLoaded.clear();
+        unsent.clear();
+        isLost = true;
         budget.lost(number);
+    }
+
+    boolean isLost() {
+        return isLost;
     }
 }

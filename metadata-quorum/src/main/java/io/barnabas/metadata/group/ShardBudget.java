@@ -66,14 +66,27 @@ final class ShardBudget {
         return Optional.empty();
     }
 
+    /** Returns the largest share of a limit that this node's own shards use. */
+    double load() {
+        double load = 0;
+        for (StateLimit kind : KINDS) {
+            load = Math.max(load, own(kind) / (double) kind.bytes(budget.heapBytes()));
+        }
+        return load;
+    }
+
     private void report() {
         KINDS.forEach(kind -> budget.report(kind, total(kind)));
     }
 
-    private long total(StateLimit kind) {
-        long bytes = sizes.values().stream()
+    private long own(StateLimit kind) {
+        return sizes.values().stream()
                 .mapToLong(shard -> shard.getOrDefault(kind, 0L))
                 .sum();
+    }
+
+    private long total(StateLimit kind) {
+        long bytes = own(kind);
         boolean isSpread = kind == StateLimit.GROUPS || kind == StateLimit.TRANSACTIONAL_IDS;
         return isSpread ? bytes * GroupShards.COUNT / Math.max(1, sizes.size()) : bytes;
     }

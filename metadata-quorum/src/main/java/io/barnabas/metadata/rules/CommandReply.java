@@ -27,7 +27,7 @@ public sealed interface CommandReply {
     @Tag(5)
     record ProducerIds(@Tag(1) long first, @Tag(2) int count) implements CommandReply {}
 
-    /** The records are written, except those of {@code refusedShards}, whose epoch was stale. */
+    /** The records are written, except those of {@code refusedShards}, whose epoch or number was stale. */
     @Tag(7)
     record GroupRecordsAppended(@Tag(1) List<Integer> refusedShards) implements CommandReply {}
 }

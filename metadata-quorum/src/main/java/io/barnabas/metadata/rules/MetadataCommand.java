@@ -320,8 +320,20 @@ public sealed interface MetadataCommand {
             @Tag(3) List<Integer> shards) implements MetadataCommand {}
 
     /**
+     * Gives shards of groups to other nodes. Moves whose epoch is stale, or whose node is not live, are left out. Needs {@link
+     * FeatureLevels.Feature#COORDINATION_AT_LEADER}.
+     */
+    @Tag(170)
+    record MoveShards(@Tag(1) List<ShardMove> moves) implements MetadataCommand {}
+
+    /** The move of a shard from the coordinator with that epoch to a node. */
+    record ShardMove(
+            @Tag(1) int shard, @Tag(2) long epoch, @Tag(3) int nodeId) {}
+
+    /**
      * Writes records of groups and transactions; the reply is {@link CommandReply.GroupRecordsAppended}. Shards whose
-     * epoch is stale are left out, the others written.
+     * epoch is stale, or whose number was applied before, are left out, the others written. The whole command is refused if a
+     * shard's number comes before its predecessor.
      */
     @Tag(14)
     record AppendGroupRecords(@Tag(1) List<ShardRecords> shards) implements MetadataCommand {}
@@ -331,12 +343,23 @@ public sealed interface MetadataCommand {
      *
      * @param epoch the epoch of the shard's {@link Coordinator}, which writes them
      * @param transactions written after the others
+     * @param number counts the coordinator's proposals for the shard in this epoch, from 1. Needs {@link
+     *     FeatureLevels.Feature#COORDINATION_AT_LEADER}.
      */
     record ShardRecords(
             @Tag(1) int shard,
             @Tag(2) long epoch,
             @Tag(3) List<GroupRecord> records,
-            @Tag(4) List<TransactionRecord> transactions) {
+            @Tag(4) List<TransactionRecord> transactions,
+            @Tag(5) long number) {
+
+        /** The number of records that have no place in the order of the coordinator's proposals. */
+        public static final long UNNUMBERED = 0;
+
+        /** Records without a number. */
+        public ShardRecords(int shard, long epoch, List<GroupRecord> records, List<TransactionRecord> transactions) {
+            this(shard, epoch, records, transactions, UNNUMBERED);
+        }
 
         /** Records of groups alone. */
         public ShardRecords(int shard, long epoch, List<GroupRecord> records) {

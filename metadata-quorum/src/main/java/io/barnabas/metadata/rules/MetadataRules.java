@@ -5,7 +5,6 @@ import io.barnabas.metadata.rules.access.Security;
 import io.barnabas.metadata.rules.image.ConfigResource;
 import io.barnabas.metadata.rules.image.CoordinatorPlacement;
 import io.barnabas.metadata.rules.image.FeatureLevels;
-import io.barnabas.metadata.rules.image.GroupShards;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.NodeOverrides;
@@ -75,7 +74,8 @@ public final class MetadataRules {
             case MetadataCommand.ChangeMembers change -> MembershipRules.change(image, change, index);
             case MetadataCommand.RenewReplica renew -> MembershipRules.renew(image, renew, index);
             case MetadataCommand.RenewCoordinators renew -> renewCoordinators(image, renew, index);
-            case MetadataCommand.AppendGroupRecords append -> appendGroupRecords(image, append);
+            case MetadataCommand.AppendGroupRecords append -> CoordinatorRules.append(image, append);
+            case MetadataCommand.MoveShards move -> CoordinatorRules.move(image, move, index);
             case MetadataCommand.ChangeAccessRules change -> changeAccessRules(image, change);
             case MetadataCommand.ChangeUsers change -> changeUsers(image, change);
             case MetadataCommand.CreateDelegationToken create -> DelegationTokenRules.create(image, create.token());
@@ -142,7 +142,8 @@ public final class MetadataRules {
             // The same process registers again because the first answer was lost.
             NodeInfo unfenced = known.get().withFenced(false);
             return new Outcome.Changed(
-                    placeShards(image.withNode(unfenced), index), new CommandReply.NodeEpoch(unfenced.epoch()));
+                    CoordinatorRules.place(image.withNode(unfenced), index),
+                    new CommandReply.NodeEpoch(unfenced.epoch()));
         }
         NodeInfo node = new NodeInfo(
                 register.nodeId(),
@@ -161,15 +162,15 @@ public final class MetadataRules {
         boolean hasNewDisks = known.isPresent() && !known.get().storage().equals(register.storage());
         MetadataImage next = hasNewDisks ? MembershipRules.renewLost(renewed, register, index) : renewed;
         next = DecommissionRules.registered(next.withNode(node), node);
-        return new Outcome.Changed(placeShards(next, index), new CommandReply.NodeEpoch(index));
-    }
-
-    private static MetadataImage placeShards(MetadataImage image, long index) {
-        return image.withCoordinators(CoordinatorPlacement.place(image.nodes().values(), image.coordinators(), index));
+        return new Outcome.Changed(CoordinatorRules.place(next, index), new CommandReply.NodeEpoch(index));
     }
 
     private static Outcome setFenced(MetadataImage image, int nodeId, long epoch, boolean fenced, long index) {
-        return ofKnown(image, nodeId, epoch, node -> done(placeShards(image.withNode(node.withFenced(fenced)), index)));
+        return ofKnown(
+                image,
+                nodeId,
+                epoch,
+                node -> done(CoordinatorRules.place(image.withNode(node.withFenced(fenced)), index)));
     }
 
     private static Outcome caughtUp(MetadataImage image, MetadataCommand.NodeCaughtUp caughtUp) {
@@ -219,7 +220,7 @@ public final class MetadataRules {
         }
         MetadataImage without =
                 DefaultsRules.unregistered(NodeIdRules.retire(image, id).withoutNode(id), id);
-        return done(placeShards(DecommissionRules.unregistered(without, node.get()), index));
+        return done(CoordinatorRules.place(DecommissionRules.unregistered(without, node.get()), index));
     }
 
     private static Outcome prepareOffsetsTopic(MetadataImage image, MetadataCommand.PrepareOffsetsTopic prepare) {
@@ -494,19 +495,6 @@ public final class MetadataRules {
                 renew.nodeEpoch(),
                 node -> done(image.withCoordinators(CoordinatorPlacement.renew(
                         image.coordinators(), renew.nodeId(), renew.shards()::contains, index))));
-    }
-
-    private static Outcome appendGroupRecords(MetadataImage image, MetadataCommand.AppendGroupRecords append) {
-        List<Integer> refused = new ArrayList<>();
-        for (MetadataCommand.ShardRecords records : append.shards()) {
-            int shard = records.shard();
-            if (shard < 0
-                    || shard >= GroupShards.COUNT
-                    || image.coordinators().get(shard).epoch() != records.epoch()) {
-                refused.add(shard);
-            }
-        }
-        return new Outcome.Changed(image, new CommandReply.GroupRecordsAppended(List.copyOf(refused)));
     }
 
     private static Outcome changeAccessRules(MetadataImage image, MetadataCommand.ChangeAccessRules change) {

@@ -242,7 +242,7 @@ class ShardBudgetTest implements Shard.Moment {
 
     private <R> R await(CompletableFuture<R> answer) {
         while (shard.hasUnsent()) {
-            shard.committed(shard.send(Long.MAX_VALUE).count());
+            shard.committed(shard.send(Long.MAX_VALUE, true).count());
         }
         return answer.resultNow();
     }

@@ -38,7 +38,7 @@ class ShardTest {
     static final CommittedOffsets EMPTY = new Store();
 
     /** Has at most the progress of one partition. */
-    private static final class Store implements CommittedOffsets {
+    static final class Store implements CommittedOffsets {
         private Optional<GroupRecord.ShareProgress> progress = Optional.empty();
 
         @Override
@@ -331,7 +331,7 @@ class ShardTest {
     }
 
     private int send(long roomBytes) {
-        return shard.send(roomBytes).count();
+        return shard.send(roomBytes, true).count();
     }
 
     private void sendAndCommit() {

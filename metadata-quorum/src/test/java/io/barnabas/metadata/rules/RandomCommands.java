@@ -45,7 +45,7 @@ public final class RandomCommands {
 
     /** The next command; {@code image} lends it ids, names and epochs that exist. */
     public MetadataCommand next(MetadataImage image) {
-        return switch (random.nextInt(46)) {
+        return switch (random.nextInt(47)) {
             case 0 ->
                 new MetadataCommand.InitClusterAtLevel(
                         random.nextInt(4) == 0 ? text() : CLUSTER, random.nextInt(1, FeatureLevels.NEWEST + 1));
@@ -138,6 +138,11 @@ public final class RandomCommands {
                                 Map.of(StoredDefault.MIN_INSYNC_REPLICAS, Integer.toString(node())), Set.of()),
                         List.of(node()));
             case 44, 45 -> new RandomSafetyCommands(random).next(image);
+            case 46 -> {
+                int shard = random.nextInt(GroupShards.COUNT);
+                long epoch = image.coordinators().get(shard).epoch() - random.nextInt(2);
+                yield new MetadataCommand.MoveShards(List.of(new MetadataCommand.ShardMove(shard, epoch, node())));
+            }
             case 43 ->
                 new MetadataCommand.ReportDiskMarks(
                         node(), epoch(image), Map.of(new UUID(0, node()), random.nextLong(1, 9)));
@@ -261,7 +266,9 @@ public final class RandomCommands {
                     epoch,
                     Stream.generate(() -> records.next("group-" + shard + "-" + random.nextInt(3)))
                             .limit(random.nextInt(6))
-                            .toList()));
+                            .toList(),
+                    List.of(),
+                    random.nextInt(3)));
         }
         return new MetadataCommand.AppendGroupRecords(List.copyOf(shards));
     }

@@ -15,7 +15,7 @@ import org.apache.kafka.common.requests.FindCoordinatorRequest;
 import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 import org.apache.kafka.common.requests.FindCoordinatorResponse;
 
-/** Finds group ids or transactional ids whose coordinators are all nodes in turn. */
+/** Finds group ids or transactional ids whose coordinators are all coordinating nodes in turn. Their shards differ, since shards move. */
 final class CoordinatedIds {
 
     /** So many that a client has long ended when its id is used again. */
@@ -29,7 +29,7 @@ final class CoordinatedIds {
     /**
      * Returns ids that begin with a prefix.
      *
-     * @throws IllegalStateException when a node coordinates none of them
+     * @throws IllegalStateException when one of them has no coordinator
      */
     static List<String> find(Endpoint cluster, List<String> nodes, CoordinatorType type, String prefix)
             throws InterruptedException {
@@ -40,23 +40,21 @@ final class CoordinatedIds {
         try {
             return Waits.INTERRUPTIBLE.retry(
                     Waits.Backoff.on(IOException.class, TIMEOUT, PAUSE),
-                    () -> ask(cluster.at(nodes.getFirst()), request, nodes.size()));
+                    () -> ask(cluster.at(nodes.getFirst()), request));
         } catch (IOException e) {
-            throw new IllegalStateException(
-                    "not every node is a coordinator of " + prefix + "*: " + Causes.message(e), e);
+            throw new IllegalStateException("no coordinators are known for " + prefix + "*: " + Causes.message(e), e);
         }
     }
 
-    /** @throws IOException also when not all nodes are coordinators */
-    private static List<String> ask(Endpoint endpoint, FindCoordinatorRequestData request, int nodes)
-            throws IOException {
+    /** @throws IOException also when an id has no coordinator */
+    private static List<String> ask(Endpoint endpoint, FindCoordinatorRequestData request) throws IOException {
         try (NodeConnection node = new NodeConnection(endpoint)) {
             Map<Integer, List<String>> byNode = new TreeMap<>();
             node.ask(new FindCoordinatorRequest.Builder(request), FindCoordinatorResponse.class)
                     .coordinators()
                     .forEach(found -> byNode.computeIfAbsent(found.nodeId(), _ -> new ArrayList<>())
                             .add(found.key()));
-            if (byNode.size() != nodes || byNode.containsKey(-1)) {
+            if (byNode.containsKey(-1)) {
                 throw new IOException("the coordinators are " + byNode.keySet());
             }
             return interleave(List.copyOf(byNode.values()));

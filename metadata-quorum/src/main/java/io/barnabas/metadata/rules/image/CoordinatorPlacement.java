@@ -3,8 +3,8 @@ package io.barnabas.metadata.rules.image;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import org.pcollections.PVector;
@@ -23,15 +23,19 @@ public final class CoordinatorPlacement {
     private CoordinatorPlacement() {}
 
     /**
-     * Returns the coordinators, chosen among the nodes that are not fenced.
+     * Returns the coordinators, chosen among the nodes that are not fenced, with equal shares.
      *
      * @param present the coordinators so far, by shard
      * @param index the epoch of each changed coordinator
      */
     public static PVector<Coordinator> place(Collection<NodeInfo> nodes, PVector<Coordinator> present, long index) {
-        TreeMap<Integer, Integer> loads = new TreeMap<>();
-        nodes.stream().filter(node -> !node.fenced()).forEach(node -> loads.put(node.id(), 0));
-        present.forEach(coordinator -> loads.computeIfPresent(coordinator.nodeId(), (id, load) -> load + 1));
+        return balance(live(nodes), replaceLost(nodes, present, index), index);
+    }
+
+    /** Returns the coordinators after the shards of fenced and unknown nodes have moved. */
+    public static PVector<Coordinator> replaceLost(
+            Collection<NodeInfo> nodes, PVector<Coordinator> present, long index) {
+        Map<Integer, Integer> loads = loads(live(nodes), present);
         PVector<Coordinator> next = present;
         for (int shard = 0; shard < present.size(); shard++) {
             int owner = present.get(shard).nodeId();
@@ -39,23 +43,34 @@ public final class CoordinatorPlacement {
                 next = next.with(shard, new Coordinator(takeOne(loads), index));
             }
         }
-        return balance(loads, next, index);
+        return next;
     }
 
-    private static PVector<Coordinator> balance(
-            Map<Integer, Integer> loads, PVector<Coordinator> coordinators, long index) {
-        PVector<Coordinator> next = coordinators;
+    /** Returns the coordinators after some nodes have shared their shards equally. Other nodes keep theirs. */
+    public static PVector<Coordinator> balance(Collection<Integer> nodes, PVector<Coordinator> present, long index) {
+        Map<Integer, Integer> loads = loads(nodes, present);
+        PVector<Coordinator> next = present;
         while (!loads.isEmpty() && Collections.max(loads.values()) - Collections.min(loads.values()) > 1) {
             int most = Collections.max(loads.values());
             int shard = next.size() - 1;
-            // By now every shard's coordinator is a live node, and the loads have all of those.
-            while (Objects.requireNonNull(loads.get(next.get(shard).nodeId())) < most) {
+            while (loads.getOrDefault(next.get(shard).nodeId(), 0) < most) {
                 shard--;
             }
             loads.merge(next.get(shard).nodeId(), -1, Integer::sum);
             next = next.with(shard, new Coordinator(takeOne(loads), index));
         }
         return next;
+    }
+
+    private static List<Integer> live(Collection<NodeInfo> nodes) {
+        return nodes.stream().filter(node -> !node.fenced()).map(NodeInfo::id).toList();
+    }
+
+    private static Map<Integer, Integer> loads(Collection<Integer> nodes, List<Coordinator> coordinators) {
+        Map<Integer, Integer> loads = new TreeMap<>();
+        nodes.forEach(node -> loads.put(node, 0));
+        coordinators.forEach(coordinator -> loads.computeIfPresent(coordinator.nodeId(), (id, load) -> load + 1));
+        return loads;
     }
 
     /**

@@ -16,6 +16,7 @@ import org.pcollections.PMap;
 import org.pcollections.PSortedMap;
 import org.pcollections.PVector;
 import org.pcollections.TreePMap;
+import org.pcollections.TreePVector;
 
 /**
  * The cluster at one Raft index, immutable: a change makes a new image that shares all it did not touch.
@@ -308,6 +309,13 @@ public record MetadataImage(
 
     public MetadataImage withCoordinators(PVector<Coordinator> next) {
         return next.equals(coordinators) ? this : with(copy -> copy.coordinators = next);
+    }
+
+    /** Returns this image without {@link Coordinator#lastProposal}, which changes although the index does not. */
+    public MetadataImage withoutProposalNumbers() {
+        return withCoordinators(TreePVector.from(coordinators.stream()
+                .map(coordinator -> new Coordinator(coordinator.nodeId(), coordinator.epoch()))
+                .toList()));
     }
 
     /** Returns this image with other users, access rules and quotas. */

@@ -50,7 +50,7 @@ public record OffsetsTopic(UUID id, int partitions) {
         return hash == Integer.MIN_VALUE ? 0 : Math.abs(hash) % partitions;
     }
 
-    /** Returns the node that serves a partition, or -1. Coordinators are live and evenly spread, so their placement is reused. */
+    /** Returns the node that serves a partition, or -1. Coordinators are live, so their placement is reused. */
     public static int leader(MetadataImage image, int partition) {
         return image.coordinators()
                 .get(partition * SHARD_STEP % GroupShards.COUNT)

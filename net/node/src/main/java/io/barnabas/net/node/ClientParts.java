@@ -10,6 +10,7 @@ import io.barnabas.metadata.rules.group.GroupSettings;
 import io.barnabas.metadata.rules.image.ScheduleTopics;
 import io.barnabas.metadata.rules.transaction.TransactionSettings;
 import io.barnabas.net.ConnectionLimit;
+import io.barnabas.net.OpenFiles;
 import io.barnabas.net.PeerRpc;
 import io.barnabas.net.Sockets;
 import io.barnabas.net.broker.TopicTraffic;
@@ -120,6 +121,7 @@ final class ClientParts {
         AtomicReference<TransactionSettings> transactions = new AtomicReference<>(config.transactions());
         settings.add(changed -> transactions.set(new TransactionSettings(
                 config.transactions().maxTimeoutMs(), NodeKeys.TRANSACTIONAL_ID_EXPIRATION_MS.in(changed))));
+        OpenFiles files = OpenFiles.forClients(OpenFiles.processLimit(), 0);
         GroupCoordinator groups = NodeGroupCoordinator.open(
                 quorum,
                 new GroupCoordinatorConfig(
@@ -131,10 +133,17 @@ final class ClientParts {
                         context.clock()::isKnown,
                         cluster::isHeard,
                         budget,
+                        () -> connectionLoad(quorum, files),
                         context.tasks()),
                 markers);
         stopSteps.add("the groups", groups::close);
         return groups;
+    }
+
+    private double connectionLoad(MetadataQuorum quorum, OpenFiles files) {
+        int open = connections.values().stream().mapToInt(IntSupplier::getAsInt).sum();
+        long limit = Math.min(context.configAt(quorum.image()).maxConnections(), files.limit() - files.keptBack());
+        return open / (double) limit;
     }
 
     NodeBroker broker(

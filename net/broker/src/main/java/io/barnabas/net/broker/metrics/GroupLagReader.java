@@ -107,6 +107,8 @@ public final class GroupLagReader {
         } catch (ExecutionException | TimeoutException | UncheckedIOException e) {
             LOG.warn("the lag of some groups could not be read: {}", e.toString());
         }
+        coordinator.reportLagLoad(
+                Math.max(pass.groups.size() / (double) maxGroups, pass.offsets / (double) maxOffsets));
         Map<TopicPartition, Long> known = ends.of(pass.partitions.keySet()).join();
         Map<TopicPartition, Long> lowest = pass.groups.stream()
                 .flatMap(group -> group.positions().stream())
@@ -131,7 +133,7 @@ public final class GroupLagReader {
 
         /** Returns false if it ends at a limit. */
         boolean readAll() throws InterruptedException, ExecutionException, TimeoutException {
-            List<GroupSummary> all = new ArrayList<>(await(coordinator.list()));
+            List<GroupSummary> all = new ArrayList<>(await(coordinator.list()).groups());
             all.sort(Comparator.comparing(GroupLagReader::isEmpty).thenComparing(GroupSummary::group));
             for (int from = 0; from < all.size(); from += GROUPS_AT_ONCE) {
                 List<GroupSummary> some = all.subList(from, Math.min(all.size(), from + GROUPS_AT_ONCE));

@@ -6,7 +6,6 @@ import io.barnabas.metadata.group.GroupCoordinator;
 import io.barnabas.metadata.rules.group.GroupRecord;
 import io.barnabas.metadata.rules.group.GroupRequest;
 import io.barnabas.metadata.rules.group.GroupResponse;
-import io.barnabas.metadata.rules.group.GroupSummary;
 import io.barnabas.metadata.rules.transaction.TransactionRequest;
 import io.barnabas.metadata.rules.transaction.TransactionResponse;
 import io.barnabas.metadata.rules.transaction.TransactionSummary;
@@ -58,7 +57,7 @@ class CoordinatorClientTest {
         }
 
         @Override
-        public CompletableFuture<List<GroupSummary>> list() {
+        public CompletableFuture<Listing> list() {
             throw new UnsupportedOperationException();
         }
 

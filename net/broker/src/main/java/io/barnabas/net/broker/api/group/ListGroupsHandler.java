@@ -13,6 +13,7 @@ import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.message.ListGroupsRequestData;
 import org.apache.kafka.common.message.ListGroupsResponseData;
 import org.apache.kafka.common.message.ListGroupsResponseData.ListedGroup;
+import org.apache.kafka.common.protocol.Errors;
 
 /** ListGroups: returns the groups that this node coordinates; clients ask every node. */
 public final class ListGroupsHandler implements ApiHandler<ListGroupsRequestData, ListGroupsResponseData> {
@@ -31,8 +32,9 @@ public final class ListGroupsHandler implements ApiHandler<ListGroupsRequestData
         boolean all = access.allowsCluster(Operation.DESCRIBE);
         return broker.groups()
                 .list()
-                .thenApply(groups -> new ListGroupsResponseData()
-                        .setGroups(groups.stream()
+                .thenApply(listing -> new ListGroupsResponseData()
+                        .setErrorCode((listing.isComplete() ? Errors.NONE : Errors.COORDINATOR_LOAD_IN_PROGRESS).code())
+                        .setGroups(listing.groups().stream()
                                 .filter(group -> matches(states, group.state()))
                                 .filter(group -> matches(types, type(group)))
                                 .filter(group -> all || access.allowsGroup(Operation.DESCRIBE, group.group()))

@@ -124,7 +124,7 @@ class StreamsHandlersTest {
         assertThat(send().errorMessage()).contains("must send its topology");
         join.setStandbyTasks(null);
         assertThat(error()).isEqualTo(Errors.INVALID_REQUEST);
-        assertThat(broker.groups().list().join()).isEmpty();
+        assertThat(broker.groups().list().join().groups()).isEmpty();
     }
 
     @Test

@@ -11,7 +11,6 @@ import io.barnabas.metadata.rules.group.GroupResponse;
 import io.barnabas.metadata.rules.group.GroupResponse.TopicPartition;
 import io.barnabas.metadata.rules.group.GroupSettings;
 import io.barnabas.metadata.rules.group.GroupStep;
-import io.barnabas.metadata.rules.group.GroupSummary;
 import io.barnabas.metadata.rules.group.ProgressChanges;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.transaction.TransactionMachine;
@@ -155,8 +154,8 @@ public final class FakeGroups implements GroupCoordinator, CommittedOffsets {
     }
 
     @Override
-    public synchronized CompletableFuture<List<GroupSummary>> list() {
-        return CompletableFuture.completedFuture(machine.list());
+    public synchronized CompletableFuture<Listing> list() {
+        return CompletableFuture.completedFuture(new Listing(machine.list(), !reading));
     }
 
     @Override

@@ -177,15 +177,21 @@ final class ComparedStandby implements ComparedCopy {
             Set<String> found = new HashSet<>();
             broker.image().nodes().values().stream()
                     .filter(node -> !node.fenced())
-                    .flatMap(node ->
-                            ask(node.id(), GROUPS_VERSION, new ListGroupsRequestData(), ListGroupsResponseData.class)
-                                    .groups()
-                                    .stream())
+                    .flatMap(node -> groupsOf(node.id()).stream())
                     .filter(listed -> !listed.groupState().equals("Empty"))
                     .forEach(listed -> found.add(listed.groupId()));
             groupsInUse = found;
         }
         return groupsInUse.contains(group.name());
+    }
+
+    private List<ListGroupsResponseData.ListedGroup> groupsOf(int nodeId) {
+        ListGroupsResponseData listed =
+                ask(nodeId, GROUPS_VERSION, new ListGroupsRequestData(), ListGroupsResponseData.class);
+        if (listed.errorCode() != 0) {
+            throw AdminException.unavailable("node " + nodeId + " is loading its groups");
+        }
+        return listed.groups();
     }
 
     @Override
