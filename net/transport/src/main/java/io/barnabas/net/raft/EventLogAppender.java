@@ -81,6 +81,9 @@ final class EventLogAppender extends LogAppenderBase {
     private long deferredEnd;
     private long deferredBytes;
 
+    /** The end of the entries that a timer is about to send, so that their commit need not wake the event loop; else -1. */
+    private volatile long timedEnd = RaftLog.INVALID_LOG_INDEX;
+
     /** Waits for the follower's commit index in the answer to a heartbeat with this call id, or a later one. */
     private record Question(long callId, CompletableFuture<Long> commitIndex) {}
 
@@ -162,7 +165,7 @@ final class EventLogAppender extends LogAppenderBase {
     @Override
     public void notifyLogAppender() {
         AddedListeners.endBootstrap(getServer(), getLeaderState(), getFollower());
-        if (hasAppendEntries()) {
+        if (hasAppendEntries() && getRaftLog().getNextIndex() != timedEnd) {
             drainSoon();
         }
         if (pacing.announces(committedAtFollower())) {
@@ -174,6 +177,7 @@ final class EventLogAppender extends LogAppenderBase {
     void sendAtOnce() {
         pacing.await(getRaftLog().getNextIndex());
         schedule(() -> {
+            timedEnd = RaftLog.INVALID_LOG_INDEX;
             if (isRunning()) {
                 notifyLogAppender();
             }
@@ -305,12 +309,14 @@ final class EventLogAppender extends LogAppenderBase {
         if (delayNs == 0 || !followers.isSpare(this) || !areUnawaited(first, end)) {
             return false;
         }
+        timedEnd = end;
         if (isDeferring.compareAndSet(false, true)) {
             peer.data()
                     .loop()
                     .schedule(
                             () -> {
                                 isDeferring.set(false);
+                                timedEnd = RaftLog.INVALID_LOG_INDEX;
                                 drain();
                             },
                             delayNs,
