@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -25,7 +26,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
  * Groups that each have a plain connection to their coordinator, and commit an offset for every partition of a topic as
- * soon as their last commit is confirmed.
+ * soon as their last commit is confirmed. A group follows its coordinator to another node.
  */
 public final class PlainCommitters implements AutoCloseable {
 
@@ -36,6 +37,7 @@ public final class PlainCommitters implements AutoCloseable {
     private final BenchTopic topic;
     private final PlainConnections connections;
     private final List<Group> groups = new ArrayList<>();
+    private final IntPredicate mayCoordinate;
 
     private record Group(String id, PlainConnections.Connection connection) {}
 
@@ -44,17 +46,22 @@ public final class PlainCommitters implements AutoCloseable {
         this(cluster, topic, count, _ -> true);
     }
 
-    /** @param mayCoordinate selects the nodes that receive the commits, by id; it must accept a running node */
+    /** @param mayCoordinate selects the nodes that receive the commits, by id; it must accept a node that coordinates groups */
     public PlainCommitters(ClusterClient cluster, BenchTopic topic, int count, IntPredicate mayCoordinate) {
         this.topic = topic;
-        List<Coordinator> coordinators = coordinators(cluster, count, mayCoordinate);
+        this.mayCoordinate = mayCoordinate;
         this.connections = new PlainConnections(cluster);
-        try {
-            List<PlainConnections.Connection> opened = connections.open(coordinators.stream()
-                    .map(found -> new Node(found.nodeId(), found.host(), found.port()))
-                    .toList());
-            for (int i = 0; i < count; i++) {
-                groups.add(new Group(coordinators.get(i).key(), opened.get(i)));
+        try (Admin admin = cluster.admin();
+                KafkaConnection any = cluster.connect(
+                        cluster.get(admin.describeCluster().nodes()).iterator().next(), PlainRetries.TIMEOUT)) {
+            // In steps, since a node that gets many connections passes groups on to others.
+            while (groups.size() < count) {
+                List<Coordinator> some = coordinators(any, Math.min(GROUPS_PER_FIND, count - groups.size()));
+                List<PlainConnections.Connection> opened = connections.open(
+                        some.stream().map(PlainCommitters::node).toList());
+                for (int i = 0; i < some.size(); i++) {
+                    groups.add(new Group(some.get(i).key(), opened.get(i)));
+                }
             }
         } catch (IOException e) {
             connections.close();
@@ -62,23 +69,26 @@ public final class PlainCommitters implements AutoCloseable {
         }
     }
 
-    private static List<Coordinator> coordinators(ClusterClient cluster, int count, IntPredicate mayCoordinate) {
+    private static Node node(Coordinator found) {
+        return new Node(found.nodeId(), found.host(), found.port());
+    }
+
+    /** Returns the coordinators of that many new groups. */
+    private List<Coordinator> coordinators(KafkaConnection any, int count) throws IOException {
+        long deadline = System.nanoTime() + PlainRetries.TIMEOUT.toNanos();
         List<Coordinator> all = new ArrayList<>();
-        try (Admin admin = cluster.admin();
-                KafkaConnection any = cluster.connect(
-                        cluster.get(admin.describeCluster().nodes()).iterator().next(), PlainRetries.TIMEOUT)) {
-            while (all.size() < count) {
-                List<String> ids = Stream.generate(() -> "bench-" + UUID.randomUUID())
-                        .limit(Math.min(GROUPS_PER_FIND, count - all.size()))
-                        .toList();
-                find(any, new FindCoordinatorRequestData().setCoordinatorKeys(ids)).stream()
-                        .filter(found -> mayCoordinate.test(found.nodeId()))
-                        .forEach(all::add);
+        while (all.size() < count) {
+            if (System.nanoTime() - deadline > 0) {
+                throw new IOException("none of the chosen nodes coordinates groups");
             }
-            return all;
-        } catch (IOException e) {
-            throw new CommandFailedException("cannot find the groups' coordinators: " + Failures.line(e), e);
+            List<String> ids = Stream.generate(() -> "bench-" + UUID.randomUUID())
+                    .limit(count - all.size())
+                    .toList();
+            find(any, new FindCoordinatorRequestData().setCoordinatorKeys(ids)).stream()
+                    .filter(found -> mayCoordinate.test(found.nodeId()))
+                    .forEach(all::add);
         }
+        return all;
     }
 
     private static List<Coordinator> find(KafkaConnection any, FindCoordinatorRequestData request) throws IOException {
@@ -109,12 +119,39 @@ public final class PlainCommitters implements AutoCloseable {
             long now = System.nanoTime();
             if (response.topics().getFirst().partitions().stream()
                     .anyMatch(partition -> PlainRetries.isNeeded("a commit", partition.errorCode(), begun))) {
-                connections.at(now + PlainRetries.BACKOFF.toNanos(), () -> commit(group, offset, begun, tally));
+                connections.at(
+                        now + PlainRetries.BACKOFF.toNanos(),
+                        () -> follow(group, begun, moved -> commit(moved, offset, begun, tally)));
             } else {
                 tally.add(1, now - begun);
                 commit(group, offset + 1, now, tally);
             }
         });
+    }
+
+    /** Connects a group to its present coordinator. One that has moved to an excluded node is replaced by a new group. */
+    private void follow(Group group, long begun, Consumer<Group> next) {
+        var request = new FindCoordinatorRequestData().setCoordinatorKeys(List.of(group.id()));
+        group.connection().send(request, FIND_VERSION, FindCoordinatorResponseData.class, response -> {
+            Coordinator found = response.coordinators().getFirst();
+            long now = System.nanoTime();
+            if (PlainRetries.isNeeded("finding a coordinator", found.errorCode(), begun)) {
+                connections.at(now + PlainRetries.BACKOFF.toNanos(), () -> follow(group, begun, next));
+            } else if (mayCoordinate.test(found.nodeId())) {
+                connections.at(now, () -> next.accept(reconnect(group, found)));
+            } else {
+                follow(new Group("bench-" + UUID.randomUUID(), group.connection()), begun, next);
+            }
+        });
+    }
+
+    private Group reconnect(Group group, Coordinator found) {
+        group.connection().close();
+        try {
+            return new Group(group.id(), connections.connect(node(found)));
+        } catch (IOException e) {
+            throw new CommandFailedException(Failures.line(e), e);
+        }
     }
 
     private OffsetCommitRequestData request(Group group, long offset) {

@@ -58,6 +58,8 @@ final class PlainConnections implements AutoCloseable {
     private final Set<Connection> opening = new HashSet<>();
     private final Queue<Timer> timers = new PriorityQueue<>(Comparator.comparingLong(Timer::dueNanos));
 
+    private int nextId;
+
     private record Timer(long dueNanos, Runnable task) {}
 
     private record Request(RequestHeader header, long sentNanos, Consumer<ApiMessage> onResponse) {}
@@ -65,7 +67,7 @@ final class PlainConnections implements AutoCloseable {
     /** One connection. Its responses arrive in the order of its requests. */
     final class Connection {
 
-        private final String id = Integer.toString(connections.size());
+        private final String id = Integer.toString(nextId++);
         private final InetSocketAddress address;
         private final Queue<ByteBuffer> unsent = new ArrayDeque<>();
         private final Queue<Request> unanswered = new ArrayDeque<>();
@@ -87,6 +89,12 @@ final class PlainConnections implements AutoCloseable {
                     .flip());
             unanswered.add(new Request(header, System.nanoTime(), answer -> onResponse.accept(response.cast(answer))));
             flush();
+        }
+
+        /** Closes a connection that waits for no response. Not to be called while its response is being passed on. */
+        void close() {
+            connections.remove(id);
+            selector.close(id);
         }
 
         private void flush() {
@@ -129,24 +137,29 @@ final class PlainConnections implements AutoCloseable {
         List<Connection> opened = new ArrayList<>();
         for (Node node : nodes) {
             runWhile(() -> opening.size() >= MAX_OPENING);
-            Connection connection = new Connection(node);
-            try {
-                selector.connect(
-                        connection.id,
-                        connection.address,
-                        Selectable.USE_DEFAULT_BUFFER_SIZE,
-                        Selectable.USE_DEFAULT_BUFFER_SIZE);
-            } catch (IOException e) {
-                throw new IOException("cannot open connection " + (opened.size() + 1) + " of " + nodes.size() + " to "
-                        + connection.name() + ": " + Failures.line(e));
-            }
-            connections.put(connection.id, connection);
-            opening.add(connection);
-            opened.add(connection);
-            connection.send(new ApiVersionsRequestData(), (short) 0, ApiMessage.class, _ -> opening.remove(connection));
+            opened.add(connect(node));
         }
         runWhile(() -> !opening.isEmpty());
         return opened;
+    }
+
+    /** Begins to open a connection. Its requests leave once it is open. */
+    Connection connect(Node node) throws IOException {
+        Connection connection = new Connection(node);
+        try {
+            selector.connect(
+                    connection.id,
+                    connection.address,
+                    Selectable.USE_DEFAULT_BUFFER_SIZE,
+                    Selectable.USE_DEFAULT_BUFFER_SIZE);
+        } catch (IOException e) {
+            throw new IOException("cannot open connection " + (connections.size() + 1) + " to " + connection.name()
+                    + ": " + Failures.line(e));
+        }
+        connections.put(connection.id, connection);
+        opening.add(connection);
+        connection.send(new ApiVersionsRequestData(), (short) 0, ApiMessage.class, _ -> opening.remove(connection));
+        return connection;
     }
 
     /** Runs a task within {@link #runWhile}, at that {@link System#nanoTime} or up to a millisecond later. */
