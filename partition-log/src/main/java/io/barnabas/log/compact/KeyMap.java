@@ -1,8 +1,5 @@
 package io.barnabas.log.compact;
 
-import com.google.common.hash.HashFunction;
-import com.google.common.hash.Hasher;
-import com.google.common.hash.Hashing;
 import io.barnabas.log.rules.Pieces;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
@@ -11,14 +8,14 @@ import java.security.SecureRandom;
 
 /**
  * Maps each key to its newest offset, in a fixed piece of memory outside the heap. Of a key only a hash of 128 bits is kept:
- * two SipHashes with random secrets of this map, so clients cannot construct keys that share a hash or a slot.
+ * a {@link SipHash} with a random secret of this map, so clients cannot construct keys that share a hash or a slot.
  *
  * <pre>
  *   each slot: hash (16)   offset + 1 (8), 0 when the slot is free
  * </pre>
  *
  * <p>A key is first given with {@link #take}, in pieces, and then looked up or put. Slots are probed one after the other.
- * For one thread at a time.
+ * For the thread that creates it.
  */
 public final class KeyMap implements Pieces, AutoCloseable {
 
@@ -28,21 +25,17 @@ public final class KeyMap implements Pieces, AutoCloseable {
     /** The largest share of slots that is filled; beyond, probes become long. */
     private static final double LOAD = 0.9;
 
+    /** The share of slots that is filled if memory allows. The search for a missing key then probes 4 slots instead of 50. */
+    private static final double WANTED_LOAD = 0.6;
+
     private static final ValueLayout.OfLong LONG = ValueLayout.JAVA_LONG;
     private static final SecureRandom SECRETS = new SecureRandom();
 
-    private final Arena arena = Arena.ofShared();
+    private final Arena arena = Arena.ofConfined();
     private final MemorySegment memory;
     private final long slots;
     private final long capacity;
-    private final HashFunction highFunction = Hashing.sipHash24(SECRETS.nextLong(), SECRETS.nextLong());
-    private final HashFunction lowFunction = Hashing.sipHash24(SECRETS.nextLong(), SECRETS.nextLong());
-    private Hasher highHasher = highFunction.newHasher();
-    private Hasher lowHasher = lowFunction.newHasher();
-    /** The hash of the last key that was looked up. */
-    private long high;
-
-    private long low;
+    private final SipHash hasher = new SipHash(SECRETS.nextLong(), SECRETS.nextLong());
     private long size;
 
     private KeyMap(long slots, long capacity) {
@@ -54,7 +47,7 @@ public final class KeyMap implements Pieces, AutoCloseable {
     /** Creates a map for {@code keys} keys, or for as many as {@code maxBytes} hold. */
     public static KeyMap of(long keys, long maxBytes) {
         long most = Math.max(2, maxBytes / SLOT);
-        long wanted = (long) Math.ceil(Math.max(1, keys) / LOAD) + 1;
+        long wanted = (long) Math.ceil(Math.max(1, keys) / WANTED_LOAD) + 1;
         long slots = Math.min(most, wanted);
         return new KeyMap(slots, Math.max(1, Math.min(slots - 1, (long) (slots * LOAD))));
     }
@@ -72,26 +65,25 @@ public final class KeyMap implements Pieces, AutoCloseable {
     /** Takes the next piece of a key. */
     @Override
     public void take(byte[] bytes, int offset, int length) {
-        highHasher.putBytes(bytes, offset, length);
-        lowHasher.putBytes(bytes, offset, length);
+        hasher.take(bytes, offset, length);
     }
 
     /** Forgets the pieces of a key that were taken. */
     public void drop() {
-        highHasher = highFunction.newHasher();
-        lowHasher = lowFunction.newHasher();
+        hasher.reset();
     }
 
     /** Sets the newest offset of the key that was taken; returns false when the key is new and the map is full. */
     public boolean put(long offset) {
-        long at = slot();
+        SipHash.Value hash = hasher.finish();
+        long at = slot(hash.first(), hash.second());
         if (memory.get(LONG, at + 16) == 0) {
             if (size == capacity) {
                 return false;
             }
             size++;
-            memory.set(LONG, at, high);
-            memory.set(LONG, at + 8, low);
+            memory.set(LONG, at, hash.first());
+            memory.set(LONG, at + 8, hash.second());
         }
         memory.set(LONG, at + 16, offset + 1);
         return true;
@@ -99,14 +91,12 @@ public final class KeyMap implements Pieces, AutoCloseable {
 
     /** The newest offset of the key that was taken, -1 when it is not in the map. */
     public long newest() {
-        return memory.get(LONG, slot() + 16) - 1;
+        SipHash.Value hash = hasher.finish();
+        return memory.get(LONG, slot(hash.first(), hash.second()) + 16) - 1;
     }
 
-    /** The position of the key, or of the free slot where it would be put. */
-    private long slot() {
-        high = highHasher.hash().asLong();
-        low = lowHasher.hash().asLong();
-        drop();
+    /** The position of the key with a hash, or of the free slot where it would be put. */
+    private long slot(long high, long low) {
         long slot = Math.unsignedMultiplyHigh(high, slots);
         while (true) {
             long at = slot * SLOT;

@@ -37,9 +37,9 @@ class KeyMapTest {
     }
 
     @Test
-    void takesNoMoreMemoryThanTheKeysNeed() {
+    void isSizedByItsKeysWhenMemoryIsPlentiful() {
         try (KeyMap map = KeyMap.of(100, 1L << 40)) {
-            assertThat(map.room()).isBetween(100L, 102L);
+            assertThat(map.room()).isBetween(150L, 152L);
         }
     }
 
