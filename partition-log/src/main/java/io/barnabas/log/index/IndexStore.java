@@ -27,19 +27,26 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.Slice;
+import org.rocksdb.WALRecoveryMode;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
 /**
- * The RocksDB database of an index. It has no write-ahead log: after a crash the newest entries are missing, never some in
- * between, since all column families are flushed together. A lookup stays within a prefix, the partition or the segment:
- * files without that prefix are skipped by their bloom filters.
+ * The RocksDB database of an index. Entries bypass the write-ahead log: after a crash the newest are missing, never some in
+ * between, since all column families are flushed together. That log has only the removals of replaced segments, because a
+ * flush for each would cost a quarter of a compaction's time.
+ *
+ * <p>A lookup stays within a prefix, the partition or the segment: files without that prefix are skipped by their bloom
+ * filters.
  */
 final class IndexStore implements AutoCloseable {
 
     private static final int OPEN_FILES = 128;
     private static final double BLOOM_BITS = 10;
     private static final double MEMTABLE_BLOOM = 0.05;
+
+    /** So many removals cause a flush. The first lookup after each removal sorts all that are not flushed yet. */
+    private static final int UNFLUSHED_REMOVALS = 100;
 
     static {
         RocksDB.loadLibrary();
@@ -54,6 +61,7 @@ final class IndexStore implements AutoCloseable {
     private final ColumnFamilyOptions segmentOptions;
     private final DBOptions options;
     private final WriteOptions withoutLog = new WriteOptions().setDisableWAL(true);
+    private final WriteOptions synced = new WriteOptions().setSync(true);
     private final ReadOptions acrossPrefixes = new ReadOptions().setTotalOrderSeek(true);
     private final RocksDB db;
     private final List<ColumnFamilyHandle> families = new ArrayList<>();
@@ -74,6 +82,8 @@ final class IndexStore implements AutoCloseable {
                 .setCreateIfMissing(true)
                 .setCreateMissingColumnFamilies(true)
                 .setAtomicFlush(true)
+                // A removal must not be lost unnoticed, so even a torn write has the index rebuilt.
+                .setWalRecoveryMode(WALRecoveryMode.AbsoluteConsistency)
                 .setWriteBufferManager(resources.buffers())
                 .setMaxOpenFiles(OPEN_FILES)
                 .setMaxBackgroundJobs(2);
@@ -102,6 +112,7 @@ final class IndexStore implements AutoCloseable {
                         // The limit of open files bounds the memory for filters and indexes.
                         .setCacheIndexAndFilterBlocks(false))
                 .setWriteBufferSize(resources.familyBufferBytes())
+                .setMemtableMaxRangeDeletions(UNFLUSHED_REMOVALS)
                 .setCompressionType(CompressionType.LZ4_COMPRESSION);
     }
 
@@ -277,10 +288,7 @@ final class IndexStore implements AutoCloseable {
                     IndexKeys.timeKey(partition, fromOffset, Long.MIN_VALUE),
                     IndexKeys.timeKey(partition, toOffset, Long.MIN_VALUE));
             batch.deleteRange(marks, IndexKeys.markKey(partition, fromOffset), IndexKeys.markKey(partition, toOffset));
-            db.write(withoutLog, batch);
-            if (durably) {
-                flushFamilies();
-            }
+            db.write(durably ? synced : withoutLog, batch);
         } finally {
             lock.readLock().unlock();
         }
@@ -339,6 +347,7 @@ final class IndexStore implements AutoCloseable {
     private void closeOptions() {
         acrossPrefixes.close();
         withoutLog.close();
+        synced.close();
         options.close();
         segmentOptions.close();
         partitionOptions.close();

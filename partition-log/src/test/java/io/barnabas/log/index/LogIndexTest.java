@@ -8,9 +8,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -228,6 +230,68 @@ class LogIndexTest {
                 index.flush();
                 assertThat(sink.floor(5)).as(damaged).contains(new IndexEntry(2, 0, 20, 5, 0));
             }
+        }
+    }
+
+    @Test
+    void replacedSegmentsStayRemovedAfterACrash() throws IOException {
+        UUID partition = UUID.randomUUID();
+        Path crashed = crashAfterRemoval(partition);
+
+        try (LogIndex index = Indexes.open(crashed)) {
+            IndexSink sink = index.partition(partition);
+            assertThat(sink.floor(9)).isEmpty();
+            assertThat(sink.beforeTime(0, Long.MAX_VALUE)).isEmpty();
+            assertThat(sink.markOf(0)).isEmpty();
+            assertThat(sink.floor(11)).contains(new IndexEntry(11, 10, 10, 5, 10));
+        }
+    }
+
+    @Test
+    void anIndexWithADamagedRemovalBeginsAnew() throws IOException {
+        UUID partition = UUID.randomUUID();
+        Path crashed = crashAfterRemoval(partition);
+        for (Path file : filesOf(crashed, ".log")) {
+            byte[] bytes = Files.readAllBytes(file);
+            Files.write(file, Arrays.copyOf(bytes, Math.max(0, bytes.length - 1)));
+        }
+
+        try (LogIndex index = Indexes.open(crashed)) {
+            assertThat(index.partition(partition).floor(11)).isEmpty();
+        }
+    }
+
+    /** Returns the files as a crash leaves them, after the first of two flushed segments was removed. */
+    private Path crashAfterRemoval(UUID partition) throws IOException {
+        Path running = directory.resolve("running");
+        Path crashed = Files.createDirectory(directory.resolve("crashed"));
+        try (LogIndex index = Indexes.open(running)) {
+            IndexSink sink = index.partition(partition);
+            sink.add(new IndexEntry(1, 0, 10, 5, 0));
+            sink.mark(new SegmentMark(0, 100, 10, 5, 0), sink.generation());
+            sink.add(new IndexEntry(11, 10, 10, 5, 10));
+            index.flush();
+            List<Path> tables = filesOf(running, ".sst");
+
+            sink.removeSegments(0, 10);
+
+            assertThat(filesOf(running, ".sst")).as("no flush").isEqualTo(tables);
+            for (Path file : filesOf(running, "")) {
+                try {
+                    Files.copy(file, crashed.resolve(file.getFileName()));
+                } catch (NoSuchFileException _) {
+                    // RocksDB deletes the files that the flush has made obsolete in the background.
+                }
+            }
+        }
+        return crashed;
+    }
+
+    private static List<Path> filesOf(Path directory, String suffix) throws IOException {
+        try (var files = Files.list(directory)) {
+            return files.filter(file -> file.toString().endsWith(suffix))
+                    .sorted()
+                    .toList();
         }
     }
 
