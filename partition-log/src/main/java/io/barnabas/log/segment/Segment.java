@@ -57,6 +57,12 @@ final class Segment {
     private boolean ragged;
     private final AtomicInteger truncations = new AtomicInteger();
 
+    /** Where the last slice ended that had to be searched for. Its reader is likely to go on there. */
+    private volatile @Nullable Bookmark bookmark;
+
+    /** The end of a slice, which is valid until the next truncation. */
+    private record Bookmark(SliceEnd.Reached end, int truncations) {}
+
     /**
      * @param extent the whole batches in the file
      * @param firstAppendMs when the segment was begun, in milliseconds since 1970
@@ -329,8 +335,9 @@ final class Segment {
 
     /** Truncates the segment to a shorter extent, for good when this returns. The caller truncates the index. */
     void truncateTo(Extent shorter) throws IOException {
-        truncations.incrementAndGet();
+        // In this order: a reader that sees the new count also sees the new extent.
         extent = shorter;
+        truncations.incrementAndGet();
         firstTimestamp = -1;
         tail.truncate(shorter.nextOffset());
         file.truncate(shorter.size());
@@ -420,6 +427,10 @@ final class Segment {
         if (known >= 0) {
             return known;
         }
+        Bookmark last = bookmark;
+        if (last != null && last.end().offset() == offset && last.truncations() == truncations.get()) {
+            return last.end().position();
+        }
         HeaderCursor cursor = new HeaderCursor(file, startFor(offset, now).size(), now.size());
         BatchHeader header = cursor.next();
         while (header != null && header.nextOffset() <= offset) {
@@ -434,6 +445,7 @@ final class Segment {
 
     /** Returns whole batches below {@code upperOffset}; the slice releases the file, which the caller has retained. */
     FileSlice slice(long offset, long upperOffset, int maxBytes, boolean atLeastOne) throws IOException {
+        int truncated = truncations.get();
         Extent now = extent;
         if (offset >= Math.min(now.nextOffset(), upperOffset)) {
             return new FileSlice(file, now.size(), 0, 0);
@@ -449,6 +461,7 @@ final class Segment {
             Optional<IndexEntry> near = limits.search(index, baseOffset, offset, now);
             long from = near.isPresent() && holds(near.get(), now) ? near.get().position() : start;
             SliceEnd.Reached reached = limits.walk(new HeaderCursor(file, from, now.size()));
+            bookmark = new Bookmark(reached, truncated);
             return new FileSlice(file, start, (int) (reached.position() - start), reached.offset() - offset);
         }
         return new FileSlice(file, start, (int) (end - start), Math.min(upperOffset, now.nextOffset()) - offset);

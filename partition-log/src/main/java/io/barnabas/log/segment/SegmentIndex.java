@@ -16,7 +16,7 @@ final class SegmentIndex {
 
     // Batches of at least the first size get an entry only after the second, which takes 16 reads of a header at most.
     private static final int LARGE_BATCH_BYTES = 4 << 10;
-    private static final int LARGE_BATCH_INTERVAL_BYTES = 64 << 10;
+    static final int LARGE_BATCH_INTERVAL_BYTES = 64 << 10;
 
     private final IndexSink sink;
     private final long segmentBase;

@@ -14,8 +14,8 @@ import java.util.Optional;
  */
 record SliceEnd(long start, long upperOffset, int maxBytes, boolean atLeastOne) {
 
-    /** A distance that takes fewer reads to walk than to search. */
-    private static final int NEAR_BYTES = 32 << 10;
+    /** A distance that is not worth a search: large batches have no nearer entry. */
+    private static final int NEAR_BYTES = SegmentIndex.LARGE_BATCH_INTERVAL_BYTES;
 
     private static final int MAX_LOOKUPS = 12;
 
@@ -33,16 +33,19 @@ record SliceEnd(long start, long upperOffset, int maxBytes, boolean atLeastOne) 
         long lowPosition = start;
         long highOffset = extent.nextOffset();
         long highPosition = extent.size();
+        boolean isStuck = false;
         for (int lookup = 0; lookup < MAX_LOOKUPS && target - lowPosition > NEAR_BYTES; lookup++) {
             // Records of very different sizes mislead the estimate, so every third lookup halves the range.
             double share = lookup % 3 == 2 ? 0.5 : (double) (target - lowPosition) / (highPosition - lowPosition);
-            long estimate = lowOffset + Math.max(1, (long) (share * (highOffset - lowOffset)));
+            // After a lookup that found nothing new, the next one tells whether any entry is left between the two.
+            long estimate = isStuck ? highOffset : lowOffset + Math.max(1, (long) (share * (highOffset - lowOffset)));
             long probe = Math.min(estimate, Math.min(highOffset - 1, upperOffset));
             if (probe <= lowOffset) {
                 break;
             }
             Optional<IndexEntry> entry =
                     index.floor(probe).filter(found -> found.segmentBase() == segmentBase && found.position() > start);
+            isStuck = entry.equals(best) && highPosition < extent.size();
             if (entry.isPresent() && entry.get().position() > target) {
                 highOffset = entry.get().offset();
                 highPosition = entry.get().position();

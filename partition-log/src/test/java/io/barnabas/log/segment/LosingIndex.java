@@ -4,6 +4,7 @@ import io.barnabas.log.index.IndexEntry;
 import io.barnabas.log.index.IndexSink;
 import io.barnabas.log.index.SegmentMark;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** An index that loses everything, or refuses entries, when a test wants it. */
@@ -11,6 +12,7 @@ final class LosingIndex implements IndexSink {
 
     private final IndexSink real;
     private final AtomicLong losses = new AtomicLong();
+    private final AtomicInteger lookups = new AtomicInteger();
     private volatile boolean refusing;
 
     LosingIndex(IndexSink real) {
@@ -26,6 +28,11 @@ final class LosingIndex implements IndexSink {
         refusing = refuse;
     }
 
+    /** The number of lookups by offset so far. */
+    int lookups() {
+        return lookups.get();
+    }
+
     @Override
     public boolean add(IndexEntry entry) {
         return !refusing && real.add(entry);
@@ -38,6 +45,7 @@ final class LosingIndex implements IndexSink {
 
     @Override
     public Optional<IndexEntry> floor(long offset) {
+        lookups.incrementAndGet();
         return real.floor(offset);
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barnabas.log.DecompressionBudget;
 import io.barnabas.log.LogSlice;
 import io.barnabas.log.index.IndexEntry;
+import io.barnabas.log.index.IndexSink;
 import io.barnabas.log.index.Indexes;
 import io.barnabas.log.index.LogIndex;
 import io.barnabas.log.rules.BatchHeader;
@@ -28,6 +29,8 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Slices of a long segment end at the right batch, which is found with few reads of the file. */
 class SliceEndTest {
@@ -78,14 +81,7 @@ class SliceEndTest {
         UUID partition = UUID.randomUUID();
         try (LogIndex index = Indexes.open(temp.resolve("index"));
                 SegmentLog log = SegmentLog.open(files, temp.resolve("log"), config, index.partition(partition), 0)) {
-            for (int offset = 0; offset < 12; offset++) {
-                Stored stored = Fixture.stored(
-                        MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(1, new byte[16_000]))
-                                .buffer(),
-                        offset,
-                        1);
-                log.append(List.of(Pending.of(stored.header(), stored.bytes())), 0);
-            }
+            append(log, 12, 16_000);
             index.flush();
 
             assertThat(LongStream.range(0, 12)
@@ -95,6 +91,58 @@ class SliceEndTest {
                             .distinct())
                     .containsExactly(5L, 10L);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"600, 1", "16000, 1.5", "200000, 2.5"})
+    void aReaderThatGoesOnNeedsFewLookups(int valueBytes, double mostForEachSlice) throws IOException {
+        SegmentLogConfig config = new SegmentLogConfig(1 << 30, 3_600_000, 4_096, DecompressionBudget.alone());
+        int maxBytes = 500_000;
+        int slices = 10;
+        try (LogIndex index = Indexes.open(temp.resolve("index"))) {
+            LosingIndex counting = new LosingIndex(index.partition(UUID.randomUUID()));
+            try (SegmentLog log = SegmentLog.open(files, temp.resolve("log"), config, counting, 0)) {
+                int batchBytes = append(log, (slices + 2) * maxBytes / valueBytes, valueBytes);
+                // A closed segment does not keep the positions of its newest batches.
+                log.roll();
+                index.flush();
+                int fitting = maxBytes / batchBytes;
+                int before = counting.lookups();
+
+                for (long offset = 0; offset < (long) slices * fitting; offset += fitting) {
+                    assertSlice(
+                            log.slice(offset, log.logEndOffset(), maxBytes, true),
+                            offset * batchBytes,
+                            fitting * batchBytes);
+                }
+
+                assertThat(counting.lookups() - before).isLessThanOrEqualTo((int) (slices * mostForEachSlice));
+            }
+        }
+    }
+
+    @Test
+    void theEndOfASliceIsForgottenAfterATruncation() throws IOException {
+        SegmentLogConfig config = new SegmentLogConfig(1 << 30, 3_600_000, 4_096, DecompressionBudget.alone());
+        try (SegmentLog log = SegmentLog.open(files, temp.resolve("log"), config, IndexSink.NONE, 0)) {
+            int before = append(log, 2 * TailPositions.KEPT, 100);
+            assertSlice(log.slice(0, log.logEndOffset(), 10 * before, true), 0, 10 * before);
+
+            log.truncateTo(5);
+            int after = append(log, 2 * TailPositions.KEPT, 200);
+
+            assertSlice(log.slice(10, log.logEndOffset(), 1, true), 5L * before + 5L * after, after);
+        }
+    }
+
+    /** Appends batches of one record, and returns the size of each. */
+    private static int append(SegmentLog log, int batches, int valueBytes) throws IOException {
+        MemoryRecords batch = MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(1, new byte[valueBytes]));
+        for (int i = 0; i < batches; i++) {
+            Stored stored = Fixture.stored(batch.buffer(), log.logEndOffset(), 1);
+            log.append(List.of(Pending.of(stored.header(), stored.bytes())), 0);
+        }
+        return batch.sizeInBytes();
     }
 
     /** Appends stretches of small and of large batches, with gaps between some. */
