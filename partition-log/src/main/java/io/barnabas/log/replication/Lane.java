@@ -20,6 +20,8 @@ import org.slf4j.LoggerFactory;
  * <pre>
  *   read all sockets --> handle requests, frames and tasks --> one frame to each node --> one wake-up of each disk
  * </pre>
+ *
+ * <p>Lanes whose rounds overlap share that wake-up; see {@link Wakeups}.
  */
 final class Lane implements Executor {
 
@@ -30,6 +32,7 @@ final class Lane implements Executor {
 
     private final ReplicaNetwork.Loop loop;
     private final Outbox outbox;
+    private final Wakeups wakeups;
     private final Queue<Runnable> inbox = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean isRoundDue = new AtomicBoolean();
     private final Runnable round = this::round;
@@ -37,15 +40,21 @@ final class Lane implements Executor {
     // These belong to the loop.
     private final List<Runnable> atEnd = new ArrayList<>();
     private final List<DiskWriter> disks = new ArrayList<>();
+    /** Whether the loop has given tasks to other lanes, and not woken them yet. */
+    private boolean hasPosted;
     /** The thread that runs a task of this lane now. */
     private @Nullable Thread runner;
 
-    Lane(ReplicaNetwork.Loop loop, Outbox outbox) {
+    Lane(ReplicaNetwork.Loop loop, Outbox outbox, Wakeups wakeups) {
         this.loop = loop;
         this.outbox = outbox;
+        this.wakeups = wakeups;
     }
 
-    /** Runs a task after those that were added before; at once when the caller is the lane's loop and nothing waits. */
+    /**
+     * Runs a task after those that were added before; at once when the caller is the lane's loop and nothing waits. The loop of
+     * another lane wakes this one only when it has read all its sockets.
+     */
     @Override
     public void execute(Runnable task) {
         if (loop.isCurrent() && runner == null && inbox.isEmpty()) {
@@ -55,10 +64,17 @@ final class Lane implements Executor {
             } finally {
                 runner = null;
             }
-        } else {
-            inbox.add(task);
+            startRound();
+            return;
         }
-        startRound();
+        inbox.add(task);
+        Lane caller = wakeups.caller();
+        if (caller == null || caller.equals(this)) {
+            startRound();
+        } else {
+            caller.hasPosted = true;
+            caller.startRound();
+        }
     }
 
     /** Adds a task that may wait for the next {@link #wake}, so that the tasks of many replicas share a round. */
@@ -91,11 +107,13 @@ final class Lane implements Executor {
     private void round() {
         runner = Thread.currentThread();
         int ran = 0;
+        List<Runnable> written;
         try {
+            wakeOthers();
             for (Runnable task = inbox.poll(); task != null; task = ++ran < TASKS_PER_ROUND ? inbox.poll() : null) {
                 run(task);
             }
-            endRound();
+            written = endRound();
         } finally {
             runner = null;
         }
@@ -105,17 +123,30 @@ final class Lane implements Executor {
             isRoundDue.set(false);
             wake();
         }
+        // After the flag is cleared: a lane that has seen it set waits for this call.
+        wakeups.roundEnded(this, written).forEach(Lane::run);
     }
 
-    private void endRound() {
+    private void wakeOthers() {
+        if (hasPosted) {
+            hasPosted = false;
+            run(wakeups::wakeLanes);
+        }
+    }
+
+    /** Returns the wake-ups of the disks that have something to write. */
+    private List<Runnable> endRound() {
         for (int i = 0; i < atEnd.size(); i++) {
             run(atEnd.get(i));
         }
         atEnd.clear();
         // Followers come first: their way to the disk is the longer one.
         run(outbox::flush);
-        disks.forEach(disk -> run(disk::wake));
+        wakeOthers();
+        List<Runnable> written = new ArrayList<>(disks.size());
+        disks.forEach(disk -> written.add(disk::wake));
         disks.clear();
+        return written;
     }
 
     /** Lets nothing escape: a round that ended early would be the lane's last, while the node's heartbeats go on. */
@@ -134,6 +165,16 @@ final class Lane implements Executor {
         return Thread.currentThread().equals(runner);
     }
 
+    /** Whether the caller runs on this lane's loop, in a task of the lane or not. */
+    boolean isOnLoop() {
+        return loop.isCurrent();
+    }
+
+    /** Whether a round is under way, or will begin without another wake-up. */
+    boolean isRoundDue() {
+        return isRoundDue.get();
+    }
+
     // The methods below are for the lane's tasks.
 
     /** Runs a task at the end of this round, before frames are sent. */
@@ -141,7 +182,7 @@ final class Lane implements Executor {
         atEnd.add(task);
     }
 
-    /** Wakes a disk's writer at the end of this round. */
+    /** Wakes a disk's writer at the end of this round, or of those that other lanes have due by then. */
     void wakeAtEndOfRound(DiskWriter disk) {
         if (!disks.contains(disk)) {
             disks.add(disk);

@@ -11,12 +11,13 @@ final class Lanes {
     /** Spreads ids that differ in a few bits only, as those of one topic's partitions do. */
     private static final long MIX = 0x9E3779B97F4A7C15L;
 
+    private final Wakeups wakeups = new Wakeups();
     private final List<Lane> lanes;
     private final List<Ticker> tickers;
 
     Lanes(PartitionHostConfig config, LogMetrics metrics) {
         this.lanes = config.network().loops().stream()
-                .map(loop -> new Lane(loop, new Outbox(loop, metrics)))
+                .map(loop -> wakeups.newLane(loop, new Outbox(loop, metrics)))
                 .toList();
         long electionTimeoutNs = TimeUnit.MILLISECONDS.toNanos(config.peerTimeoutMs());
         this.tickers =
@@ -37,11 +38,12 @@ final class Lanes {
 
     /** Wakes the lanes that have tasks. */
     void wake() {
-        lanes.forEach(Lane::wake);
+        wakeups.wakeLanes();
     }
 
     /** Ticks the replicas that wait for time to pass. */
     void tick() {
+        wakeups.tick();
         tickers.forEach(Ticker::tick);
     }
 

@@ -81,7 +81,7 @@ class LaneTest {
     };
 
     private final Outbox outbox = new Outbox(loop, new LogMetrics());
-    private final Lane lane = new Lane(loop, outbox);
+    private final Lane lane = new Wakeups().newLane(loop, outbox);
 
     @Test
     void aRoundSendsOneFrameOfEachKindToEachNode() {
