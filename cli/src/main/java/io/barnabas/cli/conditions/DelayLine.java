@@ -99,6 +99,11 @@ public final class DelayLine implements AutoCloseable {
         quality = new Quality(oneWayNs, oneWayNs / 4, delay.lossPercent());
     }
 
+    /** Sets a delay in each direction, without jitter or loss. */
+    void set(Duration delay) {
+        quality = new Quality(delay.toNanos(), 0, 0);
+    }
+
     /** Returns the mean time by which frames have left too late since the last call, as they do on a busy machine. */
     Duration drainLateness() {
         return Duration.ofNanos(lateNs.getAndSet(0) / Math.max(1, delivered.getAndSet(0)));

@@ -64,7 +64,7 @@ public final class Namespaces implements Network {
     private final String subnet;
     private final Map<Link, LinkCondition> filtered = new HashMap<>();
     private Optional<DelayLine> line = Optional.empty();
-    private boolean hasLastingDelay;
+    private Conditions imposed = Conditions.NONE;
 
     private Namespaces(RunTag tag, int nodes, String subnet) {
         this.tag = tag;
@@ -221,12 +221,13 @@ public final class Namespaces implements Network {
 
     @Override
     public void impose(Conditions conditions) {
+        lift();
+        imposed = conditions;
         // The clients' address is in the upper half of the subnet.
         String ofNodes = subnet + ".0/25";
         if (conditions.roundTripMs() > 0) {
-            DelayLine loop =
-                    openLine(Duration.ofMillis(conditions.roundTripMs()).dividedBy(2));
-            hasLastingDelay = true;
+            DelayLine loop = line.orElseGet(this::openLine);
+            loop.set(Duration.ofMillis(conditions.roundTripMs()).dividedBy(2));
             for (int node = 1; node <= nodes; node++) {
                 redirect(veth(node), "ingress", "ip dst " + ofNodes, loop);
             }
@@ -242,6 +243,19 @@ public final class Namespaces implements Network {
                 tc("qdisc add " + device + " parent " + NARROW + " handle 3: bfifo limit " + queueBytes);
                 tc("filter add " + device + " parent 1: protocol ip prio " + NARROW_PRIORITY + " u32 match ip src "
                         + ofNodes + " flowid " + NARROW);
+            }
+        }
+    }
+
+    private void lift() {
+        for (int node = 1; node <= nodes; node++) {
+            String device = "dev " + veth(node);
+            if (imposed.roundTripMs() > 0) {
+                tc("qdisc del " + device + " clsact");
+            }
+            if (imposed.linkMbit() > 0) {
+                tc("filter del " + device + " parent 1: protocol ip prio " + NARROW_PRIORITY);
+                tc("class del " + device + " classid " + NARROW);
             }
         }
     }
@@ -263,7 +277,7 @@ public final class Namespaces implements Network {
 
     @Override
     public void setDelay(Optional<Delay> delay) {
-        if (hasLastingDelay) {
+        if (imposed.roundTripMs() > 0) {
             throw new IllegalStateException("the line is in use for the round trip of the conditions");
         }
         Map<String, String> entrances = new HashMap<>(Map.of(bridge(), "egress"));
@@ -272,7 +286,7 @@ public final class Namespaces implements Network {
         }
         entrances.keySet().forEach(device -> HostCommand.attempt("tc", "qdisc", "del", "dev", device, "clsact"));
         delay.ifPresent(present -> {
-            DelayLine loop = line.orElseGet(() -> openLine(Duration.ZERO));
+            DelayLine loop = line.orElseGet(this::openLine);
             loop.set(present);
             entrances.forEach((device, side) -> redirect(device, side, "u32 0 0", loop));
         });
@@ -284,8 +298,8 @@ public final class Namespaces implements Network {
                 + " action mirred egress redirect dev " + loop.entrance());
     }
 
-    private DelayLine openLine(Duration delay) {
-        DelayLine loop = new DelayLine(delay);
+    private DelayLine openLine() {
+        DelayLine loop = new DelayLine(Duration.ZERO);
         line = Optional.of(loop);
         ip("link set " + loop.entrance() + " up");
         attach(loop.exit());

@@ -26,7 +26,7 @@ public interface Network extends AutoCloseable {
     List<String> inside(int node, List<String> words);
 
     /**
-     * Gives the links between the nodes their round trip and rate, once and for good.
+     * Gives the links between the nodes their round trip and rate, in place of those from before.
      *
      * @throws HostCommandException when the host does not allow it
      */

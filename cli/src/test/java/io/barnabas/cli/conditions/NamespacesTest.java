@@ -1,5 +1,6 @@
 package io.barnabas.cli.conditions;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -77,6 +78,7 @@ class NamespacesTest {
     void lastingConditionsSlowOnlyTheNodesDownAndOutlastAFault() {
         assumeTrue(Files.isWritable(Path.of("/dev/net/tun")));
         try (Namespaces network = Namespaces.create(2)) {
+            network.impose(new Conditions(1, 100, 0, 0));
             network.impose(new Conditions(200, 1, 0, 0));
             network.set(LINK, Optional.of(new LinkCondition.Cut()));
             assertLost(network, 1, connect(network, 2, 0));
@@ -90,6 +92,10 @@ class NamespacesTest {
             assertArrives(network, 1, connect(network, 2, 0));
             assertThat(Duration.ofNanos(System.nanoTime() - begun)).isGreaterThan(Duration.ofMillis(200));
             assertThat(network.receivedBytes(2)).isGreaterThan(before);
+
+            network.impose(Conditions.NONE);
+            assertArrives(network, 1, connect(network, 2, 0));
+            assertThatThrownBy(() -> network.receivedBytes(2)).hasMessageContaining("has no rate");
         }
     }
 

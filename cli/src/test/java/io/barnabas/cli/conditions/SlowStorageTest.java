@@ -1,5 +1,6 @@
 package io.barnabas.cli.conditions;
 
+import static org.awaitility.Awaitility.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -37,6 +38,24 @@ class SlowStorageTest {
         // Only the kernel knows that this file cannot be synced.
         assertThatThrownBy(() -> millis(environment, "sync", Path.of("/dev/null")))
                 .isInstanceOf(HostCommandException.class);
+    }
+
+    @Test
+    void aRunningProcessGetsANewDelayAndItsFsyncsAreCounted() throws IOException {
+        assumeTrue(Files.exists(Path.of("/proc/self")) && HostCommand.attempt("cc", "--version"));
+        SlowStorage storage = SlowStorage.build(directory, Optional.empty());
+        List<String> line = HostCommand.with(storage.addTo(Map.of()), Path.of("dd"));
+        line.addAll(List.of("of=" + directory.resolve("log"), "conv=fsync"));
+        Process process = new ProcessBuilder(line).start();
+        await().until(() -> Files.exists(directory.resolve("log")));
+
+        storage.impose(new Conditions(0, 0, DELAY_MS, 0));
+        long begun = System.nanoTime();
+        process.getOutputStream().close();
+
+        assertThat(process.onExit()).succeedsWithin(Duration.ofMinutes(1));
+        assertThat(Duration.ofNanos(System.nanoTime() - begun).toMillis()).isGreaterThanOrEqualTo(DELAY_MS);
+        assertThat(storage.fsyncs()).isEqualTo(1);
     }
 
     @Test

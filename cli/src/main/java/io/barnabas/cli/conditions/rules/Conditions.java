@@ -41,6 +41,11 @@ public record Conditions(int roundTripMs, int linkMbit, int fsyncMs, int bucketM
                 values.applyAsInt(BUCKET));
     }
 
+    /** Returns all values by the names in {@link #text}. */
+    public Map<String, Integer> byName() {
+        return byName(roundTripMs, linkMbit, fsyncMs, bucketMs);
+    }
+
     private static Map<String, Integer> byName(int roundTripMs, int linkMbit, int fsyncMs, int bucketMs) {
         Map<String, Integer> values = new LinkedHashMap<>();
         values.put(ROUND_TRIP, roundTripMs);
@@ -54,13 +59,17 @@ public record Conditions(int roundTripMs, int linkMbit, int fsyncMs, int bucketM
         return equals(NONE);
     }
 
+    public boolean slowsStorage() {
+        return fsyncMs > 0 || bucketMs > 0;
+    }
+
     public long linkBytesPerSecond() {
         return linkMbit * BYTES_PER_MBIT;
     }
 
     /** Returns the values other than 0, as in {@code round-trip-ms=10 fsync-ms=5}. */
     public String text() {
-        return byName(roundTripMs, linkMbit, fsyncMs, bucketMs).entrySet().stream()
+        return byName().entrySet().stream()
                 .filter(value -> value.getValue() > 0)
                 .map(value -> value.getKey() + "=" + value.getValue())
                 .collect(Collectors.joining(" "));
