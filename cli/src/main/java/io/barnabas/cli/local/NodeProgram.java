@@ -21,6 +21,13 @@ public final class NodeProgram {
 
     /** Returns the command that runs a node in the foreground; needs {@code CLASSPATH} to be that of this process. */
     public static List<String> commandLine(Path settings) {
+        List<String> line = new ArrayList<>(program());
+        line.addAll(List.of("node", "start", "--config", settings.toString()));
+        return line;
+    }
+
+    /** Returns the same command without its arguments. */
+    public static List<String> program() {
         List<String> line = new ArrayList<>();
         String home = System.getProperty(HOME_PROPERTY);
         if (home == null) {
@@ -32,7 +39,6 @@ public final class NodeProgram {
             }
             line.add(launcher.toString());
         }
-        line.addAll(List.of("node", "start", "--config", settings.toString()));
         return line;
     }
 

@@ -348,15 +348,7 @@ class BenchIT {
         Comparison comparison = new CompareRun(
                         List.of(new Stillborn(), new BarnabasSystem(settings, false)),
                         new CompareRun.Settings(
-                                1,
-                                workloads,
-                                WarmUp.NONE,
-                                directory,
-                                COMPARED_PORTS.first(),
-                                false,
-                                true,
-                                Hosts.LOOPBACK,
-                                Map.of()),
+                                1, workloads, WarmUp.NONE, directory, COMPARED_PORTS.first(), false, true, Map.of()),
                         new PrintWriter(progress))
                 .run(part -> {});
 
@@ -366,13 +358,17 @@ class BenchIT {
                 .contains("round 1, Stillborn", "stopped while starting", "no settings");
         assertThat(comparison.runs())
                 .extracting(run -> run.system() + " " + run.measurement().workload())
-                .containsExactly(
+                .containsOnly(
                         "Barnabas start",
                         "Barnabas produce:records=500:warm-up=0",
                         "Barnabas " + compacted,
                         "Barnabas " + consumers,
                         "Barnabas failover-silent:kills=1:calm=0",
                         "Barnabas restart:partitions=5");
+        assertThat(comparison.rows())
+                .filteredOn(row -> row.figure().equals("afterwards: live heap of the nodes"))
+                .hasSize(5)
+                .allSatisfy(row -> assertThat(row.candidate().get(1)).isBetween(10.0, 1_500.0));
         assertThat(comparison.rows())
                 .as("the producer notices a frozen leader only by its request timeout")
                 .filteredOn(row -> row.figure().equals("longest silence max"))
@@ -406,15 +402,7 @@ class BenchIT {
         Comparison comparison = new CompareRun(
                         List.of(new Stillborn(), new FloorSystem(Duration.ofSeconds(1))),
                         new CompareRun.Settings(
-                                1,
-                                workloads,
-                                first,
-                                directory,
-                                COMPARED_PORTS.first(),
-                                false,
-                                false,
-                                Hosts.LOOPBACK,
-                                Map.of()),
+                                1, workloads, first, directory, COMPARED_PORTS.first(), false, false, Map.of()),
                         new PrintWriter(progress))
                 .run(part -> {});
 

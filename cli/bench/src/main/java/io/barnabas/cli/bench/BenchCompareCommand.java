@@ -4,16 +4,15 @@ import io.barnabas.cli.bench.compare.BarnabasSystem;
 import io.barnabas.cli.bench.compare.CompareRun;
 import io.barnabas.cli.bench.compare.ComparedSystem;
 import io.barnabas.cli.bench.compare.FloorSystem;
-import io.barnabas.cli.bench.compare.Hosts;
 import io.barnabas.cli.bench.compare.KafkaJars;
 import io.barnabas.cli.bench.compare.KafkaSystem;
+import io.barnabas.cli.bench.compare.SyncingKafka;
 import io.barnabas.cli.bench.rules.Comparison;
 import io.barnabas.cli.bench.rules.WarmUp;
 import io.barnabas.cli.bench.rules.Workload;
 import io.barnabas.cli.conditions.rules.Conditions;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Failures;
-import io.barnabas.cli.shared.FileTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,18 +37,24 @@ import picocli.CommandLine.Spec;
         name = "compare",
         description = {
             "Compare Barnabas with Apache Kafka by running the same workloads on three local nodes of each.",
-            "The systems run in turn. A third system, the floor, does the minimum that is needed to"
+            "The clusters keep running, and take turns in each round of a workload. Kafka has a second turn with fsync."
+                    + " Another system, the floor, does the minimum that is needed to"
                     + " acknowledge a batch after two of three nodes have synced it. The clients run in this process."
                     + " They are the standard Kafka clients, except that encoded and compacted send batches that are"
                     + " encoded in advance. Apache Kafka is downloaded from Maven Central, which"
                     + " requires mvn. Each ratio is the median of Barnabas divided by the median of Kafka. By"
                     + " default, the comparison takes about three hours and needs about 25 GB of disk space.",
             "",
-            "Workloads: start, produce, produce-small, end-to-end-RATE, scan, failover, failover-silent,"
+            "Workloads: start, produce, produce-small, end-to-end-RATE, burst, scan, restore, failover, failover-silent,"
                     + " partitions, restart, catch-up, join, encoded, compacted, commits, committing-consumers,"
                     + " transactions, mixed, queue, streams, and omb:NAME, a workload of the"
                     + " OpenMessaging Benchmark with one topic, such as omb:1-topic-16-partitions-1kb. Add"
-                    + " parameters as in produce:partitions=6:size=100:rate=5000."
+                    + " parameters as in produce:partitions=6:size=100:rate=5000.",
+            "",
+            "Every workload also takes round-trip-ms, link-mbit and fsync-ms, and restore takes bucket-ms. They override"
+                    + " the options of these names. With nodes or lanes, only Barnabas is measured. kafka=default leaves out"
+                    + " Kafka with fsync, and kafka=none both Kafkas. One parameter may have two values, as in"
+                    + " encoded:lanes=1/8. The report then also has the second result divided by the first."
         },
         mixinStandardHelpOptions = true,
         footer = {
@@ -58,7 +63,8 @@ import picocli.CommandLine.Spec;
             "  barnabas bench compare --html compare.html --json compare.json",
             "  barnabas bench compare --workloads produce --partitions 1,6,100 --record-sizes 100,1000,10000",
             "  barnabas bench compare --workloads produce,end-to-end-300 --flush sync --rounds 5",
-            "  barnabas bench compare --workloads catch-up,join --link-mbit 40 --round-trip-ms 2 --fsync-ms 2"
+            "  barnabas bench compare --workloads catch-up,join --link-mbit 40 --round-trip-ms 2 --fsync-ms 2",
+            "  barnabas bench compare --workloads encoded:lanes=1/8,burst:round-trip-ms=80,restore:bucket-ms=300"
         })
 final class BenchCompareCommand implements Runnable {
 
@@ -81,8 +87,6 @@ final class BenchCompareCommand implements Runnable {
     /** The time for which fresh nodes must hardly compile to count as warm. */
     private static final int WARM_SECONDS = 10;
 
-    private static final String FILE_URL = "file://";
-
     @Spec
     private CommandSpec spec;
 
@@ -100,14 +104,14 @@ final class BenchCompareCommand implements Runnable {
     @Option(
             names = "--rounds",
             defaultValue = "3",
-            description = "The number of rounds for each system (default: ${DEFAULT-VALUE}).")
+            description = "The number of rounds of each workload (default: ${DEFAULT-VALUE}).")
     private int rounds;
 
     @Option(
             names = "--flush",
             defaultValue = "default",
             description = "The durability of an acknowledged record: default (Barnabas on disk, Kafka in the"
-                    + " page cache), sync (both on disk) or async (both in the page cache) (default:"
+                    + " page cache, and in a second turn on disk), sync (both on disk) or async (both in the page cache) (default:"
                     + " ${DEFAULT-VALUE}).")
     private Flush flush;
 
@@ -116,7 +120,8 @@ final class BenchCompareCommand implements Runnable {
 
     @Option(
             names = "--records",
-            description = "The number of records for scan, mixed and queue, and for produce instead of a duration.")
+            description =
+                    "The number of records for scan, restore, mixed and queue, and for produce instead of a duration.")
     private Optional<Long> records = Optional.empty();
 
     @Option(names = "--partitions", split = ",", description = "Run produce with each of these numbers of partitions.")
@@ -149,8 +154,9 @@ final class BenchCompareCommand implements Runnable {
     @Option(
             names = "--warm-up-limit",
             paramLabel = "SECONDS",
-            description = "The maximum warm-up of each timed workload except mixed while the nodes' JIT compilers are"
-                    + " still busy, in seconds (default: 30).")
+            description = "The maximum warm-up of each workload except mixed while the nodes' JIT compilers are"
+                    + " still busy, in seconds for all rounds together (default: 30). Workloads with conditions get only"
+                    + " the minimum.")
     private Optional<Integer> warmUpLimit = Optional.empty();
 
     @Option(
@@ -159,7 +165,7 @@ final class BenchCompareCommand implements Runnable {
             defaultValue = "300",
             description = "The maximum warm-up of newly started nodes, in seconds. It ends when JIT compilation"
                     + " takes less than " + WarmUp.WARM_PERCENT
-                    + "%% of their CPU time. It only produces and fetches; 0 skips it"
+                    + "%% of their CPU time. It only produces and fetches; workloads with conditions skip it, as does 0"
                     + " (default: ${DEFAULT-VALUE}).")
     private int firstWarmUp;
 
@@ -233,8 +239,9 @@ final class BenchCompareCommand implements Runnable {
         if (firstWarmUp < 0 || floorSeconds < 0) {
             throw new ParameterException(spec.commandLine(), "--first-warm-up and --floor-seconds cannot be negative");
         }
-        List<Workload> planned = planned();
-        Conditions conditions = conditions(planned);
+        Conditions conditions = conditions();
+        List<Workload> planned = planned(conditions);
+        requireRunnable(planned);
         markdown.ifPresent(page -> {
             if (!ComparisonMarkdown.hasPlace(read(page))) {
                 throw new CommandFailedException(page + " must contain the line " + ComparisonMarkdown.BEGIN.strip()
@@ -244,7 +251,7 @@ final class BenchCompareCommand implements Runnable {
         switch (flush) {
             case DEFAULT -> {}
             case SYNC -> {
-                kafkaConfig.putIfAbsent("log.flush.interval.messages", "1");
+                SyncingKafka.SETTINGS.forEach(kafkaConfig::putIfAbsent);
                 barnabasConfig.putIfAbsent("log.flush", "sync");
             }
             case ASYNC -> barnabasConfig.putIfAbsent("log.flush", "async");
@@ -294,8 +301,9 @@ final class BenchCompareCommand implements Runnable {
         }
     }
 
-    private List<Workload> planned() {
+    private List<Workload> planned(Conditions conditions) {
         Map<String, String> changed = new HashMap<>();
+        conditions.byName().forEach((name, value) -> changed.put(name, value.toString()));
         records.ifPresent(value -> changed.put("records", value.toString()));
         kills.ifPresent(value -> changed.put("kills", value.toString()));
         seconds.ifPresent(value -> changed.put("seconds", value.toString()));
@@ -314,31 +322,25 @@ final class BenchCompareCommand implements Runnable {
         }
     }
 
-    private Conditions conditions(List<Workload> planned) {
-        Conditions conditions;
+    private Conditions conditions() {
         try {
-            conditions = conditionOptions.conditions();
+            return conditionOptions.conditions();
         } catch (IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), "--" + e.getMessage(), e);
         }
-        if (conditions.linkMbit() == 0 && planned.stream().anyMatch(Workload::needsLimitedLink)) {
-            throw new ParameterException(spec.commandLine(), "the workloads catch-up and join need --link-mbit");
-        }
-        if (!conditions.isNone() && (tls || limit)) {
-            throw new ParameterException(spec.commandLine(), "--tls and --limit cannot run under " + conditions.text());
-        }
-        return conditions;
     }
 
-    private Hosts hosts(Conditions conditions, Path directory) {
-        Optional<Path> bucket = Optional.ofNullable(barnabasConfig.get("storage.url"))
-                .filter(url -> url.startsWith(FILE_URL))
-                .map(url -> Path.of(url.substring(FILE_URL.length())));
-        try {
-            return Hosts.with(conditions, directory, bucket);
-        } catch (CommandFailedException e) {
-            FileTree.delete(directory);
-            throw e;
+    private void requireRunnable(List<Workload> planned) {
+        for (Workload workload : planned) {
+            if (workload.needsLimitedLink() && workload.conditions().linkMbit() == 0) {
+                throw new ParameterException(spec.commandLine(), "the workloads catch-up and join need --link-mbit");
+            }
+            if (workload.shape().hasNamespaces() && (tls || limit)) {
+                throw new ParameterException(
+                        spec.commandLine(),
+                        "--tls and --limit cannot run with conditions or more than three nodes, as " + workload.name()
+                                + " has");
+            }
         }
     }
 
@@ -346,20 +348,15 @@ final class BenchCompareCommand implements Runnable {
         ComparedSystem baseline = earlier.<ComparedSystem>map(home -> BarnabasSystem.earlier(home, barnabasConfig, tls))
                 .orElseGet(this::kafka);
         List<ComparedSystem> systems = new ArrayList<>(List.of(baseline, new BarnabasSystem(barnabasConfig, tls)));
-        if (floorSeconds > 0 && !tls && conditions.isNone()) {
+        if (earlier.isEmpty() && flush == Flush.DEFAULT) {
+            systems.add(new SyncingKafka(baseline));
+        }
+        if (floorSeconds > 0 && !tls) {
             systems.add(new FloorSystem(Duration.ofSeconds(floorSeconds)));
         }
         Path directory = work.forRun();
         CompareRun.Settings settings = new CompareRun.Settings(
-                rounds,
-                planned,
-                firstWarmUp(),
-                directory,
-                port,
-                keep,
-                limit,
-                hosts(conditions, directory),
-                shown(conditions));
+                rounds, planned, firstWarmUp(), directory, port, keep, limit, shown(conditions));
         Comparison comparison = new CompareRun(
                         systems, settings, spec.commandLine().getErr())
                 .run(part -> {

@@ -59,6 +59,18 @@ final class BenchConsumeCommand implements Runnable {
         bench.require(consumers > 0 && scans > 0 && warmUp >= 0, "--consumers and --scans must be at least 1");
         bench.tell(
                 Workload.Kind.SCAN,
-                Map.of("records", fill, "size", recordSize, "consumers", consumers, "warm-up", warmUp, "scans", scans));
+                Map.of(
+                        "records",
+                        fill,
+                        "size",
+                        recordSize,
+                        "consumers",
+                        consumers,
+                        "warm-up",
+                        warmUp,
+                        "warm-up-limit",
+                        0,
+                        "scans",
+                        scans));
     }
 }

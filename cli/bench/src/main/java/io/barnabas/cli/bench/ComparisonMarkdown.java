@@ -7,6 +7,7 @@ import io.barnabas.cli.shared.Program;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -17,10 +18,12 @@ final class ComparisonMarkdown {
     static final String END = "<!-- end of bench compare -->\n";
 
     private static final String CPU = "CPU of the nodes";
+    private static final Set<String> SECONDS = Set.of("s", Figure.ratioOf("s"));
 
     /** The ends of names of figures that say little beside the others, or the same again. */
     private static final Set<String> LESSER = Set.of(
             "records",
+            "p90",
             "p95",
             "p99.9",
             "max",
@@ -35,8 +38,13 @@ final class ComparisonMarkdown {
             "starting");
 
     /** Figures that are shown although they are lesser or not rated. */
-    private static final Set<String> KEPT =
-            Set.of("at rest: memory of the nodes", "warm-up", "compiling while measured", "removed by compaction");
+    private static final Set<String> KEPT = Set.of(
+            "at rest: memory of the nodes",
+            "afterwards: memory of the nodes",
+            "commit p90",
+            "warm-up",
+            "compiling while measured",
+            "removed by compaction");
 
     /** Thread switches are shown for commits, where they explain most of the cost. */
     private static final String PER_COMMIT = "/commit";
@@ -60,7 +68,10 @@ final class ComparisonMarkdown {
     private static String of(Comparison comparison, String command) {
         List<String> heads = new ArrayList<>(List.of(
                 "Workload", "Figure", comparison.baseline(), comparison.candidate(), "Ratio", "In single rounds"));
-        if (comparison.hasFloor()) {
+        if (comparison.has(Comparison.SYNCING)) {
+            heads.addAll(List.of(Comparison.SYNCING, "Ratio to it"));
+        }
+        if (comparison.has(Comparison.FLOOR)) {
             heads.addAll(List.of("Floor", "Ratio to the floor"));
         }
         StringBuilder text = new StringBuilder(
@@ -83,15 +94,14 @@ final class ComparisonMarkdown {
                 .filter(row -> row.workload().equals(workload))
                 .toList();
         // CPU seconds depend on the length of a measurement, so a rate takes their place where there is one.
-        boolean hasCpuRate = rows.stream()
-                .anyMatch(row -> row.figure().startsWith(CPU) && !row.unit().equals("s"));
+        boolean hasCpuRate =
+                rows.stream().anyMatch(row -> row.figure().startsWith(CPU) && !SECONDS.contains(row.unit()));
         return rows.stream()
                 .filter(row -> KEPT.contains(row.figure())
                         || row.unit().equals(PER_COMMIT)
                         || (row.better() != Figure.Better.NEITHER
                                 && LESSER.stream().noneMatch(row.figure()::endsWith)))
-                .filter(row ->
-                        !(hasCpuRate && row.figure().equals(CPU) && row.unit().equals("s")))
+                .filter(row -> !(hasCpuRate && row.figure().equals(CPU) && SECONDS.contains(row.unit())))
                 .toList();
     }
 
@@ -102,15 +112,16 @@ final class ComparisonMarkdown {
                 row.figure() + (row.unit().isEmpty() ? "" : ", " + row.unit()),
                 cell(comparison, row, comparison.baseline(), row.baseline()),
                 cell(comparison, row, comparison.candidate(), row.candidate()),
-                row.ratio()
-                        .filter(ratio -> isRated)
-                        .map(ratio -> marked(row, Numbers.text(ratio)))
-                        .orElse(""),
-                row.ratiosByRound()
-                        .filter(ratios -> isRated && ratios.values().size() > 1)
-                        .map(ComparisonPage::spread)
-                        .orElse("")));
-        if (comparison.hasFloor()) {
+                ratio(row),
+                ratios(row).orElse("")));
+        if (comparison.has(Comparison.SYNCING)) {
+            Comparison.Row syncing = row.againstSyncing();
+            cells.add(
+                    ComparisonPage.cell(row, Comparison.SYNCING, row.syncing()).orElse(""));
+            cells.add(ratio(syncing)
+                    + ratios(syncing).map(spread -> " (" + spread + ")").orElse(""));
+        }
+        if (comparison.has(Comparison.FLOOR)) {
             cells.add(ComparisonPage.cell(row, Comparison.FLOOR, row.floor()).orElse(""));
             cells.add(row.ratioToFloor()
                     .filter(ratio -> isRated)
@@ -118,6 +129,20 @@ final class ComparisonMarkdown {
                     .orElse(""));
         }
         return cells;
+    }
+
+    private static String ratio(Comparison.Row row) {
+        return row.ratio()
+                .filter(_ -> row.better() != Figure.Better.NEITHER)
+                .map(ratio -> marked(row, Numbers.text(ratio)))
+                .orElse("");
+    }
+
+    private static Optional<String> ratios(Comparison.Row row) {
+        return row.ratiosByRound()
+                .filter(ratios ->
+                        row.better() != Figure.Better.NEITHER && ratios.values().size() > 1)
+                .map(ComparisonPage::spread);
     }
 
     private static String marked(Comparison.Row row, String ratio) {
@@ -128,7 +153,9 @@ final class ComparisonMarkdown {
     }
 
     private static String cell(Comparison comparison, Comparison.Row row, String system, Map<Integer, Double> values) {
-        boolean hasFailed = comparison.failures().stream().anyMatch(failure -> failure.contains(system));
+        boolean hasFailed = comparison.failures().stream()
+                .anyMatch(failure -> failure.contains(system + ", " + row.workload() + " failed")
+                        || failure.contains(system + ", the nodes failed"));
         return ComparisonPage.cell(row, system, values).orElse(hasFailed ? "failed" : ComparisonPage.NOT_MEASURED);
     }
 

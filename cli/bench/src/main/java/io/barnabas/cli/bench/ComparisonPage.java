@@ -4,6 +4,7 @@ import io.barnabas.cli.bench.rules.Comparison;
 import io.barnabas.cli.bench.rules.Measurement;
 import io.barnabas.cli.bench.rules.Sample;
 import io.barnabas.cli.bench.rules.Slices;
+import io.barnabas.cli.bench.rules.WarmUp;
 import io.barnabas.cli.report.Html;
 import io.barnabas.cli.report.Numbers;
 import java.util.ArrayList;
@@ -17,7 +18,9 @@ public final class ComparisonPage {
 
     static final String NOT_MEASURED = "not measured";
     private static final String RANGES = "In parentheses: the lowest and highest of the " + Slices.SECONDS
-            + " s slices of the measurements; for a failover, of the single faults.";
+            + " s slices of the measurements, of the single scans or faults, or else of the rounds.";
+    private static final String COLD = "Cold: in at least half of the rounds, compiling took " + WarmUp.WARM_PERCENT
+            + "% or more of the nodes' CPU time.";
 
     private ComparisonPage() {}
 
@@ -35,7 +38,12 @@ public final class ComparisonPage {
             cells.put(
                     comparison.candidate(),
                     cell(row, comparison.candidate(), row.candidate()).orElse(NOT_MEASURED));
-            if (comparison.hasFloor()) {
+            if (comparison.has(Comparison.SYNCING)) {
+                cells.put(
+                        Comparison.SYNCING,
+                        cell(row, Comparison.SYNCING, row.syncing()).orElse(""));
+            }
+            if (comparison.has(Comparison.FLOOR)) {
                 cells.put(
                         Comparison.FLOOR,
                         cell(row, Comparison.FLOOR, row.floor()).orElse(""));
@@ -56,18 +64,22 @@ public final class ComparisonPage {
         return rows;
     }
 
-    /** Returns a system's median, with the range of the parts of its measurements where there are several. */
+    /** Returns a system's median, with the range of the parts of its measurements where there are several, and a mark if it was cold. */
     static Optional<String> cell(Comparison.Row row, String system, Map<Integer, Double> values) {
         return Comparison.Row.median(values)
                 .map(median -> Numbers.text(median)
                         + row.partsOf(system)
                                 .map(parts -> " (" + spread(parts) + ")")
-                                .orElse(""));
+                                .orElse("")
+                        + (row.isCold(system, values) ? " cold" : ""));
     }
 
     /** Returns the sentences that belong below a table of the comparison. */
     static List<String> notes(Comparison comparison) {
         List<String> notes = new ArrayList<>(comparison.notes());
+        if (comparison.runs().stream().anyMatch(Comparison.Run::cold)) {
+            notes.addFirst(COLD);
+        }
         if (comparison.rows().stream()
                 .anyMatch(row -> row.parts().keySet().stream()
                         .anyMatch(system -> row.partsOf(system).isPresent()))) {
@@ -92,10 +104,14 @@ public final class ComparisonPage {
             figure.put("baseline", row.baseline());
             figure.put("candidate", row.candidate());
             figure.put("floor", row.floor());
+            figure.put("syncing", row.syncing());
             figure.put("parts", row.parts());
+            figure.put("coldRounds", row.cold());
             put(figure, "baselineMedian", Comparison.Row.median(row.baseline()));
             put(figure, "candidateMedian", Comparison.Row.median(row.candidate()));
             put(figure, "floorMedian", Comparison.Row.median(row.floor()));
+            put(figure, "syncingMedian", Comparison.Row.median(row.syncing()));
+            put(figure, "ratioToSyncing", row.againstSyncing().ratio());
             put(figure, "ratioToFloor", row.ratioToFloor());
             put(figure, "ratio", row.ratio());
             put(figure, "lowestRatio", row.ratiosByRound().map(Sample::lowest));
@@ -158,7 +174,8 @@ public final class ComparisonPage {
         Map<String, List<Charts.Drawn<Measurement.Series>>> series = new LinkedHashMap<>();
         for (Comparison.Run run : comparison.runs()) {
             if (run.measurement().workload().equals(workload)) {
-                int colour = List.of(comparison.candidate(), comparison.baseline(), Comparison.FLOOR)
+                int colour = List.of(
+                                comparison.candidate(), comparison.baseline(), Comparison.FLOOR, Comparison.SYNCING)
                         .indexOf(run.system());
                 String name = run.system() + ", round " + run.round();
                 run.measurement()

@@ -3,7 +3,7 @@ package io.barnabas.cli.bench;
 import io.barnabas.cli.conditions.rules.Conditions;
 import picocli.CommandLine.Option;
 
-/** The options for the conditions under which all compared systems run. */
+/** The options for the conditions of the workloads that name none of their own. */
 final class ConditionOptions {
 
     @Option(
@@ -29,8 +29,8 @@ final class ConditionOptions {
             names = "--bucket-ms",
             paramLabel = "MS",
             description =
-                    "Add this time to each file that a node opens in its bucket. Needs root on Linux, a C compiler, and"
-                            + " --barnabas-config storage.url=file://DIR.")
+                    "Add this time to each file that the workload restore opens in its bucket. Needs root on Linux, and"
+                            + " a C compiler.")
     private int bucketMs;
 
     /** Returns the conditions, or throws an {@link IllegalArgumentException} that names the value that is out of range. */

@@ -50,8 +50,12 @@ class ComparisonMarkdownTest {
 
     @Test
     void aSystemThatFailedHasNoRatio() {
-        Comparison comparison =
-                new Comparison("Kafka", "Barnabas", Map.of(), List.of(run("Barnabas", 90, 6)), List.of("Kafka failed"));
+        Comparison comparison = new Comparison(
+                "Kafka",
+                "Barnabas",
+                Map.of(),
+                List.of(run("Barnabas", 90, 6)),
+                List.of("round 1, Kafka, produce failed: no leader"));
         assertThat(ComparisonMarkdown.replace(PAGE, comparison, List.of("barnabas")))
                 .contains("| `produce` | throughput, MB/s | failed | 90.0 |  |");
     }
@@ -100,7 +104,22 @@ class ComparisonMarkdownTest {
                 new Comparison.Run(2, "Barnabas", run("Barnabas", 70, 5).measurement()));
         Comparison comparison = new Comparison("Kafka", "Barnabas", Map.of(), runs, List.of());
         assertThat(ComparisonMarkdown.replace(PAGE, comparison, List.of("barnabas")))
-                .contains("| 40.0 | 80.0 | **2.00** | 1.40 to 3.00 |");
+                .contains("| 40.0 (30.0 to 50.0) | 80.0 (70.0 to 90.0) | **2.00** | 1.40 to 3.00 |");
+    }
+
+    @Test
+    void kafkaWithFsyncHasItsOwnRatioAndAColdSystemIsMarkedInItsCell() {
+        List<Comparison.Run> runs = List.of(
+                run("Kafka", 30, 5),
+                run(Comparison.SYNCING, 10, 24),
+                new Comparison.Run(1, "Barnabas", run("Barnabas", 90, 6).measurement(), true));
+
+        assertThat(ComparisonMarkdown.replace(
+                        PAGE, new Comparison("Kafka", "Barnabas", Map.of(), runs, List.of()), List.of("barnabas")))
+                .contains(
+                        "| In single rounds | Kafka with fsync | Ratio to it |",
+                        "| acknowledged p99, ms | 5.00 | 6.00 cold | 1.20 |  | 24.0 | **0.25** |",
+                        "- Cold: in at least half of the rounds");
     }
 
     @Test

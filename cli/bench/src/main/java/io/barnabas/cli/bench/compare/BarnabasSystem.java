@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +27,7 @@ public final class BarnabasSystem implements ComparedSystem {
 
     static final String NAME = "Barnabas";
 
+    private static final int VOTERS = 3;
     private static final int METADATA_PORT = 9192;
     private static final int PARTITION_PORT = 9193;
 
@@ -38,7 +40,7 @@ public final class BarnabasSystem implements ComparedSystem {
     private final Optional<Path> launcher;
 
     /**
-     * Creates a system whose nodes are created for each turn.
+     * Creates a system whose nodes run this distribution.
      *
      * @param settings added to those of a local cluster
      * @param secure whether clients speak TLS and log in, and nodes speak TLS to each other
@@ -68,8 +70,23 @@ public final class BarnabasSystem implements ComparedSystem {
     }
 
     @Override
+    public ComparedSystem with(Map<String, String> more) {
+        Map<String, String> all = new LinkedHashMap<>(settings);
+        all.putAll(more);
+        return new BarnabasSystem(all, secure, launcher);
+    }
+
+    @Override
+    public List<String> program() {
+        List<String> line =
+                new ArrayList<>(List.of("env", "CLASSPATH=" + System.getProperty("java.class.path"), LOCAL_MEMORY));
+        line.addAll(launcher.map(program -> List.of(program.toString())).orElseGet(NodeProgram::program));
+        return line;
+    }
+
+    @Override
     public Layout layOut(Path directory, List<Integer> ports, Hosts hosts) {
-        return hosts.conditions().isNone() ? onLoopback(directory, ports) : onHosts(directory, ports, hosts);
+        return hosts.isLoopback() ? onLoopback(directory, ports) : onHosts(directory, ports, hosts);
     }
 
     private Layout onLoopback(Path directory, List<Integer> ports) {
@@ -95,7 +112,7 @@ public final class BarnabasSystem implements ComparedSystem {
     /** A node is formatted at its first start. One beyond the given ports joins the others. */
     private Layout onHosts(Path directory, List<Integer> ports, Hosts hosts) {
         String clusterId = ClusterId.random();
-        String voters = IntStream.rangeClosed(1, ports.size())
+        String voters = IntStream.rangeClosed(1, Math.min(VOTERS, ports.size()))
                 .mapToObj(id -> id + "@" + hosts.host(id) + ":" + METADATA_PORT)
                 .collect(Collectors.joining(","));
         return id -> {
@@ -114,15 +131,13 @@ public final class BarnabasSystem implements ComparedSystem {
             } catch (IOException | DataDirectoryException e) {
                 throw new CommandFailedException("cannot prepare " + home + ": " + Failures.line(e), e);
             }
-            List<String> line =
-                    new ArrayList<>(List.of("env", "CLASSPATH=" + System.getProperty("java.class.path"), LOCAL_MEMORY));
-            line.addAll(commandLine(file));
-            return hosts.start(id, port, home.resolve("node.log"), line);
+            return hosts.start(id, port, home.resolve("node.log"), commandLine(file));
         };
     }
 
     private List<String> commandLine(Path file) {
-        return launcher.map(program -> List.of(program.toString(), "node", "start", "--config", file.toString()))
-                .orElseGet(() -> NodeProgram.commandLine(file));
+        List<String> line = new ArrayList<>(program());
+        line.addAll(List.of("node", "start", "--config", file.toString()));
+        return line;
     }
 }

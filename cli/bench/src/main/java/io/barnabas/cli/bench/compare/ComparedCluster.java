@@ -4,7 +4,6 @@ import io.barnabas.cli.bench.load.BenchNodes;
 import io.barnabas.cli.bench.load.FailoverBench;
 import io.barnabas.cli.bench.load.RecoveryBench;
 import io.barnabas.cli.bench.load.RestartBench;
-import io.barnabas.cli.conditions.rules.Conditions;
 import io.barnabas.cli.local.NodeProcess;
 import io.barnabas.cli.local.NodeWait;
 import io.barnabas.cli.shared.ClusterClient;
@@ -74,11 +73,14 @@ public final class ComparedCluster
     @Override
     public synchronized BenchNodes nodes() {
         return BenchNodes.started(
-                processes.values().stream().map(node -> node.handle().pid()).toList(), directory);
+                processes.values().stream().map(node -> node.handle().pid()).toList(), directory, hosts::fsyncs);
     }
 
-    Conditions conditions() {
-        return hosts.conditions();
+    /** Returns the CPU time of the nodes that run. */
+    synchronized Duration cpuTime() {
+        return processes.values().stream()
+                .flatMap(node -> node.handle().info().totalCpuDuration().stream())
+                .reduce(Duration.ZERO, Duration::plus);
     }
 
     @Override

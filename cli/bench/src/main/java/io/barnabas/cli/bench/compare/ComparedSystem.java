@@ -1,6 +1,7 @@
 package io.barnabas.cli.bench.compare;
 
 import io.barnabas.cli.bench.rules.Measurement;
+import io.barnabas.cli.bench.rules.Shape;
 import io.barnabas.cli.bench.rules.WarmUp;
 import io.barnabas.cli.bench.rules.Workload;
 import io.barnabas.cli.local.NodeProcess;
@@ -8,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** A system that can be compared: it sets up nodes, and starts them. */
 public interface ComparedSystem {
@@ -22,6 +24,31 @@ public interface ComparedSystem {
      * @param ports the nodes' client ports
      */
     Layout layOut(Path directory, List<Integer> ports, Hosts hosts);
+
+    /** Returns the same system for the nodes of a {@linkplain Shape#isSpecial special} shape, which need more settings. */
+    default ComparedSystem with(Map<String, String> more) {
+        return this;
+    }
+
+    /** Returns the system whose clusters this one runs on. */
+    default ComparedSystem owner() {
+        return this;
+    }
+
+    /** Returns the dynamic settings that all nodes have during the turns of this system. */
+    default Map<String, String> turnSettings() {
+        return Map.of();
+    }
+
+    /** Returns the command line of {@code barnabas}, for a system that runs {@link Workload.Kind#RESTORE}. */
+    default List<String> program() {
+        throw new UnsupportedOperationException(name() + " has no command to restore a topic");
+    }
+
+    /** Returns how a workload is measured in a directory, if it needs no cluster. */
+    default Optional<Function<Path, Measurement>> withoutNodes(Workload workload) {
+        return Optional.empty();
+    }
 
     /** Returns the ports of the nodes that serve clients. */
     default List<Integer> brokerPorts(List<Integer> ports) {

@@ -44,8 +44,8 @@ final class DataDirectory {
     }
 
     /**
-     * Waits until the nodes have deleted what was written since they had that size, and the disk has done so too: a
-     * deletion in the background would slow down the next workload.
+     * Waits until the nodes have deleted what was written since they had that size: a deletion in the
+     * background would slow down the next turn.
      */
     void awaitDeletion(Size before) {
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
@@ -57,6 +57,5 @@ final class DataDirectory {
             now = size();
         } while ((now.files() < last.files() || now.bytes() > before.bytes() + TOLERANCE_BYTES)
                 && System.nanoTime() - deadline < 0);
-        PageCache.writeOut();
     }
 }

@@ -1,9 +1,12 @@
 package io.barnabas.cli.bench.compare;
 
+import io.barnabas.cli.bench.floor.BareSendfile;
 import io.barnabas.cli.bench.floor.FloorNode;
 import io.barnabas.cli.bench.floor.TopicOptions;
 import io.barnabas.cli.bench.rules.Comparison;
+import io.barnabas.cli.bench.rules.Figure;
 import io.barnabas.cli.bench.rules.Measurement;
+import io.barnabas.cli.bench.rules.Sample;
 import io.barnabas.cli.bench.rules.WarmUp;
 import io.barnabas.cli.bench.rules.Workload;
 import io.barnabas.cli.local.NodeProcess;
@@ -19,10 +22,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
-/** Runs the nodes of the floor. It has no elections and keeps no backlog, so it can do only some workloads. */
+/** Runs the nodes of the floor. It has no elections and keeps no backlog, so it can do only some workloads. The floor of reading is a {@link BareSendfile}. */
 public final class FloorSystem implements ComparedSystem {
 
+    private static final double MEGA = 1e6;
+    private static final double GIGA = 1e9;
     private static final long RECYCLED_BYTES = 128 << 20;
     /** Larger batches go into a growing file, as into a segment; smaller ones into a recycled file, as into a journal. */
     private static final int MAX_RECYCLED_BATCH = 64 << 10;
@@ -46,9 +52,50 @@ public final class FloorSystem implements ComparedSystem {
 
     @Override
     public Optional<Workload> adapt(Workload workload) {
-        return workload.kind() == Workload.Kind.PRODUCE || workload.kind() == Workload.Kind.END_TO_END
-                ? Optional.of(workload.shortenedTo(time))
+        return switch (workload.kind()) {
+            case PRODUCE, END_TO_END, SCAN ->
+                Optional.of(workload.shortenedTo(time))
+                        .filter(_ ->
+                                !workload.countsWaits() && !workload.shape().isSpecial());
+            default -> Optional.empty();
+        };
+    }
+
+    @Override
+    public Optional<Function<Path, Measurement>> withoutNodes(Workload workload) {
+        return workload.kind() == Workload.Kind.SCAN
+                ? Optional.of(directory -> scan(workload, directory))
                 : Optional.empty();
+    }
+
+    private static Measurement scan(Workload workload, Path directory) {
+        List<Double> megabytes = new ArrayList<>();
+        List<Double> cpu = new ArrayList<>();
+        try (BareSendfile floor = new BareSendfile(directory.resolve("sendfile"))) {
+            int size = Math.max(1, workload.integer("size"));
+            floor.fill(
+                    Math.max(1, (long) workload.number("records")) * size, Math.max(size, workload.integer("batch")));
+            var _ = floor.scan();
+            for (int i = 0; i < workload.integer("scans"); i++) {
+                BareSendfile.Scan scan = floor.scan();
+                megabytes.add(scan.bytes() / MEGA / (scan.time().toNanos() / GIGA));
+                // Nanoseconds per byte are seconds per GB.
+                cpu.add(scan.cpu().toNanos() / (double) scan.bytes());
+            }
+        } catch (IOException e) {
+            throw new CommandFailedException("cannot measure a bare sendfile: " + Failures.line(e), e);
+        }
+        return new Measurement(
+                workload.name(),
+                Map.of(),
+                List.of(
+                        Figure.high("throughput", "MB/s", new Sample(megabytes).median())
+                                .withParts(megabytes),
+                        Figure.low("CPU of the nodes", "s/GB", new Sample(cpu).median())
+                                .withParts(cpu)),
+                List.of(),
+                List.of(),
+                List.of(new Measurement.Note("with a bare sendfile", "")));
     }
 
     @Override

@@ -16,57 +16,71 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
-/** The places of the nodes of all systems: the loopback address, or under conditions a network namespace for each node id. */
+/** The places of the nodes of one cluster: the loopback address, or a network namespace for each node id. */
 public final class Hosts implements AutoCloseable {
 
-    public static final Hosts LOOPBACK = new Hosts(Conditions.NONE, Optional.empty(), Map.of());
-
-    /** Three nodes, and one that joins. */
-    private static final int PLACES = 4;
+    static final Hosts LOOPBACK = new Hosts(Optional.empty(), SlowStorage.NONE);
 
     /** The share by which the round trip may be too long without a note. */
     private static final double TOLERANCE = 0.25;
 
-    private final Conditions conditions;
     private final Optional<Namespaces> network;
-    private final Map<String, String> environment;
+    private final SlowStorage storage;
 
-    private Hosts(Conditions conditions, Optional<Namespaces> network, Map<String, String> environment) {
-        this.conditions = conditions;
+    private Hosts(Optional<Namespaces> network, SlowStorage storage) {
         this.network = network;
-        this.environment = environment;
+        this.storage = storage;
     }
 
     /**
-     * Creates hosts with these conditions.
+     * Creates hosts that can have each of these conditions, and have none yet.
      *
-     * @param directory a directory that exists for as long as nodes are started
+     * @param directory a directory that exists for as long as nodes run
      * @param bucket the directory that serves as the nodes' bucket
-     * @throws CommandFailedException when this machine cannot give them
+     * @throws CommandFailedException when this machine cannot give the conditions
      */
-    public static Hosts with(Conditions conditions, Path directory, Optional<Path> bucket) {
-        if (conditions.isNone()) {
-            return LOOPBACK;
-        }
+    static Hosts create(int places, Set<Conditions> conditions, Path directory, Optional<Path> bucket) {
         Optional<Namespaces> network = Optional.empty();
         try {
-            SlowStorage storage = SlowStorage.build(conditions, directory, bucket);
-            network = Optional.of(Namespaces.create(PLACES));
-            network.get().impose(conditions);
-            return new Hosts(conditions, network, storage.addTo(Map.of()));
+            SlowStorage storage = conditions.stream().anyMatch(Conditions::slowsStorage)
+                    ? SlowStorage.build(directory, bucket)
+                    : SlowStorage.NONE;
+            network = Optional.of(Namespaces.create(places));
+            Hosts hosts = new Hosts(network, storage);
+            conditions.forEach(hosts::impose);
+            hosts.impose(Conditions.NONE);
+            return hosts;
         } catch (HostCommandException e) {
             network.ifPresent(Namespaces::close);
             throw new CommandFailedException(
-                    "cannot run under " + conditions.text() + " (conditions need root on Linux, and iproute2): "
+                    "cannot set up the hosts (conditions, and more than three nodes, need root on Linux and iproute2): "
                             + e.getMessage(),
                     e);
         }
     }
 
-    Conditions conditions() {
-        return conditions;
+    boolean isLoopback() {
+        return network.isEmpty();
+    }
+
+    /** Replaces the conditions, while the nodes run. */
+    void impose(Conditions conditions) {
+        storage.impose(conditions);
+        network.ifPresent(own -> own.impose(conditions));
+    }
+
+    long fsyncs() {
+        return storage.fsyncs();
+    }
+
+    /** Returns the command line that runs a command with the storage of the nodes. */
+    List<String> withStorage(List<String> command) {
+        List<String> line = HostCommand.with(storage.addTo(Map.of()), Path.of(command.getFirst()));
+        line.addAll(command.subList(1, command.size()));
+        return line;
     }
 
     String host(int node) {
@@ -75,8 +89,7 @@ public final class Hosts implements AutoCloseable {
 
     /** Starts a node without waiting for it, with a command that becomes the node itself. */
     NodeProcess start(int node, int port, Path log, List<String> command) {
-        List<String> line = HostCommand.with(environment, Path.of(command.getFirst()));
-        line.addAll(command.subList(1, command.size()));
+        List<String> line = withStorage(command);
         return NodeProcess.start(
                 node,
                 new InetSocketAddress(host(node), port),
@@ -90,14 +103,14 @@ public final class Hosts implements AutoCloseable {
     }
 
     /** Runs a measurement, and notes it if the machine was too busy to keep the round trip. */
-    Measurement watch(Supplier<Measurement> run) {
+    Measurement watch(Conditions conditions, Supplier<Measurement> run) {
         network.ifPresent(Namespaces::drainExcessRoundTrip);
         Measurement measurement = run.get();
         double excessMs = network.map(Namespaces::drainExcessRoundTrip)
                         .orElse(Duration.ZERO)
                         .toNanos()
                 / 1e6;
-        return excessMs <= conditions.roundTripMs() * TOLERANCE
+        return conditions.roundTripMs() == 0 || excessMs <= conditions.roundTripMs() * TOLERANCE
                 ? measurement
                 : measurement.noting(List.of(new Measurement.Note(
                         "the machine has exceeded the round trip of " + conditions.roundTripMs() + " ms",

@@ -63,10 +63,13 @@ public final class KafkaSystem implements ComparedSystem {
         return name(version);
     }
 
-    /** A new broker has no offsets to fetch. */
+    /** Leaves out {@code join}, because a new broker has no offsets to fetch. */
     @Override
     public Optional<Workload> adapt(Workload workload) {
-        return Optional.of(workload).filter(_ -> workload.kind() != Workload.Kind.JOIN);
+        return Optional.of(workload)
+                .filter(_ -> workload.kind() != Workload.Kind.JOIN
+                        && !workload.shape().isSpecial()
+                        && !workload.text("kafka").equals("none"));
     }
 
     @Override

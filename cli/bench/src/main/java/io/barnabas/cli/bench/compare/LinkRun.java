@@ -87,24 +87,25 @@ public final class LinkRun {
         Map<Integer, String> original = checksums(source.client(), topic);
         List<String> names = copiers.stream().map(Copier::name).toList();
         List<Comparison.Run> runs = new ArrayList<>();
-        for (ComparePlan.Turn turn : ComparePlan.turns(settings.rounds(), names)) {
-            Copier copier = copiers.get(names.indexOf(turn.system()));
-            PageCache.writeOut();
-            Copier.Copying copying =
-                    copier.start(source.client(), standby.client(), topic, "run" + runs.size(), settings.directory());
-            clusters.alsoKill(() -> copying.processes().forEach(ProcessHandle::destroyForcibly));
-            Measurement measurement = measure(source, standby, copying);
-            copying.stop().run();
-            Map<Integer, String> copied = checksums(standby.client(), copying.topic());
-            if (!copied.equals(original)) {
-                throw new CommandFailedException(
-                        "the copy by " + copier.name() + " has the records " + copied + ", and the source " + original);
+        for (int round = 1; round <= settings.rounds(); round++) {
+            for (Copier copier : ComparePlan.order(copiers, round)) {
+                PageCache.writeOut();
+                Copier.Copying copying = copier.start(
+                        source.client(), standby.client(), topic, "run" + runs.size(), settings.directory());
+                clusters.alsoKill(() -> copying.processes().forEach(ProcessHandle::destroyForcibly));
+                Measurement measurement = measure(source, standby, copying);
+                copying.stop().run();
+                Map<Integer, String> copied = checksums(standby.client(), copying.topic());
+                if (!copied.equals(original)) {
+                    throw new CommandFailedException("the copy by " + copier.name() + " has the records " + copied
+                            + ", and the source " + original);
+                }
+                delete(standby.client(), copying.topic());
+                runs.add(new Comparison.Run(round, copier.name(), measurement));
+                progress.println("round " + round + " of " + settings.rounds() + ", " + copier.name() + ": "
+                        + Numbers.text(measurement.figures().getFirst().value()) + " MB/s; all records are equal");
+                progress.flush();
             }
-            delete(standby.client(), copying.topic());
-            runs.add(new Comparison.Run(turn.round(), turn.system(), measurement));
-            progress.println("round " + turn.round() + " of " + settings.rounds() + ", " + turn.system() + ": "
-                    + Numbers.text(measurement.figures().getFirst().value()) + " MB/s; all records are equal");
-            progress.flush();
         }
         return new Comparison(names.get(0), names.get(1), settings.shown(), runs, List.of());
     }

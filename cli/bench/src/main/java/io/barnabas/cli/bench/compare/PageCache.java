@@ -19,7 +19,7 @@ final class PageCache {
                 throw new CommandFailedException("sync, which writes out the page cache, ended with " + code);
             }
         } catch (IOException e) {
-            throw new CommandFailedException("needs sync on the PATH to write out the page cache before a round", e);
+            throw new CommandFailedException("needs sync on the PATH to write out the page cache before a turn", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new CommandFailedException("interrupted", e);

@@ -1,6 +1,7 @@
 package io.barnabas.cli.bench.load;
 
 import io.barnabas.cli.bench.rules.Allocations;
+import io.barnabas.cli.bench.rules.Figure;
 import io.barnabas.cli.bench.rules.NodeUsage;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Failures;
@@ -8,10 +9,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.Callable;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
@@ -19,6 +24,7 @@ import picocli.CommandLine.Option;
 public final class BenchNodes {
 
     private static final double NANOS = 1e9;
+    private static final double MEGA = 1e6;
     private static final long MIN_FREE_BYTES = 3_000_000_000L;
 
     @Option(
@@ -32,6 +38,8 @@ public final class BenchNodes {
     /** The directory of the nodes' data, if this process has started them. */
     private Optional<Path> directory = Optional.empty();
 
+    private LongSupplier fsyncs = () -> 0;
+
     /** The last usage of each thread that was seen, so that the sums do not fall when a thread ends. */
     private final Map<Path, NodeUsage> threads = new HashMap<>();
 
@@ -43,8 +51,9 @@ public final class BenchNodes {
     }
 
     /** Returns nodes that this process has started: they are JVMs, and their data are in that directory. */
-    public static BenchNodes started(List<Long> pids, Path directory) {
+    public static BenchNodes started(List<Long> pids, Path directory, LongSupplier fsyncs) {
         BenchNodes nodes = new BenchNodes(pids);
+        nodes.fsyncs = fsyncs;
         nodes.directory = Optional.of(directory);
         return nodes;
     }
@@ -61,6 +70,22 @@ public final class BenchNodes {
         return directory.isPresent() ? ThreadDumps.allocations(pids) : Optional.empty();
     }
 
+    /** Returns the nodes' resident memory, and then their live heap if this Java runtime can ask for it, by a full collection. */
+    public List<Figure> memory() {
+        List<Figure> figures =
+                new ArrayList<>(List.of(Figure.low("afterwards: memory of the nodes", "MB", usage().residentMb())));
+        List<OptionalLong> heaps = Parallel.run(pids.stream()
+                .<Callable<OptionalLong>>map(pid -> () -> ThreadDumps.liveHeap(pid))
+                .toList());
+        if (heaps.stream().allMatch(OptionalLong::isPresent)) {
+            figures.add(Figure.low(
+                    "afterwards: live heap of the nodes",
+                    "MB",
+                    heaps.stream().mapToLong(OptionalLong::orElseThrow).sum() / MEGA));
+        }
+        return figures;
+    }
+
     public boolean areKnown() {
         return !pids.isEmpty();
     }
@@ -68,7 +93,7 @@ public final class BenchNodes {
     /** Returns the resources that all nodes together use now. */
     public synchronized NodeUsage usage() {
         NodeUsage processes = pids.stream().map(this::read).reduce(NodeUsage.NONE, NodeUsage::plus);
-        return threads.values().stream().reduce(processes, NodeUsage::plus);
+        return threads.values().stream().reduce(processes, NodeUsage::plus).withFsyncs(fsyncs.getAsLong());
     }
 
     /** Returns only the CPU time of all nodes, which is cheap enough to read during a measurement. */

@@ -4,6 +4,7 @@ import io.barnabas.cli.bench.rules.Figure;
 import io.barnabas.cli.bench.rules.Measurement;
 import io.barnabas.cli.bench.rules.NodeUsage;
 import io.barnabas.cli.bench.rules.Rates;
+import io.barnabas.cli.bench.rules.WarmUp;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import java.time.Duration;
@@ -25,6 +26,8 @@ import org.apache.kafka.common.TopicPartition;
 /** Measures how fast a topic is read, from its beginning to its end offsets at the start of each scan. */
 public final class ConsumeBench {
 
+    private static final double MEGA = 1e6;
+    private static final double GIGA = 1e9;
     private static final Duration POLL = Duration.ofMillis(100);
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
@@ -33,41 +36,59 @@ public final class ConsumeBench {
     private final BenchNodes nodes;
     private final int consumers;
     private final int warmUp;
+    private final Duration warmUpLimit;
     private final int scans;
 
     /**
      * Creates a measurement with consumers that share the partitions.
      *
-     * @param warmUp the number of scans before the measurement
+     * @param warmUp the least number of scans before the measurement
+     * @param warmUpLimit the time until which more follow while the nodes are not warm
      * @param scans the number of measured scans
      */
     public ConsumeBench(
-            ClusterClient cluster, BenchTopic topic, BenchNodes nodes, int consumers, int warmUp, int scans) {
+            ClusterClient cluster,
+            BenchTopic topic,
+            BenchNodes nodes,
+            int consumers,
+            int warmUp,
+            Duration warmUpLimit,
+            int scans) {
         this.cluster = cluster;
         this.topic = topic;
         this.nodes = nodes;
         this.consumers = consumers;
         this.warmUp = warmUp;
+        this.warmUpLimit = warmUpLimit;
         this.scans = scans;
     }
 
     public Measurement run() {
-        for (int i = 0; i < warmUp; i++) {
-            scan(System.nanoTime());
-        }
+        Duration warming = warmUp();
         NodeUsage before = nodes.usage();
         Rates all = new Rates();
+        List<Double> megabytesByScan = new ArrayList<>();
+        List<Double> cpuByScan = new ArrayList<>();
         long begun = System.nanoTime();
         for (int i = 0; i < scans; i++) {
-            all.add(scan(begun));
+            long scanBegun = System.nanoTime();
+            double cpuBefore = nodes.cpuSeconds();
+            Rates scan = scan(begun);
+            megabytesByScan.add(scan.bytes() / MEGA / ((System.nanoTime() - scanBegun) / GIGA));
+            cpuByScan.add((nodes.cpuSeconds() - cpuBefore) / (scan.bytes() / GIGA));
+            all.add(scan);
         }
         long elapsed = System.nanoTime() - begun;
         if (all.records() == 0) {
             throw new CommandFailedException("there is nothing to read in " + topic.name() + "; use --fill RECORDS");
         }
         List<Figure> figures = new ArrayList<>(all.figures(elapsed));
+        figures.set(0, figures.getFirst().withParts(megabytesByScan));
         if (nodes.areKnown()) {
-            figures.addAll(nodes.usage().since(before, all.bytes()));
+            NodeUsage after = nodes.usage();
+            figures.addAll(after.since(before, all.bytes(), cpuByScan));
+            figures.add(WarmUp.compiling(before, after));
+            figures.add(WarmUp.time(warming.toNanos() / GIGA));
         }
         Map<String, String> shown = new LinkedHashMap<>();
         topic.show(shown);
@@ -76,6 +97,19 @@ public final class ConsumeBench {
         shown.put("warm-up", warmUp + " scans");
         shown.put("scans", Integer.toString(scans));
         return new Measurement("consume", shown, figures, List.of(), List.of(all.megabytes("read")));
+    }
+
+    /** Returns the time that it took. */
+    private Duration warmUp() {
+        long begun = System.nanoTime();
+        boolean needsMore = false;
+        for (int i = 0; i < warmUp || needsMore; i++) {
+            NodeUsage before = nodes.usage();
+            scan(System.nanoTime());
+            needsMore = nodes.usage().compilingPercentSince(before) >= WarmUp.WARM_PERCENT
+                    && System.nanoTime() - begun < warmUpLimit.toNanos();
+        }
+        return Duration.ofNanos(System.nanoTime() - begun);
     }
 
     /** Reads everything once. */

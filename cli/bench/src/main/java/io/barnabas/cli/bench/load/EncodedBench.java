@@ -51,8 +51,11 @@ public final class EncodedBench {
 
     /** @param shown the settings for the report */
     public Measurement run(Map<String, String> shown) {
-        return LoadResult.of(new RunningLoad(nodes, List.of(producers)), settings.warmUp(), settings.time())
-                .measurement("encoded", shown, LoadResult.Names.PRODUCED, settings.perSecond());
+        LoadResult result =
+                LoadResult.of(new RunningLoad(nodes, List.of(producers)), settings.warmUp(), settings.time());
+        Figure throughput = result.done().throughput(settings.recordSize());
+        return result.measurement("encoded", shown, LoadResult.Names.PRODUCED, settings.perSecond())
+                .with(List.of(settings.perSecond() > 0 ? throughput.unrated() : throughput));
     }
 
     /** Measures a compacted topic, and fails unless every node has compacted it during the measurement. */

@@ -35,7 +35,12 @@ public final class GroupsBench {
 
     /** Measures stock consumers that do nothing but commit an offset for every partition. */
     public LoadResult commits(WarmUp warmUp, Duration time) {
-        return LoadResult.of(new RunningLoad(nodes, Collections.nCopies(groups, this::commit)), warmUp, time);
+        return commits(new Pace(false, Duration.ZERO), warmUp, time);
+    }
+
+    LoadResult commits(Pace pace, WarmUp warmUp, Duration time) {
+        return LoadResult.of(
+                new RunningLoad(nodes, Collections.nCopies(groups, tally -> commit(pace, tally))), warmUp, time);
     }
 
     /** Measures the same commits from {@link PlainCommitters}, of which there can be thousands. */
@@ -58,14 +63,14 @@ public final class GroupsBench {
         return LoadResult.of(new RunningLoad(nodes, workers), warmUp, time);
     }
 
-    private void commit(RunningLoad.Tally tally) {
+    private void commit(Pace pace, RunningLoad.Tally tally) {
         try (Consumer<byte[], byte[]> consumer = consumer()) {
             consumer.assign(topic.all());
-            for (long offset = 0; tally.isRunning(); offset++) {
+            pace.repeat(tally, offset -> {
                 long begun = System.nanoTime();
                 consumer.commitSync(topic.offsets(offset));
                 tally.add(1, System.nanoTime() - begun);
-            }
+            });
         }
     }
 
@@ -83,7 +88,8 @@ public final class GroupsBench {
     }
 
     private void produce(double perSecond, int recordSize, RunningLoad.Tally tally) {
-        try (BenchSender sender = new BenchSender(cluster, ProducerSettings.DEFAULTS.config())) {
+        try (BenchSender sender =
+                new BenchSender(cluster, ProducerSettings.batching(16_384, 0).config())) {
             sender.send(
                     new Schedule(System.nanoTime(), perSecond),
                     _ -> tally.isRunning(),

@@ -23,6 +23,8 @@ public record LoadResult(WarmUp.Outcome warmUp, WorkDone done) {
 
         public static final Names COMMITS = new Names("commit", "committed", "commit");
         public static final Names TRANSACTIONS = new Names("transaction", "committed", "commit");
+        public static final Names WHOLE_TRANSACTIONS = new Names("transaction", "committed", "transaction");
+        public static final Names BURSTS = new Names("burst", "acknowledged", "burst");
         public static final Names PRODUCED = new Names("record", "acknowledged", "acknowledgement");
         public static final Names CONSUMED = new Names("record", "received", "end to end");
     }

@@ -5,6 +5,7 @@ import io.barnabas.cli.bench.rules.Figure;
 import io.barnabas.cli.bench.rules.NodeUsage;
 import io.barnabas.cli.bench.rules.Rates;
 import io.barnabas.cli.bench.rules.Slices;
+import io.barnabas.cli.bench.rules.WarmUp;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -65,7 +66,8 @@ final class NodeMeter {
             figures.addAll(after.since(before));
             figures.add(Figure.low("CPU of the nodes", "cores", (after.cpuSeconds() - before.cpuSeconds()) / seconds));
         }
-        figures.add(Figure.plain("compiling while measured", "%", after.compilingPercentSince(before)));
+        figures.addAll(after.fsyncsSince(before, seconds, "s"));
+        figures.add(WarmUp.compiling(before, after));
         figures.add(Figure.plain("each produce request", "records", acknowledged.records() / requests));
         figures.add(Figure.plain(
                 "each produce request", "thread switches", (after.switches() - before.switches()) / requests));

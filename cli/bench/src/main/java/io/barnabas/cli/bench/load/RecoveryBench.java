@@ -49,7 +49,7 @@ public final class RecoveryBench {
     private static final double NANOS = 1e9;
 
     /** With small batches, Kafka's one request at a time would limit the load. */
-    private static final ProducerSettings PRODUCER = ProducerSettings.batching(128 << 10, 5);
+    private static final ProducerSettings PRODUCER = ProducerSettings.batching(128 << 10, 0);
 
     private final ClusterClient cluster;
     private final BenchTopic topic;

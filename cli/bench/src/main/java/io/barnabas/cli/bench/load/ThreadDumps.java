@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -32,13 +33,14 @@ public final class ThreadDumps {
 
     /** Has a JVM collect its garbage, and returns the size of the objects that remain. */
     public static long liveHeapBytes(long pid) {
-        String histogram = jcmd(pid, "GC.class_histogram");
-        Matcher total = HISTOGRAM_TOTAL.matcher(histogram);
-        if (!total.find()) {
-            throw new CommandFailedException(
-                    "cannot measure the heap of process " + pid + "; this needs a JDK with jcmd");
-        }
-        return Long.parseLong(total.group(1));
+        return liveHeap(pid)
+                .orElseThrow(() -> new CommandFailedException(
+                        "cannot measure the heap of process " + pid + "; this needs a JDK with jcmd"));
+    }
+
+    static OptionalLong liveHeap(long pid) {
+        Matcher total = HISTOGRAM_TOTAL.matcher(jcmd(pid, "GC.class_histogram"));
+        return total.find() ? OptionalLong.of(Long.parseLong(total.group(1))) : OptionalLong.empty();
     }
 
     /** Returns the output of a command; an empty text if it has failed. */

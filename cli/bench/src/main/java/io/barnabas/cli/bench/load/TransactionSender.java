@@ -61,27 +61,38 @@ public final class TransactionSender implements SilenceProbe.Load {
     /** Reports each commit, timed from the call of {@code commitTransaction}. */
     @Override
     public void send(BooleanSupplier proceed, BenchSender.Listener listener) {
-        send(proceed, Optional.empty(), listener);
-    }
-
-    /** @param group if present, each transaction commits its offset for every partition, which is timed with the commit */
-    void send(BooleanSupplier proceed, Optional<ConsumerGroupMetadata> group, BenchSender.Listener listener) {
         try {
-            producer.initTransactions();
-            for (long offset = 0; proceed.getAsBoolean(); offset++) {
-                producer.beginTransaction();
-                sendRecords(offset * topic.partitions());
-                producer.flush();
-                long asked = System.nanoTime();
-                if (group.isPresent()) {
-                    producer.sendOffsetsToTransaction(topic.offsets(offset), group.get());
-                }
-                producer.commitTransaction();
-                listener.acknowledged(asked, System.nanoTime(), 0);
+            init();
+            for (long number = 0; proceed.getAsBoolean(); number++) {
+                transact(number, Optional.empty(), false, listener);
             }
         } catch (KafkaException e) {
             listener.failed(e);
         }
+    }
+
+    void init() {
+        producer.initTransactions();
+    }
+
+    /**
+     * Commits one transaction.
+     *
+     * @param group if present, the transaction commits its offset for every partition, which is timed with the commit
+     * @param timesWhole whether the time counts from the beginning, instead of from the acknowledgement of the records
+     */
+    void transact(
+            long number, Optional<ConsumerGroupMetadata> group, boolean timesWhole, BenchSender.Listener listener) {
+        long begun = System.nanoTime();
+        producer.beginTransaction();
+        sendRecords(number * topic.partitions());
+        if (!timesWhole) {
+            producer.flush();
+            begun = System.nanoTime();
+        }
+        group.ifPresent(present -> producer.sendOffsetsToTransaction(topic.offsets(number), present));
+        producer.commitTransaction();
+        listener.acknowledged(begun, System.nanoTime(), 0);
     }
 
     private void sendRecords(long firstNumber) {

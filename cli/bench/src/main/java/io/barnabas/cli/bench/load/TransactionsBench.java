@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
@@ -32,9 +31,18 @@ public final class TransactionsBench {
      * @param producers the number of producers that commit at the same time
      * @param perSecond transactions a second, all producers together; 0 or less for as many as possible
      * @param offsets whether a transaction also commits a group's offset for every partition
+     * @param timesWhole whether the whole transaction is timed, and not only its commit
+     * @param inTurn whether only one producer works at a time
      */
     public record Settings(
-            int producers, double perSecond, int recordSize, boolean offsets, WarmUp warmUp, Duration time) {}
+            int producers,
+            double perSecond,
+            int recordSize,
+            boolean offsets,
+            boolean timesWhole,
+            boolean inTurn,
+            WarmUp warmUp,
+            Duration time) {}
 
     public TransactionsBench(ClusterClient cluster, BenchTopic topic, BenchNodes nodes, Settings settings) {
         this.cluster = cluster;
@@ -45,28 +53,32 @@ public final class TransactionsBench {
 
     public Measurement run() {
         Schedule schedule = new Schedule(0, settings.perSecond());
+        Pace pace = new Pace(settings.inTurn(), Duration.ZERO);
         List<RunningLoad.Worker> workers = IntStream.range(0, settings.producers())
-                .<RunningLoad.Worker>mapToObj(i -> tally -> commit(schedule.share(i, settings.producers()), tally))
+                .<RunningLoad.Worker>mapToObj(
+                        i -> tally -> commit(schedule.share(i, settings.producers()), pace, tally))
                 .toList();
         return LoadResult.of(new RunningLoad(nodes, workers), settings.warmUp(), settings.time())
-                .measurement("transactions", shown(), LoadResult.Names.TRANSACTIONS, settings.perSecond());
+                .measurement(
+                        "transactions",
+                        shown(),
+                        settings.timesWhole() ? LoadResult.Names.WHOLE_TRANSACTIONS : LoadResult.Names.TRANSACTIONS,
+                        settings.perSecond());
     }
 
     /** @param schedule the times of the transactions, counted from when the producer is ready */
-    private void commit(Schedule schedule, RunningLoad.Tally tally) {
+    private void commit(Schedule schedule, Pace pace, RunningLoad.Tally tally) {
         Optional<ConsumerGroupMetadata> group = settings.offsets() ? Optional.of(newGroup()) : Optional.empty();
-        AtomicLong number = new AtomicLong();
-        AtomicLong begun = new AtomicLong();
         try (TransactionSender sender = new TransactionSender(
                 cluster, topic, TransactionSender.sameValue(settings.recordSize()), TIMEOUT, Map.of())) {
-            sender.send(
-                    () -> {
-                        begun.compareAndSet(0, System.nanoTime());
-                        BenchSender.await(begun.get() + schedule.timeOf(number.getAndIncrement()));
-                        return tally.isRunning();
-                    },
-                    group,
-                    tally);
+            sender.init();
+            long begun = System.nanoTime();
+            pace.repeat(tally, number -> {
+                BenchSender.await(begun + schedule.timeOf(number));
+                if (tally.isRunning()) {
+                    sender.transact(number, group, settings.timesWhole(), tally);
+                }
+            });
         }
     }
 

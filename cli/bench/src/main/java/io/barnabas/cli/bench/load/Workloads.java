@@ -1,9 +1,11 @@
 package io.barnabas.cli.bench.load;
 
 import io.barnabas.cli.bench.rules.Measurement;
+import io.barnabas.cli.bench.rules.WarmUp;
 import io.barnabas.cli.bench.rules.Workload;
 import io.barnabas.cli.shared.ClusterClient;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +26,7 @@ public record Workloads(ClusterClient client, BenchNodes nodes, Function<Workloa
         return switch (workload.kind()) {
             case PRODUCE -> produce(workload, new byte[0]);
             case END_TO_END -> endToEnd(workload);
+            case BURST -> burst(workload);
             case SCAN -> scan(workload);
             case TRANSACTIONS -> transactions(workload);
             case ENCODED -> encoded(workload);
@@ -33,7 +36,7 @@ public record Workloads(ClusterClient client, BenchNodes nodes, Function<Workloa
             case MIXED -> mixed(workload);
             case QUEUE -> queue(workload);
             case STREAMS -> streams(workload, _ -> topic(workload));
-            case START, FAILOVER, PARTITIONS, RESTART, CATCH_UP, JOIN ->
+            case START, FAILOVER, PARTITIONS, RESTART, CATCH_UP, JOIN, RESTORE ->
                 throw new IllegalArgumentException(workload.kind() + " needs more than a topic");
         };
     }
@@ -85,31 +88,53 @@ public record Workloads(ClusterClient client, BenchNodes nodes, Function<Workloa
                 producers, rate, workload.integer("size"), workload.warmUp(), workload.seconds("seconds"));
     }
 
-    private Measurement scan(Workload workload) {
+    private Measurement burst(Workload workload) {
         try (BenchTopic topic = topic(workload)) {
-            fill(workload, topic);
-            return new ConsumeBench(
-                            client,
-                            topic,
-                            nodes,
-                            workload.integer("consumers"),
-                            workload.integer("warm-up"),
-                            workload.integer("scans"))
-                    .run()
-                    .showing("filled with", filling(workload));
+            return new BurstBench(client, topic, nodes, workload.integer("batches"), workload.integer("size"))
+                    .run(workload.warmUp(), workload.seconds("seconds"))
+                    .measurement(workload.name(), shown(workload), LoadResult.Names.BURSTS, -1);
         }
     }
 
-    private void fill(Workload workload, BenchTopic topic) {
-        if (workload.number("records") <= 0) {
-            return;
+    private Measurement scan(Workload workload) {
+        try (BenchTopic topic = topic(workload)) {
+            fill(workload, topic);
+            return scan(workload, topic);
         }
-        new ProduceBench(
+    }
+
+    /** Reads a topic that {@link #fill} has filled. */
+    public Measurement scan(Workload workload, BenchTopic topic) {
+        return new ConsumeBench(
                         client,
                         topic,
                         nodes,
-                        ProduceBench.Settings.flatOut((long) workload.number("records"), workload.integer("size")))
-                .run();
+                        workload.integer("consumers"),
+                        workload.integer("warm-up"),
+                        workload.seconds("warm-up-limit"),
+                        workload.integer("scans"))
+                .run()
+                .showing("filled with", filling(workload));
+    }
+
+    /** Writes the {@code records} of a workload, as fast as possible. */
+    public void fill(Workload workload, BenchTopic topic) {
+        if (workload.number("records") <= 0) {
+            return;
+        }
+        ProducerSettings usual = ProducerSettings.DEFAULTS;
+        ProduceBench.Settings settings = new ProduceBench.Settings(
+                (long) workload.number("records"),
+                Duration.ZERO,
+                workload.integer("size"),
+                workload.kind() == Workload.Kind.RESTORE,
+                -1,
+                1,
+                WarmUp.NONE,
+                workload.kind() == Workload.Kind.SCAN
+                        ? ProducerSettings.batching(workload.integer("batch"), usual.lingerMs())
+                        : usual);
+        new ProduceBench(client, topic, new BenchNodes(List.of()), settings).run();
     }
 
     private static String filling(Workload workload) {
@@ -162,6 +187,8 @@ public record Workloads(ClusterClient client, BenchNodes nodes, Function<Workloa
                                     workload.number("rate"),
                                     workload.integer("size"),
                                     workload.is("offsets"),
+                                    workload.text("timed").equals("whole"),
+                                    workload.is("in-turn"),
                                     workload.warmUp(),
                                     workload.seconds("seconds")))
                     .run();
@@ -200,7 +227,10 @@ public record Workloads(ClusterClient client, BenchNodes nodes, Function<Workloa
             GroupsBench groups = new GroupsBench(client, topic, nodes, workload.integer("groups"));
             LoadResult result = workload.text("client").equals("plain")
                     ? groups.plainCommits(workload.warmUp(), workload.seconds("seconds"))
-                    : groups.commits(workload.warmUp(), workload.seconds("seconds"));
+                    : groups.commits(
+                            new Pace(workload.is("in-turn"), Duration.ofMillis(workload.integer("pause"))),
+                            workload.warmUp(),
+                            workload.seconds("seconds"));
             return result.measurement(workload.name(), shown(workload), LoadResult.Names.COMMITS, -1);
         }
     }

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The results of two systems, side by side, and of the floor where it has any.
+ * The results of two systems, side by side, and of the floor and of Kafka with fsync where they have any.
  *
  * @param baseline the name of the system that the other is compared with
  * @param candidate the name of the other system
@@ -25,14 +25,26 @@ public record Comparison(
     /** The name of the yardstick among the systems. */
     public static final String FLOOR = "floor";
 
+    /** The name of the Kafka that syncs each batch. */
+    public static final String SYNCING = "Kafka with fsync";
+
     public Comparison {
         settings = Collections.unmodifiableMap(new LinkedHashMap<>(settings));
         runs = List.copyOf(runs);
         failures = List.copyOf(failures);
     }
 
-    /** One measurement of one system. */
-    public record Run(int round, String system, Measurement measurement) {}
+    /**
+     * One measurement of one system.
+     *
+     * @param cold whether the nodes should have been warm, and were not
+     */
+    public record Run(int round, String system, Measurement measurement, boolean cold) {
+
+        public Run(int round, String system, Measurement measurement) {
+            this(round, system, measurement, false);
+        }
+    }
 
     /**
      * One figure of one workload.
@@ -40,7 +52,9 @@ public record Comparison(
      * @param baseline the baseline's values by round
      * @param candidate the candidate's values by round
      * @param floor the floor's values by round
-     * @param parts by system: the {@link Figure#parts} of all rounds
+     * @param syncing the values of Kafka with fsync by round
+     * @param parts by system: the {@link Figure#parts} of all rounds, or the value of a round that has none
+     * @param cold by system: the number of rounds in which it was cold
      */
     public record Row(
             String workload,
@@ -50,7 +64,21 @@ public record Comparison(
             Map<Integer, Double> baseline,
             Map<Integer, Double> candidate,
             Map<Integer, Double> floor,
-            Map<String, List<Double>> parts) {
+            Map<Integer, Double> syncing,
+            Map<String, List<Double>> parts,
+            Map<String, Integer> cold) {
+
+        /** Returns the same row with Kafka with fsync as its baseline. */
+        public Row againstSyncing() {
+            return new Row(workload, figure, unit, better, syncing, candidate, floor, syncing, parts, cold);
+        }
+
+        /** Whether the median of a system's values may be from a cold round: at least half of them are. */
+        public boolean isCold(String system, Map<Integer, Double> values) {
+            return better != Figure.Better.NEITHER
+                    && !values.isEmpty()
+                    && 2 * cold.getOrDefault(system, 0) >= values.size();
+        }
 
         /** Returns the candidate's median over the floor's, when both were measured. */
         public Optional<Double> ratioToFloor() {
@@ -134,28 +162,34 @@ public record Comparison(
                                 new TreeMap<>(),
                                 new TreeMap<>(),
                                 new TreeMap<>(),
+                                new TreeMap<>(),
+                                new TreeMap<>(),
                                 new TreeMap<>()));
                 valuesOf(run.system(), row).put(run.round(), figure.value());
                 row.parts()
                         .computeIfAbsent(run.system(), absent -> new ArrayList<>())
-                        .addAll(figure.parts());
+                        .addAll(figure.parts().isEmpty() ? List.of(figure.value()) : figure.parts());
+                if (run.cold()) {
+                    row.cold().merge(run.system(), 1, Integer::sum);
+                }
             }
         }
         return List.copyOf(rows.values());
     }
 
     private Map<Integer, Double> valuesOf(String system, Row row) {
-        if (system.equals(FLOOR)) {
-            return row.floor();
-        }
-        return system.equals(baseline) ? row.baseline() : row.candidate();
+        return switch (system) {
+            case FLOOR -> row.floor();
+            case SYNCING -> row.syncing();
+            default -> system.equals(baseline) ? row.baseline() : row.candidate();
+        };
     }
 
-    public boolean hasFloor() {
-        return runs.stream().anyMatch(run -> run.system().equals(FLOOR));
+    public boolean has(String system) {
+        return runs.stream().anyMatch(run -> run.system().equals(system));
     }
 
-    /** Returns what a reader must know about the measurements of any round, such as a warm-up that has reached its limit. */
+    /** Returns what a reader must know about the measurements of any round, such as a load that fell behind its rate. */
     public List<String> notes() {
         Map<String, Set<String>> workloadsByNote = new LinkedHashMap<>();
         for (Run run : runs) {

@@ -38,6 +38,11 @@ public record Figure(String name, String unit, double value, Better better, List
         NEITHER
     }
 
+    /** Returns the unit of the ratio of two figures with that unit. */
+    public static String ratioOf(String unit) {
+        return unit.isEmpty() ? "ratio" : "ratio of " + unit;
+    }
+
     public static Figure high(String name, String unit, double value) {
         return new Figure(name, unit, value, Better.HIGHER);
     }

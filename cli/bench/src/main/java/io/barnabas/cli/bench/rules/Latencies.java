@@ -34,6 +34,7 @@ public final class Latencies {
     public List<Figure> figures(String name) {
         return List.of(
                 Figure.low(name + " p50", "ms", millis(50)),
+                Figure.low(name + " p90", "ms", millis(90)),
                 Figure.low(name + " p95", "ms", millis(95)),
                 Figure.low(name + " p99", "ms", millis(99)),
                 Figure.low(name + " p99.9", "ms", millis(99.9)),

@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The results of one run of one workload.
@@ -48,6 +49,31 @@ public record Measurement(
      * @param detail the value for this measurement; may be empty
      */
     public record Note(String text, String detail) {}
+
+    /** Returns the value of the first figure with that name. */
+    public Optional<Double> value(String figure) {
+        return figures.stream()
+                .filter(found -> found.name().equals(figure))
+                .map(Figure::value)
+                .findFirst();
+    }
+
+    /** Returns the rated figures of this measurement, each divided by the same figure of another one. */
+    public Measurement dividedBy(Measurement other, String name) {
+        List<Figure> ratios = figures.stream()
+                .filter(figure -> figure.better() != Figure.Better.NEITHER)
+                .flatMap(figure -> other.figures.stream()
+                        .filter(below -> below.name().equals(figure.name())
+                                && below.unit().equals(figure.unit())
+                                && below.value() != 0)
+                        .map(below -> new Figure(
+                                figure.name(),
+                                Figure.ratioOf(figure.unit()),
+                                figure.value() / below.value(),
+                                figure.better())))
+                .toList();
+        return new Measurement(name, Map.of(), ratios, List.of(), List.of());
+    }
 
     /** Returns the same results with more notes. */
     public Measurement noting(List<Note> more) {

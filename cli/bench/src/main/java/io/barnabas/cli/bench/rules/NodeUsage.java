@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
  * @param compilingSeconds the part of the processor time in which the JVMs compiled code; a node that has run for minutes
  *     compiles no more
  * @param switches how often threads have waited; unlike times, this hardly depends on what else the machine does
+ * @param fsyncs the number of fsyncs; 0 unless the nodes run with the library for slow storage, which counts them
  */
 public record NodeUsage(
         double cpuSeconds,
@@ -23,9 +24,10 @@ public record NodeUsage(
         double anonymousMb,
         long threads,
         double compilingSeconds,
-        long switches) {
+        long switches,
+        long fsyncs) {
 
-    public static final NodeUsage NONE = new NodeUsage(0, 0, 0, 0, 0, 0);
+    public static final NodeUsage NONE = new NodeUsage(0, 0, 0, 0, 0, 0, 0);
 
     private static final double NANOS = 1e9;
 
@@ -48,6 +50,7 @@ public record NodeUsage(
                 number(status, "RssAnon") * BYTES_PER_KB / MEGA,
                 number(status, "Threads"),
                 0,
+                0,
                 0));
     }
 
@@ -65,7 +68,8 @@ public record NodeUsage(
                 0,
                 0,
                 compiles ? Long.parseLong(schedule.split(" ")[0]) / NANOS : 0,
-                number(status, "voluntary_ctxt_switches")));
+                number(status, "voluntary_ctxt_switches"),
+                0));
     }
 
     private static long number(String status, String key) {
@@ -83,7 +87,19 @@ public record NodeUsage(
                 anonymousMb + other.anonymousMb,
                 threads + other.threads,
                 compilingSeconds + other.compilingSeconds,
-                switches + other.switches);
+                switches + other.switches,
+                fsyncs + other.fsyncs);
+    }
+
+    public NodeUsage withFsyncs(long count) {
+        return new NodeUsage(cpuSeconds, residentMb, anonymousMb, threads, compilingSeconds, switches, count);
+    }
+
+    /** Returns the fsyncs since {@code before} for each of so many units; nothing if they are not counted. */
+    public List<Figure> fsyncsSince(NodeUsage before, double units, String unit) {
+        return fsyncs == 0
+                ? List.of()
+                : List.of(Figure.low("fsyncs of the nodes", "/" + unit, (fsyncs - before.fsyncs) / units));
     }
 
     /** Returns the CPU time since {@code before} without that of the JIT compilers. */

@@ -2,7 +2,6 @@ package io.barnabas.cli.bench.rules;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * Decides when nodes are warm: when compiling took less than {@link #WARM_PERCENT} of their CPU time in the last
@@ -15,7 +14,29 @@ public record WarmUp(Duration minimum, Duration limit) {
 
     public static final WarmUp NONE = fixed(Duration.ZERO);
 
-    public static final int WARM_PERCENT = 2;
+    public static final int WARM_PERCENT = 5;
+
+    private static final String TIME = "warm-up";
+    private static final String COMPILING = "compiling while measured";
+
+    /** Returns the figure for the seconds that a warm-up took. */
+    public static Figure time(double seconds) {
+        return Figure.plain(TIME, "s", seconds);
+    }
+
+    public static double secondsIn(Measurement measurement) {
+        return measurement.value(TIME).orElse(0.0);
+    }
+
+    /** Returns the figure by which {@link #wasCold} judges a measurement. */
+    public static Figure compiling(NodeUsage before, NodeUsage after) {
+        return Figure.plain(COMPILING, "%", after.compilingPercentSince(before));
+    }
+
+    /** Whether the nodes compiled too much during a measurement, which they may do even after a quiet end of the warm-up. */
+    public static boolean wasCold(Measurement measurement) {
+        return measurement.value(COMPILING).orElse(0.0) >= WARM_PERCENT;
+    }
 
     /** Returns a warm-up that does not depend on the nodes. */
     public static WarmUp fixed(Duration time) {
@@ -48,28 +69,21 @@ public record WarmUp(Duration minimum, Duration limit) {
                 || (elapsed >= minimum.toSeconds() && compilingPercent(bySecond) < WARM_PERCENT);
     }
 
-    /** The figures of a warm-up, with a note if it has reached its limit. */
-    public record Outcome(List<Figure> figures, List<Measurement.Note> notes) {
+    /** The figures of a warm-up. */
+    public record Outcome(List<Figure> figures) {
 
         /** The outcome if there was no warm-up, or the nodes' usage is not known. */
-        public static final Outcome UNKNOWN = new Outcome(List.of(), List.of());
+        public static final Outcome UNKNOWN = new Outcome(List.of());
 
         public Measurement addTo(Measurement measurement) {
-            return measurement.with(figures).noting(notes);
+            return measurement.with(figures);
         }
     }
 
     public Outcome outcome(List<NodeUsage> bySecond) {
-        int elapsed = bySecond.size() - 1;
-        double percent = compilingPercent(bySecond);
-        Measurement.Note cold = new Measurement.Note(
-                "the warm-up reached its limit with compiling still above " + WARM_PERCENT + " % of the CPU time",
-                String.format(Locale.ROOT, "%.1f %% after %d s", percent, elapsed));
-        return new Outcome(
-                List.of(
-                        Figure.plain("warm-up", "s", elapsed),
-                        Figure.plain("compiling at the end of the warm-up", "%", percent)),
-                percent < WARM_PERCENT ? List.of() : List.of(cold));
+        return new Outcome(List.of(
+                time(bySecond.size() - 1),
+                Figure.plain("compiling at the end of the warm-up", "%", compilingPercent(bySecond))));
     }
 
     private double compilingPercent(List<NodeUsage> bySecond) {

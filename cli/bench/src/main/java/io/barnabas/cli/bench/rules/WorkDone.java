@@ -13,6 +13,7 @@ public record WorkDone(List<Slice> slices) {
 
     private static final double NANOS = 1e9;
     private static final double MICROS = 1e6;
+    private static final double MEGA = 1e6;
     private static final double MIN_SHARE_OF_RATE = 0.9;
 
     /** One part of a measurement, with the nodes' usage at its start and at its end. */
@@ -52,6 +53,13 @@ public record WorkDone(List<Slice> slices) {
         return Figure.high(name, unit + "s/s", total().perSecond()).withParts(parts(Slice::perSecond));
     }
 
+    /** @param size the bytes of a unit */
+    public Figure throughput(int size) {
+        ToDoubleFunction<Slice> megabytes = slice -> slice.perSecond() * size / MEGA;
+        return Figure.high("throughput", "MB/s", megabytes.applyAsDouble(total()))
+                .withParts(parts(megabytes));
+    }
+
     public List<Figure> latencies(String name) {
         List<Figure> figures = new ArrayList<>();
         for (Figure figure : total().latencies().figures(name)) {
@@ -73,8 +81,9 @@ public record WorkDone(List<Slice> slices) {
                 .withParts(parts(Slice::cpuMicrosPerUnit)));
         figures.add(Figure.low("thread switches of the nodes", "/" + unit, total.switchesPerUnit())
                 .withParts(parts(Slice::switchesPerUnit)));
+        figures.addAll(total.after().fsyncsSince(total.before(), total.units(), unit));
         figures.addAll(total.after().since(total.before()));
-        figures.add(Figure.plain("compiling while measured", "%", total.after().compilingPercentSince(total.before())));
+        figures.add(WarmUp.compiling(total.before(), total.after()));
         return figures;
     }
 

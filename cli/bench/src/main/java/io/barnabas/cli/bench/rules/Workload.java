@@ -1,5 +1,6 @@
 package io.barnabas.cli.bench.rules;
 
+import io.barnabas.cli.conditions.rules.Conditions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -9,18 +10,22 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A workload that a command runs on one cluster, or a comparison on both systems: {@code KIND[:KEY=VALUE]...}, such as
- * {@code produce:partitions=6:size=100}.
+ * {@code produce:partitions=6:size=100}. In a comparison, one parameter may have two values, as in {@code lanes=1/8}. That
+ * makes a pair of workloads, which take turns and are compared with each other.
  *
- * @param name the text that the user gave
+ * @param name the text that the user gave, with one value for each parameter
+ * @param group the text that the user gave, which the two workloads of a pair share
  * @param kind the kind of the workload
  * @param parameters all parameters, with defaults for those that the text does not name
  */
-public record Workload(String name, Kind kind, Map<String, String> parameters) {
+public record Workload(String name, String group, Kind kind, Map<String, String> parameters) {
 
     /** The workloads of a comparison unless the user names others. Failovers come last, since they leave cold nodes. */
     public static final String USUAL = "end-to-end-2000:keyed=true:partitions=100:size=100,"
@@ -32,16 +37,47 @@ public record Workload(String name, Kind kind, Map<String, String> parameters) {
             + "queue:consumers=4:partitions=6:per-poll=20:records=30000:hand-over=false,"
             + "partitions,failover-silent,failover";
 
+    /** The size of a cluster, unless a workload names another. */
+    public static final int NODES = 3;
+
+    private static final int MAX_NODES = 32;
+
+    /** The parameters that all workloads of a comparison have beside the {@link Conditions}. */
+    private static final Map<String, String> COMMON =
+            Map.of("nodes", Integer.toString(NODES), "lanes", "0", "kafka", "both");
+
     private static final Set<String> WORDS = Set.of("acks", "codec", "victim", "guarantee");
     private static final List<String> BOOLEAN = List.of("false", "true");
     private static final Map<String, List<String>> CHOICES = Map.of(
-            "keyed", BOOLEAN,
-            "offsets", BOOLEAN,
-            "hand-over", BOOLEAN,
-            "fault", List.of("kill", "freeze"),
-            "client", List.of("stock", "plain"));
+            "keyed",
+            BOOLEAN,
+            "offsets",
+            BOOLEAN,
+            "hand-over",
+            BOOLEAN,
+            "in-turn",
+            BOOLEAN,
+            "timed",
+            List.of("commit", "whole"),
+            "kafka",
+            List.of("both", "default", "none"),
+            "fault",
+            List.of("kill", "freeze"),
+            "client",
+            List.of("stock", "plain"));
     private static final Set<String> POSITIVE = Set.of(
-            "groups", "producers", "per-batch", "per-poll", "keys", "record-percent", "commit-percent", "offsets-mb");
+            "groups",
+            "producers",
+            "per-batch",
+            "per-poll",
+            "keys",
+            "record-percent",
+            "commit-percent",
+            "offsets-mb",
+            "batches",
+            "nodes",
+            "scans");
+    private static final Pattern TWO_VALUES = Pattern.compile("=([^:/]*)/([^:]*)");
     private static final Pattern END_TO_END_AT = Pattern.compile("end-to-end-(\\d+)");
 
     /** Names of the OpenMessaging Benchmark's workloads with one producer, of 50,000 records a second, and one consumer. */
@@ -57,31 +93,42 @@ public record Workload(String name, Kind kind, Map<String, String> parameters) {
         /** Time records to a consumer, at a rate. */
         END_TO_END("rate=300 size=1000 keyed=false partitions=1 linger=0 batch=16384 seconds=60 warm-up=5"
                 + " warm-up-limit=30"),
-        /** Read a topic from beginning to end. */
-        SCAN("records=500000 size=1000 partitions=1 consumers=1 scans=5 warm-up=2"),
+        /** Send a number of full batches to one partition at once, and time them together. */
+        BURST("batches=20 size=16000 partitions=1 seconds=20 warm-up=5 warm-up-limit=30"),
+        /** Read a topic from beginning to end. Here {@code warm-up} is a number of scans. */
+        SCAN("records=500000 size=1000 batch=16384 partitions=1 consumers=1 scans=5 warm-up=2 warm-up-limit=30"),
+        /** Fill a topic with keyed records, back it up, and time {@code barnabas restore} of it. */
+        RESTORE("records=167000 size=1000 partitions=100 timeout=300"),
         /**
          * Kill or freeze leaders, or with {@code victim=coordinator} those of transactions. {@code interval} and the
          * producer's request {@code timeout} are milliseconds.
          */
         FAILOVER("victim=leader fault=kill kills=5 interval=5 timeout=30000 calm=2"),
         /** Stop a node for {@code down} seconds, and start it, while records and commits take shares of the links. */
-        CATCH_UP("partitions=12 record-percent=40 commit-percent=10 down=30 timeout=180 warm-up=5 warm-up-limit=30"),
-        /** Store offsets, and add a node under the same load. It stays, so no workload can follow. */
-        JOIN("partitions=12 record-percent=40 commit-percent=10 offsets-mb=200 timeout=180 warm-up=5 warm-up-limit=10"),
+        CATCH_UP("partitions=12 record-percent=40 commit-percent=10 down=30 timeout=180 warm-up=30"),
+        /** Store offsets, and add a node under the same load. */
+        JOIN("partitions=12 record-percent=40 commit-percent=10 offsets-mb=200 timeout=180 warm-up=10"),
         /** Make partitions, write to each, and let them rest. */
         PARTITIONS("partitions=1000 topics=1 rest=60"),
         /** Kill all nodes and start them; tell when each partition serves again. */
         RESTART("partitions=1000"),
-        /** Commit transactions that write to every partition, and with {@code offsets} commit an offset for each. */
-        TRANSACTIONS("producers=10 partitions=1 offsets=false rate=-1 size=100 seconds=20 warm-up=5 warm-up-limit=30"),
+        /**
+         * Commit transactions that write to every partition, and with {@code offsets} commit an offset for each. With
+         * {@code in-turn}, only one producer works at a time.
+         */
+        TRANSACTIONS("producers=10 partitions=1 offsets=false timed=commit in-turn=false rate=-1 size=100 seconds=20"
+                + " warm-up=5 warm-up-limit=30"),
         /** Send keyed batches that are encoded in advance; {@code keys} is the number of different keys in a partition. */
         ENCODED("partitions=100 producers=2 per-batch=4 keys=400 size=140 rate=-1 seconds=20 warm-up=5"
                 + " warm-up-limit=30"),
         /** Send such batches to a compacted topic, at a rate. */
         COMPACTED("partitions=6 producers=1 per-batch=200 keys=12800 size=140 rate=30000 seconds=20 warm-up=5"
                 + " warm-up-limit=30"),
-        /** Commit an offset for every partition, with stock consumers or with a plain connection for each group. */
-        COMMITS("groups=1 partitions=4 client=stock seconds=20 warm-up=5 warm-up-limit=30"),
+        /**
+         * Commit an offset for every partition, with stock consumers or with a plain connection for each group. Stock
+         * consumers can work {@code in-turn}, or {@code pause} for a random time of up to that many milliseconds.
+         */
+        COMMITS("groups=1 partitions=4 client=stock in-turn=false pause=0 seconds=20 warm-up=5 warm-up-limit=30"),
         /** Time keyed records, at a rate, to groups that commit after each poll. */
         COMMITTING_CONSUMERS("groups=5 partitions=12 rate=200 size=140 seconds=20 warm-up=5 warm-up-limit=30"),
         /** Time records beside a consumer that reads a backlog. */
@@ -120,10 +167,20 @@ public record Workload(String name, Kind kind, Map<String, String> parameters) {
      * @throws IllegalArgumentException with a message for a person, when there is no such workload
      */
     public static Workload parse(String text, Map<String, String> changed) {
+        return parse(text, text, changed);
+    }
+
+    private static Workload parse(String text, String group, Map<String, String> changed) {
         String[] parts = text.replaceFirst("^omb:", "omb-").split(":");
         Map<String, String> parameters = new LinkedHashMap<>();
         Kind kind = kind(parts[0], parameters);
         Map<String, String> all = new LinkedHashMap<>(kind.defaults);
+        all.putAll(new TreeMap<>(COMMON));
+        Conditions.NONE.byName().forEach((key, value) -> all.put(key, value.toString()));
+        if (kind != Kind.RESTORE) {
+            // No other workload has a bucket.
+            all.remove("bucket-ms");
+        }
         changed.forEach((key, value) -> all.replace(key, value));
         for (String part : Arrays.asList(parts).subList(1, parts.length)) {
             String[] pair = part.split("=", 2);
@@ -134,13 +191,20 @@ public record Workload(String name, Kind kind, Map<String, String> parameters) {
         }
         parameters.forEach((key, value) -> {
             if (all.replace(key, value) == null) {
-                throw new IllegalArgumentException("'" + key + "' in '" + text
-                        + "' is not a valid parameter; expected one of " + kind.defaults.keySet());
+                throw new IllegalArgumentException(
+                        "'" + key + "' in '" + text + "' is not a valid parameter; expected one of " + all.keySet());
             }
         });
-        Workload workload = new Workload(text, kind, all);
+        Workload workload = new Workload(text, group, kind, all);
         workload.requireValidValues();
-        return workload;
+        if (workload.countsWaits() && !parameters.containsKey("warm-up-limit")) {
+            all.replace("warm-up-limit", "0");
+        }
+        if (kind == Kind.PRODUCE && workload.number("rate") > 0 && !parameters.containsKey("linger")) {
+            // At a fixed rate, the result is a latency, in which lingering would hide the nodes.
+            all.replace("linger", "0");
+        }
+        return new Workload(text, group, kind, all);
     }
 
     /** Returns the workload of a command, which has checked its options. The other parameters have their defaults. */
@@ -148,7 +212,7 @@ public record Workload(String name, Kind kind, Map<String, String> parameters) {
         Map<String, String> all = new LinkedHashMap<>(kind.defaults);
         given.forEach((key, value) -> Objects.requireNonNull(
                 all.replace(key, String.valueOf(value instanceof Duration time ? time.toMillis() / 1e3 : value)), key));
-        return new Workload(kind.toString(), kind, all);
+        return new Workload(kind.toString(), kind.toString(), kind, all);
     }
 
     private static Kind kind(String name, Map<String, String> parameters) {
@@ -210,6 +274,35 @@ public record Workload(String name, Kind kind, Map<String, String> parameters) {
         if (needsLimitedLink() && number("record-percent") + number("commit-percent") >= 100) {
             throw new IllegalArgumentException("the load of '" + name + "' must leave a part of the link free");
         }
+        if (integer("nodes") > MAX_NODES || integer("lanes") < 0) {
+            throw new IllegalArgumentException(
+                    "'" + name + "' must have at most " + MAX_NODES + " nodes, and 0 or more lanes");
+        }
+        if (integer("nodes") != NODES && (needsLimitedLink() || kind == Kind.FAILOVER)) {
+            throw new IllegalArgumentException("'" + name + "' needs " + NODES + " nodes");
+        }
+        if (kind == Kind.COMMITS && text("client").equals("plain") && (is("in-turn") || number("pause") != 0)) {
+            throw new IllegalArgumentException("in-turn and pause in '" + name + "' need client=stock");
+        }
+        try {
+            var _ = conditions();
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("in '" + name + "', " + e.getMessage(), e);
+        }
+    }
+
+    public Conditions conditions() {
+        return Conditions.of(key -> parameters.containsKey(key) ? integer(key) : 0);
+    }
+
+    /** Whether the result depends on the waits of its conditions, and so hardly on how warm the nodes are. */
+    public boolean countsWaits() {
+        return !conditions().isNone();
+    }
+
+    public Shape shape() {
+        return new Shape(
+                integer("nodes"), integer("lanes"), countsWaits() || integer("nodes") > NODES, kind == Kind.RESTORE);
     }
 
     public boolean needsLimitedLink() {
@@ -228,14 +321,24 @@ public record Workload(String name, Kind kind, Map<String, String> parameters) {
             boolean sized = text.startsWith("produce-small") || text.contains("size=");
             for (String some : produce && !text.contains("partitions=") ? multiplied("partitions", partitions) : ONCE) {
                 for (String size : produce && !sized ? multiplied("size", sizes) : ONCE) {
-                    all.add(parse(text + some + size, changed));
+                    all.addAll(parseGroup(text + some + size, changed));
                 }
             }
         }
-        if (all.stream().limit(Math.max(0, all.size() - 1)).anyMatch(workload -> workload.kind == Kind.JOIN)) {
-            throw new IllegalArgumentException("join leaves a fourth node, so it must be the last workload");
-        }
         return all.stream().distinct().toList();
+    }
+
+    private static List<Workload> parseGroup(String text, Map<String, String> changed) {
+        Matcher pair = TWO_VALUES.matcher(text);
+        if (!pair.find()) {
+            return List.of(parse(text, changed));
+        }
+        if (pair.group(1).equals(pair.group(2))) {
+            throw new IllegalArgumentException("the two values in '" + text + "' must differ");
+        }
+        return Stream.of("=$1", "=$2")
+                .map(value -> parse(pair.replaceFirst(value), text, changed))
+                .toList();
     }
 
     private static final List<String> ONCE = List.of("");
@@ -277,6 +380,14 @@ public record Workload(String name, Kind kind, Map<String, String> parameters) {
     public Workload shortenedTo(Duration time) {
         Map<String, String> changed = new LinkedHashMap<>(parameters);
         changed.computeIfPresent("seconds", (key, value) -> Long.toString(Math.min(integer(key), time.toSeconds())));
-        return new Workload(name, kind, changed);
+        return new Workload(name, group, kind, changed);
+    }
+
+    /** Returns the same workload for nodes that have already been warmed up with it for so many seconds. */
+    public Workload afterWarmUpOf(double seconds) {
+        Map<String, String> changed = new LinkedHashMap<>(parameters);
+        changed.computeIfPresent(
+                "warm-up-limit", (key, _) -> Long.toString(Math.max(0, Math.round(number(key) - seconds))));
+        return new Workload(name, group, kind, changed);
     }
 }

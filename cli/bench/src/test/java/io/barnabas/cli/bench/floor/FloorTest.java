@@ -60,6 +60,19 @@ class FloorTest {
     }
 
     @Test
+    void aBareSendfileSendsTheWholeFileAndDeletesIt() throws IOException {
+        try (BareSendfile floor = new BareSendfile(directory.resolve("file"))) {
+            floor.fill(2_500_000, 100_000);
+
+            BareSendfile.Scan scan = floor.scan();
+
+            assertThat(scan.bytes()).isEqualTo(2_500_000);
+            assertThat(scan.cpu()).isPositive();
+        }
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    @Test
     void recordsReachThreeFilesAndAConsumerAndAreDeletedWithTheirTopic() throws Exception {
         try (ServerSocketChannel second = FloorFollower.listen(0, directory);
                 ServerSocketChannel third = FloorFollower.listen(0, directory);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ComparisonTest {
@@ -28,13 +29,26 @@ class ComparisonTest {
     }
 
     @Test
-    void turnsAlternate() {
-        assertThat(ComparePlan.turns(2, List.of("A", "B")))
-                .containsExactly(
-                        new ComparePlan.Turn(1, "A"),
-                        new ComparePlan.Turn(1, "B"),
-                        new ComparePlan.Turn(2, "A"),
-                        new ComparePlan.Turn(2, "B"));
+    void eachRoundBeginsWithAnotherTurn() {
+        assertThat(Stream.of(1, 2, 3, 4)
+                        .map(round -> String.join("", ComparePlan.order(List.of("A", "B", "C"), round))))
+                .containsExactly("ABC", "BCA", "CAB", "ABC");
+    }
+
+    @Test
+    void aPairIsDividedFigureByFigure() {
+        Measurement ratios = measurement(
+                        Figure.low("CPU", "s", 9), Figure.low("CPU", "s/GB", 6), Figure.low("lost", "", 1))
+                .dividedBy(
+                        measurement(Figure.low("CPU", "s/GB", 4), Figure.low("lost", "", 0), Figure.low("CPU", "s", 3)),
+                        "pair");
+
+        assertThat(ratios.figures())
+                .containsExactly(Figure.low("CPU", "ratio of s", 3), Figure.low("CPU", "ratio of s/GB", 1.5));
+    }
+
+    private static Measurement measurement(Figure... figures) {
+        return new Measurement("produce", Map.of(), List.of(figures), List.of(), List.of());
     }
 
     @Test

@@ -25,7 +25,7 @@ class LatenciesTest {
         assertThat(latencies.millis(100)).isCloseTo(1_000, within(1.0));
         assertThat(latencies.figures("x"))
                 .extracting(Figure::name)
-                .containsExactly("x p50", "x p95", "x p99", "x p99.9", "x max");
+                .containsExactly("x p50", "x p90", "x p95", "x p99", "x p99.9", "x max");
     }
 
     @Test

@@ -17,7 +17,7 @@ class NodeUsageTest {
 
     @Test
     void theStatusOfAProcessIsRead() {
-        assertThat(NodeUsage.of(1.5, STATUS)).contains(new NodeUsage(1.5, 512, 409.6, 71, 0, 0));
+        assertThat(NodeUsage.of(1.5, STATUS)).contains(new NodeUsage(1.5, 512, 409.6, 71, 0, 0, 0));
     }
 
     @Test
@@ -28,8 +28,8 @@ class NodeUsageTest {
 
     @Test
     void processorTimeIsToldByTheGigabyte() {
-        NodeUsage before = new NodeUsage(10, 100, 90, 50, 1, 3_000);
-        NodeUsage after = new NodeUsage(14, 200, 180, 60, 1.5, 4_000).plus(new NodeUsage(2, 1, 1, 1, 0.5, 2_000));
+        NodeUsage before = new NodeUsage(10, 100, 90, 50, 1, 3_000, 0);
+        NodeUsage after = new NodeUsage(14, 200, 180, 60, 1.5, 4_000, 0).plus(new NodeUsage(2, 1, 1, 1, 0.5, 2_000, 0));
 
         assertThat(after.since(before, 500_000_000))
                 .extracting(Figure::value)

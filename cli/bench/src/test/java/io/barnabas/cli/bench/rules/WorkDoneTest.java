@@ -8,10 +8,10 @@ import org.junit.jupiter.api.Test;
 
 class WorkDoneTest {
 
-    private static final NodeUsage START = new NodeUsage(50, 100, 90, 50, 20, 1_000);
-    private static final NodeUsage FIRST = new NodeUsage(54, 110, 90, 50, 22, 41_000);
-    private static final NodeUsage SECOND = new NodeUsage(57, 120, 90, 50, 22, 71_000);
-    private static final NodeUsage END = new NodeUsage(58, 130, 90, 50, 22, 101_000);
+    private static final NodeUsage START = new NodeUsage(50, 100, 90, 50, 20, 1_000, 0);
+    private static final NodeUsage FIRST = new NodeUsage(54, 110, 90, 50, 22, 41_000, 0);
+    private static final NodeUsage SECOND = new NodeUsage(57, 120, 90, 50, 22, 71_000, 0);
+    private static final NodeUsage END = new NodeUsage(58, 130, 90, 50, 22, 101_000, 0);
 
     private final WorkDone done = new WorkDone(List.of(
             slice(10, 1_000, 2, START, FIRST), slice(10, 3_000, 4, FIRST, SECOND), slice(5, 1_000, 1, SECOND, END)));
@@ -28,6 +28,15 @@ class WorkDoneTest {
                 .isEqualTo(Figure.high("committed", "commits/s", 200).withParts(List.of(100.0, 300.0)));
         assertThat(done.latencies("commit").getFirst())
                 .isEqualTo(Figure.low("commit p50", "ms", 0.5).withParts(List.of(0.5, 1.0)));
+    }
+
+    @Test
+    void fsyncsAreShownOnlyWhereTheyAreCounted() {
+        WorkDone counted = new WorkDone(List.of(new WorkDone.Slice(
+                Duration.ofSeconds(1), 10, new Latencies(), START.withFsyncs(100), END.withFsyncs(220))));
+
+        assertThat(counted.cost("commit")).contains(Figure.low("fsyncs of the nodes", "/commit", 12));
+        assertThat(done.cost("commit")).extracting(Figure::name).doesNotContain("fsyncs of the nodes");
     }
 
     @Test

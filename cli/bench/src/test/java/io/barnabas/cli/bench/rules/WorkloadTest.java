@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -91,11 +92,41 @@ class WorkloadTest {
     }
 
     @Test
-    void noWorkloadFollowsAJoin() {
-        assertThat(Workload.parseAll(List.of("catch-up", "join"), List.of(), List.of(), Map.of()))
-                .hasSize(2);
-        assertThatThrownBy(() -> Workload.parseAll(List.of("join", "catch-up"), List.of(), List.of(), Map.of()))
-                .hasMessageContaining("must be the last");
+    void twoValuesMakeAPair() {
+        List<Workload> all =
+                Workload.parseAll(List.of("encoded:lanes=1/8:size=9", "encoded"), List.of(), List.of(), Map.of());
+
+        assertThat(ComparePlan.groups(all))
+                .map(group -> group.stream().map(Workload::name).toList())
+                .containsExactly(List.of("encoded:lanes=1:size=9", "encoded:lanes=8:size=9"), List.of("encoded"));
+        assertThat(all).extracting(workload -> workload.shape().lanes()).containsExactly(1, 8, 0);
+    }
+
+    @Test
+    void conditionsOfAWorkloadOverrideTheCommonOnesAndNeedNoOtherCluster() {
+        Map<String, String> common = Map.of("fsync-ms", "2", "round-trip-ms", "1");
+        Workload far = Workload.parse("commits:round-trip-ms=80", common);
+
+        assertThat(far.conditions().text()).isEqualTo("round-trip-ms=80 fsync-ms=2");
+        assertThat(far.shape())
+                .isEqualTo(Workload.parse("burst", common).shape())
+                .isNotEqualTo(parse("burst").shape());
+    }
+
+    @Test
+    void aWorkloadThatCountsWaitsGetsTheShortestWarmUpUnlessItNamesALimit() {
+        Map<String, String> common = Map.of("warm-up", "2", "warm-up-limit", "60");
+
+        assertThat(Stream.of("commits", "commits:fsync-ms=1", "commits:fsync-ms=1:warm-up-limit=9"))
+                .map(text -> Workload.parse(text, common).warmUp().longest().toSeconds())
+                .containsExactly(60L, 2L, 9L);
+    }
+
+    @Test
+    void aProducerAtAFixedRateDoesNotLinger() {
+        assertThat(Stream.of("produce", "produce:rate=100", "produce:rate=100:linger=3", "end-to-end"))
+                .map(text -> parse(text).integer("linger"))
+                .containsExactly(5, 0, 3, 0);
     }
 
     @Test
@@ -121,10 +152,19 @@ class WorkloadTest {
                 "commits:client=raw",
                 "catch-up:record-percent=90",
                 "join:commit-percent=0",
+                "commits:client=plain:in-turn=true",
+                "commits:fsync-ms=-1",
+                "commits:bucket-ms=1",
+                "commits:nodes=0",
+                "commits:kafka=sync",
+                "encoded:lanes=1/1",
+                "encoded:lanes=1/2/3",
+                "encoded:lanes=1/2:size=3/4",
+                "failover:nodes=1",
                 "failover:fault=stop"
             })
     void anInvalidWorkloadIsReported(String text) {
-        assertThatThrownBy(() -> parse(text))
+        assertThatThrownBy(() -> Workload.parseAll(List.of(text), List.of(), List.of(), Map.of()))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("'");
     }
