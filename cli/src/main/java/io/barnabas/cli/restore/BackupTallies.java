@@ -12,8 +12,9 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.function.Function;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -30,11 +31,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class BackupTallies {
 
-    private static final int PARTITIONS_AT_ONCE = 4;
+    /** Each may hold a decompressed record of any size. */
+    private static final int DECODERS = 4;
 
     /** The number of ids that are kept. The lowest are kept, since other binary data mostly gives large numbers. */
     private static final int MAX_IDS = 100_000;
 
+    private final Semaphore decoders = new Semaphore(DECODERS);
     private final Map<TopicPartition, Summary> summaries = new ConcurrentHashMap<>();
     private final TreeMap<Integer, String> schemaIds = new TreeMap<>();
 
@@ -49,7 +52,7 @@ final class BackupTallies {
         private final TopicPartition id;
         private final RecordTally.Range range;
         private final RecordTally tally;
-        private final BufferSupplier buffers = BufferSupplier.create();
+
         private int largestBatch;
         private int lastKeyId;
         private int lastValueId;
@@ -60,13 +63,18 @@ final class BackupTallies {
             this.tally = new RecordTally(range, RecordTally.MAX_KEYS);
         }
 
-        void add(CopiedBatches batches) {
-            for (RecordBatch batch :
-                    MemoryRecords.readableRecords(batches.batches().slice()).batches()) {
-                largestBatch = Math.max(largestBatch, batch.sizeInBytes());
-                try (CloseableIterator<Record> records = batch.streamingIterator(buffers)) {
-                    records.forEachRemaining(this::add);
+        void add(CopiedBatches batches) throws InterruptedException {
+            decoders.acquire();
+            try (BufferSupplier buffers = BufferSupplier.create()) {
+                for (RecordBatch batch :
+                        MemoryRecords.readableRecords(batches.batches().slice()).batches()) {
+                    largestBatch = Math.max(largestBatch, batch.sizeInBytes());
+                    try (CloseableIterator<Record> records = batch.streamingIterator(buffers)) {
+                        records.forEachRemaining(this::add);
+                    }
                 }
+            } finally {
+                decoders.release();
             }
         }
 
@@ -124,19 +132,21 @@ final class BackupTallies {
 
     /** Reads the partitions that were not read for these ranges yet. */
     void read(Map<RestorePlan.Partition, RecordTally.Range> ranges, RangeReader.Listener progress) {
-        Workers.run(
-                PARTITIONS_AT_ONCE,
-                ranges.entrySet().stream()
-                        .<Callable<Summary>>map(wanted -> () -> read(wanted.getKey(), wanted.getValue(), progress))
-                        .toList());
+        Function<RestorePlan.Partition, RecordTally.Range> rangeOf =
+                partition -> Objects.requireNonNull(ranges.get(partition));
+        OpenPartitions.IN_HEAP.read(
+                ranges.keySet().stream()
+                        .filter(partition -> !isRead(partition.id())
+                                || !of(partition.id()).range().equals(rangeOf.apply(partition)))
+                        .toList(),
+                rangeOf,
+                partition -> read(partition, rangeOf.apply(partition), progress));
     }
 
-    private Summary read(RestorePlan.Partition partition, RecordTally.Range range, RangeReader.Listener progress)
-            throws IOException {
-        Summary known = summaries.get(partition.id());
-        if (known == null || !known.range().equals(range)) {
-            Scan scan = begin(partition.id(), range);
-            RecordSource.Reader reader = partition.backup().reader(0);
+    private void read(RestorePlan.Partition partition, RecordTally.Range range, RangeReader.Listener progress)
+            throws IOException, InterruptedException {
+        Scan scan = begin(partition.id(), range);
+        try (RecordSource.Reader reader = partition.backup().reader(0)) {
             long offset = partition.backup().startOffset();
             for (Optional<CopiedBatches> next = reader.next(); next.isPresent(); next = reader.next()) {
                 scan.add(next.get());
@@ -144,9 +154,8 @@ final class BackupTallies {
                 progress.advanced(end - offset, next.get().batches().remaining());
                 offset = end;
             }
-            scan.finish();
         }
-        return of(partition.id());
+        scan.finish();
     }
 
     Summary of(TopicPartition partition) {

@@ -5,6 +5,7 @@ import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Failures;
 import io.barnabas.cli.shared.PartitionRef;
 import io.barnabas.cli.shared.rules.Work;
+import io.barnabas.net.common.compare.rules.RecordTally;
 import io.barnabas.net.common.kafkaclient.KafkaConnection;
 import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.feature.copy.batch.CopiedBatches;
@@ -17,7 +18,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Queue;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
@@ -28,7 +28,6 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
-import java.util.stream.Collectors;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
@@ -40,20 +39,24 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The copy of partitions' records into the target, a few partitions at once. Each downloads its next chunk while it sends one.
+ * The copy of partitions' records into the target, {@linkplain OpenPartitions many partitions at once}.
  * A copy accepts only batches that follow its last record, so none is lost or doubled when a request is repeated.
  */
 final class RecordCopy implements AutoCloseable {
 
-    private static final int PARTITIONS_AT_ONCE = 4;
+    /** The requests in flight to the target. Each has a copy of its records in the heap, and its thread keeps one outside. */
+    private static final int SENDERS = 8;
+
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final TargetCluster target;
     private final Runnable requireSameTopics;
     private final Notes notes;
     private final Map<Node, Queue<KafkaConnection>> idle = new ConcurrentHashMap<>();
-    private final ExecutorService downloads = Executors.newCachedThreadPool(
-            Thread.ofPlatform().daemon().name("download-", 0).factory());
+    private final Map<String, List<TopicPartitionInfo>> layouts = new ConcurrentHashMap<>();
+    private final ExecutorService senders = Executors.newFixedThreadPool(
+            SENDERS, Thread.ofPlatform().daemon().name("send-", 0).factory());
+    private final ExecutorService scanners = Executors.newVirtualThreadPerTaskExecutor();
     private final LongAdder sentBytes = new LongAdder();
     private volatile long totalBytes;
 
@@ -67,34 +70,27 @@ final class RecordCopy implements AutoCloseable {
     /**
      * Copies what the partitions still lack; returns the bytes that were sent.
      *
-     * @param scans begins the scan of a partition that is copied from its beginning
+     * @param tallies takes the records, in their {@code ranges}, of each partition that is copied from its beginning
      */
-    long copy(List<RestorePlan.Partition> partitions, Function<RestorePlan.Partition, BackupTallies.Scan> scans) {
+    long copy(
+            List<RestorePlan.Partition> partitions,
+            BackupTallies tallies,
+            Function<RestorePlan.Partition, RecordTally.Range> ranges) {
         Map<TopicPartition, Long> ends = target.endOffsets(
                 partitions.stream().map(RestorePlan.Partition::id).toList());
         ToLongFunction<RestorePlan.Partition> endOf = partition -> Objects.requireNonNull(ends.get(partition.id()));
-        Map<RestorePlan.Partition, Long> bytes = partitions.stream()
-                .collect(Collectors.toMap(
-                        partition -> partition,
-                        partition -> partition.backup().bytesFrom(endOf.applyAsLong(partition))));
-        totalBytes = bytes.values().stream().mapToLong(Long::longValue).sum();
+        totalBytes = partitions.stream()
+                .mapToLong(partition -> partition.backup().bytesFrom(endOf.applyAsLong(partition)))
+                .sum();
         showProgress();
-        Workers.run(
-                PARTITIONS_AT_ONCE,
-                // The largest begin first, so that none is left alone at the end.
-                bytes.entrySet().stream()
-                        .sorted(Map.Entry.<RestorePlan.Partition, Long>comparingByValue()
-                                .reversed())
-                        .map(Map.Entry::getKey)
-                        .<Callable<TopicPartition>>map(partition -> () -> {
-                            new Line(partition.id())
-                                    .copy(
-                                            partition.backup(),
-                                            endOf.applyAsLong(partition),
-                                            () -> scans.apply(partition));
-                            return partition.id();
-                        })
-                        .toList());
+        OpenPartitions.IN_HEAP.read(
+                partitions,
+                ranges,
+                partition -> new Line(partition.id())
+                        .copy(
+                                partition.backup(),
+                                endOf.applyAsLong(partition),
+                                () -> tallies.begin(partition.id(), ranges.apply(partition))));
         return sentBytes.sum();
     }
 
@@ -113,7 +109,7 @@ final class RecordCopy implements AutoCloseable {
     /** The copy of one partition. */
     private final class Line {
         private final TopicPartition id;
-        private @Nullable Node leader;
+
         private OptionalLong failingSinceNs = OptionalLong.empty();
 
         Line(TopicPartition id) {
@@ -121,33 +117,36 @@ final class RecordCopy implements AutoCloseable {
         }
 
         void copy(RecordSource backup, long copyEnd, Supplier<BackupTallies.Scan> scans)
-                throws ExecutionException, InterruptedException {
-            for (long end = copyEnd;
-                    !copyFrom(backup.reader(end), end == 0 ? Optional.of(scans.get()) : Optional.empty()); ) {
+                throws IOException, ExecutionException, InterruptedException {
+            for (long end = copyEnd; !copyFrom(backup, end, end == 0 ? Optional.of(scans.get()) : Optional.empty()); ) {
                 pause("the partition's end offset has moved");
                 end = Objects.requireNonNull(target.endOffsets(List.of(id)).get(id));
             }
         }
 
         /** Returns false when the copy ends elsewhere, as when an earlier run's last request was still under way. */
-        private boolean copyFrom(RecordSource.Reader reader, Optional<BackupTallies.Scan> scan)
-                throws ExecutionException, InterruptedException {
-            Callable<Optional<CopiedBatches>> download = () -> {
-                Optional<CopiedBatches> batches = reader.next();
-                scan.ifPresent(whole -> batches.ifPresentOrElse(whole::add, whole::finish));
-                return batches;
-            };
-            Future<Optional<CopiedBatches>> ahead = downloads.submit(download);
-            for (Optional<CopiedBatches> next = ahead.get(); next.isPresent(); next = ahead.get()) {
-                ahead = downloads.submit(download);
-                if (!send(next.get())) {
-                    ahead.get();
-                    return false;
+        private boolean copyFrom(RecordSource backup, long end, Optional<BackupTallies.Scan> scan)
+                throws IOException, ExecutionException, InterruptedException {
+            try (RecordSource.Reader reader = new JoinedReader(backup.reader(end))) {
+                for (Optional<CopiedBatches> next = reader.next(); next.isPresent(); next = reader.next()) {
+                    CopiedBatches batches = next.get();
+                    Future<CopiedBatches> scanned = scanners.submit(() -> {
+                        if (scan.isPresent()) {
+                            scan.get().add(batches);
+                        }
+                        return batches;
+                    });
+                    boolean isAppended = send(batches);
+                    scanned.get();
+                    if (!isAppended) {
+                        return false;
+                    }
+                    failingSinceNs = OptionalLong.empty();
+                    sentBytes.add(batches.batches().remaining());
+                    showProgress();
                 }
-                failingSinceNs = OptionalLong.empty();
-                sentBytes.add(next.get().batches().remaining());
-                showProgress();
             }
+            scan.ifPresent(BackupTallies.Scan::finish);
             return true;
         }
 
@@ -155,7 +154,7 @@ final class RecordCopy implements AutoCloseable {
             while (true) {
                 PartitionProduceResponse answer;
                 try {
-                    answer = produce(batches);
+                    answer = inTurn(batches);
                 } catch (IOException e) {
                     pause(Failures.line(e));
                     continue;
@@ -177,10 +176,24 @@ final class RecordCopy implements AutoCloseable {
             }
         }
 
-        private PartitionProduceResponse produce(CopiedBatches batches) throws IOException {
-            if (leader == null) {
-                leader = findLeader();
+        private PartitionProduceResponse inTurn(CopiedBatches batches) throws IOException {
+            try {
+                return senders.submit(() -> produce(batches)).get();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new CommandFailedException("interrupted", e);
+            } catch (ExecutionException e) {
+                switch (e.getCause()) {
+                    case IOException cause -> throw cause;
+                    case RuntimeException cause -> throw cause;
+                    case Error cause -> throw cause;
+                    case null, default -> throw new IllegalStateException(e);
+                }
             }
+        }
+
+        private PartitionProduceResponse produce(CopiedBatches batches) throws IOException {
+            Node leader = findLeader();
             if (leader == null) {
                 throw new IOException("it has no leader");
             }
@@ -205,8 +218,13 @@ final class RecordCopy implements AutoCloseable {
 
         private @Nullable Node findLeader() throws IOException {
             try {
-                List<TopicPartitionInfo> partitions =
-                        target.cluster().topic(target.admin(), id.topic()).partitions();
+                // One answer serves all partitions of a topic, until one of them fails.
+                List<TopicPartitionInfo> partitions = layouts.get(id.topic());
+                if (partitions == null) {
+                    partitions =
+                            target.cluster().topic(target.admin(), id.topic()).partitions();
+                    layouts.put(id.topic(), partitions);
+                }
                 return id.partition() < partitions.size()
                         ? partitions.get(id.partition()).leader()
                         : null;
@@ -224,7 +242,7 @@ final class RecordCopy implements AutoCloseable {
         }
 
         private void pause(String cause) {
-            leader = null;
+            layouts.remove(id.topic());
             if (failingFor().compareTo(target.lag().settings()) > 0) {
                 requireSameTopics.run();
             }
@@ -236,7 +254,8 @@ final class RecordCopy implements AutoCloseable {
 
     @Override
     public void close() {
-        downloads.shutdownNow();
+        senders.shutdownNow();
+        scanners.shutdownNow();
         for (Queue<KafkaConnection> spare : idle.values()) {
             for (KafkaConnection connection = spare.poll(); connection != null; connection = spare.poll()) {
                 connection.close();

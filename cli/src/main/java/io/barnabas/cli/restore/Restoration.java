@@ -53,9 +53,7 @@ final class Restoration {
                     .forEach((name, ms) -> target.set(
                             Copies.resource(name), Map.of(TopicConfig.RETENTION_MS_CONFIG, ms.toString()), false));
             long begunNs = System.nanoTime();
-            long bytes = records.copy(
-                    RestorePlan.partitionsOf(unfinished),
-                    partition -> source.begin(partition.id(), verification.rangeOf(partition)));
+            long bytes = records.copy(RestorePlan.partitionsOf(unfinished), source, verification::rangeOf);
             Duration copying = Duration.ofNanos(System.nanoTime() - begunNs);
             topics.requireSame();
             topics.trim(unfinished);

@@ -2,6 +2,7 @@ package io.barnabas.cli.restore;
 
 import io.barnabas.cli.apply.rules.InheritedSettings;
 import io.barnabas.cli.follow.Copies;
+import io.barnabas.log.store.ObjectStore;
 import io.barnabas.net.broker.objectstore.StorageUrl;
 import io.barnabas.net.common.config.DynamicKeys;
 import io.barnabas.net.common.config.Follows;
@@ -28,8 +29,6 @@ import java.util.stream.Stream;
 
 /** The maker of a {@link RestorePlan}, which reads the store and the target's defaults, and changes nothing. */
 final class RestorePlanner {
-
-    private static final int THREADS = 8;
 
     /** The time by which a metadata backup may be late, beyond twice its interval. */
     private static final long LATE_BACKUP_MS = 60_000;
@@ -171,7 +170,7 @@ final class RestorePlanner {
 
     private List<RestorePlan.Topic> examine(List<StoredTopic> stored, Optional<Map<String, String>> defaults) {
         List<Integer> counts = Workers.run(
-                THREADS,
+                ObjectStore.MAX_REQUESTS,
                 stored.stream()
                         .<Callable<Integer>>map(topic -> () -> partitionsOf(topic))
                         .toList(),
@@ -187,7 +186,9 @@ final class RestorePlanner {
                     }));
         }
         Iterator<PartitionBackup> examined = Workers.run(
-                        THREADS, tasks, () -> notes.progress("examining partition " + begun + " of " + tasks.size()))
+                        ObjectStore.MAX_REQUESTS,
+                        tasks,
+                        () -> notes.progress("examining partition " + begun + " of " + tasks.size()))
                 .iterator();
         List<RestorePlan.Topic> topics = new ArrayList<>();
         for (int i = 0; i < stored.size(); i++) {

@@ -77,19 +77,22 @@ final class RestoredSchemaIds {
     private void readSource() throws IOException {
         stored = restored.map(RestorePlan.Topic::stored).filter(StoredTopic::isUploaded);
         List<String> directories =
-                stored.isPresent() ? List.of() : plan.source().directoriesOf(RestorePlan.SCHEMAS);
+                stored.isPresent() || !plan.source().topicNames().contains(RestorePlan.SCHEMAS)
+                        ? List.of()
+                        : plan.source().directoriesOf(RestorePlan.SCHEMAS);
         if (!directories.isEmpty()) {
             stored = Optional.of(plan.source().topic(directories, Long.MAX_VALUE, _ -> false, _ -> {}));
         }
         long missing = 0;
         if (stored.isPresent()) {
             PartitionBackup backup = plan.source().partition(stored.get(), 0, OptionalLong.empty());
-            PartitionBackup.Reader reader = backup.reader(0);
-            for (Optional<CopiedBatches> next = reader.next(); next.isPresent(); next = reader.next()) {
-                for (Record record :
-                        MemoryRecords.readableRecords(next.get().batches()).records()) {
-                    if (record.hasKey()) {
-                        source.apply(Utils.toArray(record.key()), Utils.toNullableArray(record.value()));
+            try (PartitionBackup.Reader reader = backup.reader(0)) {
+                for (Optional<CopiedBatches> next = reader.next(); next.isPresent(); next = reader.next()) {
+                    for (Record record :
+                            MemoryRecords.readableRecords(next.get().batches()).records()) {
+                        if (record.hasKey()) {
+                            source.apply(Utils.toArray(record.key()), Utils.toNullableArray(record.value()));
+                        }
                     }
                 }
             }

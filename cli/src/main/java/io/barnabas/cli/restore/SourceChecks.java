@@ -1,6 +1,7 @@
 package io.barnabas.cli.restore;
 
 import io.barnabas.cli.shared.CommandFailedException;
+import io.barnabas.log.store.ObjectStore;
 import io.barnabas.net.broker.objectstore.OwnerObjection;
 import io.barnabas.net.common.config.DynamicKeys;
 import io.barnabas.net.feature.backup.MetadataBackup;
@@ -20,7 +21,6 @@ import java.util.stream.IntStream;
 
 /** Checks that a directory was written by one cluster, and that it is up to date. */
 record SourceChecks(StoredCluster source, long untilMs, Notes notes) {
-    private static final int THREADS = 8;
 
     /** The time by which the backup of a running cluster may be late, beyond twice its interval. */
     private static final Duration LATE = Duration.ofMinutes(5);
@@ -64,7 +64,8 @@ record SourceChecks(StoredCluster source, long untilMs, Notes notes) {
                         .<Callable<Optional<Rollback.Point>>>map(
                                 name -> () -> source.indexOf(name).map(index -> new Rollback.Point(name, index)))
                         .toList();
-        return Workers.run(THREADS, reads, () -> notes.progress("comparing the metadata backups")).stream()
+        return Workers.run(ObjectStore.MAX_REQUESTS, reads, () -> notes.progress("comparing the metadata backups"))
+                .stream()
                 .flatMap(Optional::stream)
                 .toList();
     }

@@ -47,9 +47,7 @@ public record TopicRestore(
         try (RecordCopy records = new RecordCopy(target, copy::requireSame, notes)) {
             RestoreVerification verification =
                     new RestoreVerification(topic, RestoredPositions.UNMOVED, target, source, notes);
-            records.copy(
-                    RestorePlan.partitionsOf(topic),
-                    partition -> source.begin(partition.id(), verification.rangeOf(partition)));
+            records.copy(RestorePlan.partitionsOf(topic), source, verification::rangeOf);
             copy.requireSame();
             copy.trim(topic);
             Comparison comparison = verification.compare(topic, request, canTier);

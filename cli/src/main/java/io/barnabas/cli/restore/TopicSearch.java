@@ -1,6 +1,7 @@
 package io.barnabas.cli.restore;
 
 import io.barnabas.cli.shared.CommandFailedException;
+import io.barnabas.log.store.ObjectStore;
 import io.barnabas.net.broker.objectstore.StorageLayout;
 import io.barnabas.net.broker.objectstore.rules.BackupName;
 import io.barnabas.net.common.config.RestoreMark;
@@ -22,8 +23,6 @@ import java.util.stream.Collectors;
  * so that a part that is missing on one side is reported, and is not taken for a topic that never existed.
  */
 record TopicSearch(StoredCluster source, long untilMs, Notes notes) {
-
-    private static final int THREADS = 8;
 
     /** Whether a backup is that of a cluster which a restore from another one was still filling. */
     static boolean isUnfinishedCluster(StoredCluster cluster, MetadataBackup backup) {
@@ -95,7 +94,7 @@ record TopicSearch(StoredCluster source, long untilMs, Notes notes) {
                 .map(BackupEntry.Topic::directory)
                 .collect(Collectors.toSet());
         return Workers.run(
-                        THREADS,
+                        ObjectStore.MAX_REQUESTS,
                         source.topicNames().stream()
                                 .<Callable<List<String>>>map(name ->
                                         () -> source.directoriesOf(name, described).stream()

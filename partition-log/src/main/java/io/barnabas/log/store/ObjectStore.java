@@ -24,6 +24,9 @@ public interface ObjectStore {
      */
     String MARKER = "cluster.json";
 
+    /** The number of requests that a store can have in flight. Further ones may wait for a connection. A node makes fewer. */
+    int MAX_REQUESTS = 256;
+
     /** Fails unless the store of one cluster's objects has its {@link #MARKER}. */
     static void requireMarker(ObjectStore store) throws IOException {
         if (store.get(MARKER).isEmpty()) {

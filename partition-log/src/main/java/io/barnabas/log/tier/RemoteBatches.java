@@ -20,10 +20,24 @@ public final class RemoteBatches implements Compactable.Reader {
 
     /** Creates a reader that begins at the log start offset. */
     public RemoteBatches(StoredPartition stored, Manifest manifest) {
+        this(stored, manifest, new ChunkDownloads(stored, manifest));
+    }
+
+    /** Creates a reader that downloads as far ahead as a shared budget allows. It must be {@linkplain #release released}. */
+    public RemoteBatches(StoredPartition stored, Manifest manifest, HeapBudget budget) {
+        this(stored, manifest, new ChunkDownloads(stored, manifest, budget));
+    }
+
+    private RemoteBatches(StoredPartition stored, Manifest manifest, ChunkDownloads downloads) {
         this.stored = stored;
         this.manifest = manifest;
-        this.downloads = new ChunkDownloads(stored, manifest);
+        this.downloads = downloads;
         this.nextOffset = manifest.startOffset();
+    }
+
+    /** Stops the downloads that are ahead, and gives their memory back. */
+    public void release() {
+        downloads.release();
     }
 
     @Override

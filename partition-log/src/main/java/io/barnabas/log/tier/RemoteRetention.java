@@ -79,9 +79,9 @@ final class RemoteRetention {
     private boolean hasUntimed(Manifest manifest, RemoteSegment segment) throws IOException {
         RemoteBatches batches = new RemoteBatches(stored, manifest);
         batches.seek(segment.fromOffset());
-        for (ByteBuffer chunk = batches.next(segment.toOffset());
+        for (ByteBuffer chunk = batches.next(segment.toOffset(), segment.toOffset());
                 chunk.hasRemaining();
-                chunk = batches.next(segment.toOffset())) {
+                chunk = batches.next(segment.toOffset(), segment.toOffset())) {
             for (int position = 0; position < chunk.limit(); ) {
                 BatchHeader header = BatchHeader.parse(chunk, position);
                 if (header.lacksTimestamp()) {

@@ -7,13 +7,16 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 
 /**
  * Calls of the store that are in flight together, and whose results are taken in order. Work that follows a stream of records uses
@@ -40,6 +43,8 @@ public final class StoreCalls<K, T> {
     }
 
     private final TransferWindow window;
+    private final IntSupplier mostCalls;
+    private final Executor threads;
     private final Call<K, T> call;
     private final Deque<Started> started = new ArrayDeque<>();
 
@@ -62,18 +67,34 @@ public final class StoreCalls<K, T> {
         }
     }
 
+    /** Creates the calls of a node, which adapt their number to the link and share its spare threads. */
     public StoreCalls(TransferWindow window, Call<K, T> call) {
+        this(window, window::calls, SPARE_THREADS, call);
+    }
+
+    /** Creates the calls of a command, whose store limits the requests of all callers and resumes those that are slow. */
+    public StoreCalls(int mostCalls, Call<K, T> call) {
+        this(new TransferWindow(), () -> mostCalls, Thread::startVirtualThread, call);
+    }
+
+    private StoreCalls(TransferWindow window, IntSupplier mostCalls, Executor threads, Call<K, T> call) {
         this.window = window;
+        this.mostCalls = mostCalls;
+        this.threads = threads;
         this.call = call;
     }
 
     /** Returns the results for all arguments, or throws the first failure. */
     public static <K, T> List<T> map(List<K> arguments, TransferWindow window, Call<K, T> call) throws IOException {
-        StoreCalls<K, T> calls = new StoreCalls<>(window, call);
+        return new StoreCalls<>(window, call).map(arguments);
+    }
+
+    /** Returns the results for all arguments, or throws the first failure. */
+    public List<T> map(List<K> arguments) throws IOException {
         List<T> results = new ArrayList<>();
         while (results.size() < arguments.size()) {
-            calls.startAhead(arguments.subList(results.size(), arguments.size()));
-            results.add(calls.take());
+            startAhead(arguments.subList(results.size(), arguments.size()));
+            results.add(take());
         }
         return results;
     }
@@ -85,7 +106,7 @@ public final class StoreCalls<K, T> {
      */
     public void startAhead(List<K> upcoming) {
         if (!started.isEmpty() && !started.getFirst().argument.equals(upcoming.getFirst())) {
-            started.clear();
+            abandon();
         }
         while (hasRoom() && started.size() < upcoming.size()) {
             start(upcoming.get(started.size()));
@@ -93,7 +114,7 @@ public final class StoreCalls<K, T> {
     }
 
     boolean hasRoom() {
-        return started.size() < window.calls();
+        return started.size() < mostCalls.getAsInt();
     }
 
     boolean isEmpty() {
@@ -102,7 +123,25 @@ public final class StoreCalls<K, T> {
 
     void start(K argument) {
         started.addLast(new Started(argument));
-        SPARE_THREADS.execute(started.getLast().task);
+        threads.execute(started.getLast().task);
+    }
+
+    /** Interrupts all calls, so that they hold no memory and no connection. Only calls that read may be abandoned. */
+    void abandon() {
+        started.forEach(one -> one.task.cancel(true));
+        started.clear();
+    }
+
+    /** Returns the result of the oldest call, if that has an argument and has succeeded. The call is not taken. */
+    Optional<T> arrived(K argument) {
+        return Optional.ofNullable(started.peekFirst())
+                .filter(first -> first.argument.equals(argument) && first.task.state() == Future.State.SUCCESS)
+                .map(first -> first.task.resultNow());
+    }
+
+    /** Takes the oldest call, whose result has {@link #arrived}. */
+    void skip() {
+        window.ended(started.removeFirst().elapsedNs, false);
     }
 
     /** Waits for the oldest call, and returns its result. */

@@ -20,6 +20,7 @@ import java.io.OutputStream;
 import java.io.SequenceInputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -33,6 +34,7 @@ import java.util.function.Supplier;
 import java.util.stream.Gatherers;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
+import java.util.zip.Checksum;
 
 /**
  * The objects of one partition: its manifest with its {@linkplain ManifestPages pages}, and its segments, each of which is
@@ -239,7 +241,13 @@ public record StoredPartition(ObjectStore store, String directory) {
     }
 
     public RemoteIndex index(RemoteSegment segment) throws IOException {
-        ByteBuffer encoded = bytes(segment.name(), segment.objectBytes() - segment.indexBytes(), segment.indexBytes());
+        return indexIn(
+                bytes(segment.name(), segment.objectBytes() - segment.indexBytes(), segment.indexBytes()), segment);
+    }
+
+    /** Decodes the index with which some bytes of a segment's object end. */
+    RemoteIndex indexIn(ByteBuffer tail, RemoteSegment segment) throws IOException {
+        ByteBuffer encoded = tail.slice(tail.limit() - segment.indexBytes(), segment.indexBytes());
         try {
             return RemoteCodec.index(encoded);
         } catch (IOException e) {
@@ -256,21 +264,68 @@ public record StoredPartition(ObjectStore store, String directory) {
     public void read(RemoteSegment segment, RemoteIndex.Chunk chunk, OutputStream into) throws IOException {
         CheckedOutputStream checked = new CheckedOutputStream(into, new CRC32C());
         read(segment.name(), chunk.position(), chunk.sizeInBytes(), checked);
-        if ((int) checked.getChecksum().getValue() != chunk.crc()) {
+        requireChecksum(segment, chunk, checked.getChecksum());
+    }
+
+    /** Downloads a chunk into the heap, and checks it. */
+    ByteBuffer read(RemoteSegment segment, RemoteIndex.Chunk chunk) throws IOException {
+        DownloadBuffer buffer = new DownloadBuffer(chunk.sizeInBytes());
+        read(segment, chunk, buffer);
+        return buffer.bytes();
+    }
+
+    /** Downloads a small object with one request, for {@link #indexIn} and {@link #chunkIn} to check. */
+    ByteBuffer read(RemoteSegment segment) throws IOException {
+        return bytes(segment.name(), 0, Math.toIntExact(segment.objectBytes()));
+    }
+
+    /** Returns a chunk of a whole object, and checks it. */
+    ByteBuffer chunkIn(ByteBuffer object, RemoteSegment segment, RemoteIndex.Chunk chunk) throws IOException {
+        if (chunk.sizeInBytes() > object.limit() - chunk.position()) {
+            throw new DamagedObjectException(directory + segment.name() + " is damaged: the chunk at byte "
+                    + chunk.position() + " ends beyond the object");
+        }
+        ByteBuffer bytes = object.slice(chunk.position(), chunk.sizeInBytes());
+        CRC32C checksum = new CRC32C();
+        checksum.update(bytes.duplicate());
+        requireChecksum(segment, chunk, checksum);
+        return bytes;
+    }
+
+    private void requireChecksum(RemoteSegment segment, RemoteIndex.Chunk chunk, Checksum checksum)
+            throws DamagedObjectException {
+        if ((int) checksum.getValue() != chunk.crc()) {
             throw new DamagedObjectException(directory + segment.name()
                     + " is damaged: the checksum of the chunk at byte " + chunk.position() + " is wrong");
         }
     }
 
-    /** Returns a buffer for a download. A length that the store has stated is not allocated in full before the bytes arrive. */
-    static ByteArrayOutputStream bufferFor(int length) {
-        return new ByteArrayOutputStream(Math.min(length, 2 * RemoteIndex.CHUNK_BYTES));
+    /** The target of a download. A length that the store has stated is not allocated in full before the bytes arrive. */
+    private static final class DownloadBuffer extends ByteArrayOutputStream {
+        private final int length;
+
+        DownloadBuffer(int length) {
+            super(Math.min(length, 2 * RemoteIndex.CHUNK_BYTES));
+            this.length = length;
+        }
+
+        @Override
+        public synchronized void write(byte[] bytes, int offset, int size) {
+            if (count + size > buf.length) {
+                buf = Arrays.copyOf(buf, (int) Math.min(length, 2L * buf.length));
+            }
+            super.write(bytes, offset, size);
+        }
+
+        synchronized ByteBuffer bytes() {
+            return ByteBuffer.wrap(buf, 0, count);
+        }
     }
 
     private ByteBuffer bytes(SegmentName name, long position, int length) throws IOException {
-        ByteArrayOutputStream bytes = bufferFor(length);
-        read(name, position, length, bytes);
-        return ByteBuffer.wrap(bytes.toByteArray());
+        DownloadBuffer buffer = new DownloadBuffer(length);
+        read(name, position, length, buffer);
+        return buffer.bytes();
     }
 
     private void read(SegmentName name, long position, int length, OutputStream into) throws IOException {

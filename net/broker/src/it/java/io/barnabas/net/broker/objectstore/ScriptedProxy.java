@@ -2,6 +2,7 @@ package io.barnabas.net.broker.objectstore;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.barnabas.log.store.ObjectStore;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 
 /** An HTTP server on the loopback address whose script answers each request, or passes it on to another server. */
 final class ScriptedProxy implements AutoCloseable {
@@ -63,9 +65,16 @@ final class ScriptedProxy implements AutoCloseable {
 
     final List<Request> requests = new CopyOnWriteArrayList<>();
     volatile Script script;
-    private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    private final HttpServer server =
+            HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), ObjectStore.MAX_REQUESTS);
 
+    /** Creates a server that answers one request at a time. */
     ScriptedProxy() throws IOException {
+        this(Runnable::run);
+    }
+
+    ScriptedProxy(Executor threads) throws IOException {
+        server.setExecutor(threads);
         server.createContext("/", this::serve);
         server.start();
     }

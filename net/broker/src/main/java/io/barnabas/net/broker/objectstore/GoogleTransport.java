@@ -3,6 +3,7 @@ package io.barnabas.net.broker.objectstore;
 import com.google.api.client.http.HttpTransport;
 import com.google.api.client.http.LowLevelHttpRequest;
 import com.google.api.client.http.LowLevelHttpResponse;
+import io.barnabas.log.store.ObjectStore;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.SocketTimeoutException;
@@ -29,8 +30,8 @@ import org.jspecify.annotations.Nullable;
 final class GoogleTransport extends HttpTransport {
     private static final CloseableHttpClient CLIENT = HttpClients.custom()
             .setConnectionManager(PoolingHttpClientConnectionManagerBuilder.create()
-                    .setMaxConnTotal(2 * HttpStore.CONNECTIONS)
-                    .setMaxConnPerRoute(HttpStore.CONNECTIONS)
+                    .setMaxConnTotal(2 * ObjectStore.MAX_REQUESTS)
+                    .setMaxConnPerRoute(ObjectStore.MAX_REQUESTS)
                     .setDefaultConnectionConfig(ConnectionConfig.custom()
                             .setConnectTimeout(Timeout.of(HttpStore.CONNECT_TIMEOUT))
                             .setSocketTimeout(Timeout.of(HttpStore.READ_TIMEOUT))

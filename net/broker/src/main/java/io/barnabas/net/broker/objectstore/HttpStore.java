@@ -21,9 +21,6 @@ abstract class HttpStore implements ObjectStore {
     /** The attempts of a request. Few, since callers try again too. */
     static final int ATTEMPTS = 3;
 
-    /** Enough for a node's threads that upload, download and compact, and for their {@code StoreCalls}. */
-    static final int CONNECTIONS = 100;
-
     static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(4);
     static final Duration READ_TIMEOUT = Duration.ofSeconds(15);
 

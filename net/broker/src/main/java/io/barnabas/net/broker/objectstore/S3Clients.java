@@ -1,5 +1,6 @@
 package io.barnabas.net.broker.objectstore;
 
+import io.barnabas.log.store.ObjectStore;
 import io.barnabas.net.common.text.Causes;
 import java.io.IOException;
 import java.net.URI;
@@ -31,7 +32,7 @@ final class S3Clients {
                 // Unlike the JDK's HttpURLConnection, this client can abort a request whose server has stopped reading.
                 .httpClientBuilder(new AwsHttpService()
                         .createHttpClientBuilder()
-                        .maxConnections(HttpStore.CONNECTIONS)
+                        .maxConnections(ObjectStore.MAX_REQUESTS)
                         .connectionTimeout(HttpStore.CONNECT_TIMEOUT)
                         .socketTimeout(HttpStore.READ_TIMEOUT))
                 .credentialsProvider(credentials)

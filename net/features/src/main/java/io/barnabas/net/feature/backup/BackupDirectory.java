@@ -51,7 +51,8 @@ public final class BackupDirectory {
             long size = Objects.requireNonNull(sizes.get(name));
             PartStream bytes = PartStream.of(objects, keyOf(name), size);
             try {
-                return Optional.of(new MetadataBackup(name, bytes, () -> PartStream.of(objects, keyOf(name), size)));
+                return Optional.of(new MetadataBackup(
+                        name, bytes, () -> bytes.again().orElseGet(() -> PartStream.of(objects, keyOf(name), size))));
             } catch (BackupFormat.NewerFormatException e) {
                 throw e;
             } catch (IOException e) {

@@ -111,8 +111,8 @@ public final class PartitionBackupFuzz {
         objects.put(NAME.toString(), RECORDS.concat(ByteString.copyFrom(withChecksums(parts.get(1)))));
         int records = 0;
         try {
-            PartitionBackup backup =
-                    new PartitionBackup(new StoredPartition(new FixedStore(objects), ""), untilMs, 0, false);
+            PartitionBackup backup = new PartitionBackup(
+                    new StoredPartition(new FixedStore(objects), ""), ReadLimits.ofHeap(), untilMs, 0, false);
             PartitionBackup.Reader reader = backup.reader(0);
             long end = 0;
             for (Optional<CopiedBatches> next = reader.next(); next.isPresent(); next = reader.next()) {

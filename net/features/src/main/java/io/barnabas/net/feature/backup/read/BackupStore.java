@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.DateTimeException;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -37,20 +36,27 @@ public record BackupStore(Optional<StorageUrl> root, List<StoredCluster> cluster
      */
     public static BackupStore open(StorageUrl url, Waits.Backoff retry) throws IOException {
         ObjectStore store = url.open();
-        Optional<StoredCluster> itself = cluster(url.name(), store, retry);
+        List<String> names =
+                store.list("").stream().map(ObjectStore.Listed::name).toList();
+        Optional<StoredCluster> itself =
+                names.stream().anyMatch(name -> name.equals(ObjectStore.MARKER) || CONTENTS.contains(name))
+                        ? cluster(url.name(), store, retry)
+                        : Optional.empty();
         if (itself.isPresent()) {
             return new BackupStore(
                     url.parent().filter(_ -> STORAGE_ID.matcher(url.name()).matches()), List.of(itself.get()));
         }
-        List<StoredCluster> clusters = new ArrayList<>();
-        for (ObjectStore.Listed listed : store.list("")) {
-            String name = listed.name().substring(0, listed.name().length() - 1);
-            if (listed.name().endsWith("/") && STORAGE_ID.matcher(name).matches()) {
-                cluster(name, PrefixedStore.under(store, name), retry).ifPresent(clusters::add);
-            }
-        }
-        clusters.sort(Comparator.comparing(StoredCluster::created));
-        return new BackupStore(Optional.of(url), List.copyOf(clusters));
+        List<String> ids = names.stream()
+                .filter(name -> name.endsWith("/"))
+                .map(name -> name.substring(0, name.length() - 1))
+                .filter(STORAGE_ID.asMatchPredicate())
+                .toList();
+        return new BackupStore(
+                Optional.of(url),
+                ReadLimits.forAll(ids, id -> cluster(id, PrefixedStore.under(store, id), retry)).stream()
+                        .flatMap(Optional::stream)
+                        .sorted(Comparator.comparing(StoredCluster::created))
+                        .toList());
     }
 
     private static Optional<StoredCluster> cluster(String id, ObjectStore objects, Waits.Backoff retry)

@@ -1,8 +1,10 @@
 package io.barnabas.net.feature.backup.read;
 
 import io.barnabas.log.store.ObjectStore;
+import io.barnabas.log.tier.HeapBudget;
 import io.barnabas.log.tier.StoredPartition;
 import io.barnabas.log.tier.rules.Manifest;
+import io.barnabas.log.tier.rules.RemoteIndex;
 import io.barnabas.log.tier.rules.RemoteSegment;
 import io.barnabas.log.tier.rules.SegmentName;
 import io.barnabas.log.tier.rules.SweepRule;
@@ -15,7 +17,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A partition's manifest after it was compared with the objects in the partition's directory. Segments that cannot be read are
@@ -39,16 +43,32 @@ record CheckedManifest(
     /** How often an object is read before it counts as damaged: a transfer may have damaged it. */
     static final int ATTEMPTS = 3;
 
+    /** The heap for an object in a listing, and in the sets that are made of it. */
+    private static final int HEAP_PER_SEGMENT = 512;
+
+    private static final int UNKNOWN_SEGMENTS = 1_000;
+
     /** @param untilMs the time for which the log is wanted, with the records that were deleted since */
-    static CheckedManifest of(StoredPartition stored, OptionalLong untilMs) throws IOException {
+    static CheckedManifest of(StoredPartition stored, OptionalLong untilMs, ReadLimits limits) throws IOException {
         Optional<Manifest> found = read(stored);
+        // Without a manifest, nothing tells the size of the listing.
+        long segments = found.map(manifest -> manifest.segments().size()).orElse(UNKNOWN_SEGMENTS);
+        try (var _ = limits.listings().reserve(segments * HEAP_PER_SEGMENT)) {
+            return compare(stored, found, untilMs, limits.downloads());
+        }
+    }
+
+    private static CheckedManifest compare(
+            StoredPartition stored, Optional<Manifest> found, OptionalLong untilMs, HeapBudget downloads)
+            throws IOException {
         Map<SegmentName, ObjectStore.Listed> objects = new HashMap<>();
         for (ObjectStore.Listed listed : stored.store().list(stored.directory())) {
             SegmentName.parse(listed.name()).ifPresent(name -> objects.put(name, listed));
         }
         Manifest now = found.orElseGet(() -> standIn(objects.keySet()));
         Manifest then = untilMs.isPresent() ? now.asOf(untilMs.getAsLong()) : now;
-        Directory directory = new Directory(stored, objects, new HashSet<>());
+        Directory directory = new Directory(stored, downloads, objects, ConcurrentHashMap.newKeySet());
+        directory.findArchived(then.live());
         Map<RemoteSegment, String> unreadable = new HashMap<>();
         for (RemoteSegment segment : then.live()) {
             directory.defect(segment).ifPresent(reason -> unreadable.put(segment, reason));
@@ -106,10 +126,23 @@ record CheckedManifest(
 
     /** @param archived collects the keys of the needed objects that are archived */
     private record Directory(
-            StoredPartition stored, Map<SegmentName, ObjectStore.Listed> objects, Set<String> archived) {
+            StoredPartition stored,
+            HeapBudget downloads,
+            Map<SegmentName, ObjectStore.Listed> objects,
+            Set<String> archived) {
+
+        /** Asks about the objects whose storage class may be an archive. With S3 Intelligent-Tiering, those are all. */
+        void findArchived(List<RemoteSegment> segments) throws IOException {
+            ReadLimits.forAll(
+                    segments.stream()
+                            .flatMap(segment -> Stream.ofNullable(objects.get(segment.name()))
+                                    .filter(object -> object.mayBeArchived() && object.size() == segment.objectBytes()))
+                            .toList(),
+                    this::isArchived);
+        }
 
         /** Returns why a listed segment cannot be read; empty when its object is there with its size. */
-        Optional<String> defect(RemoteSegment segment) throws IOException {
+        Optional<String> defect(RemoteSegment segment) {
             ObjectStore.Listed object = objects.get(segment.name());
             String key = stored.directory() + segment.name();
             long size = segment.objectBytes();
@@ -118,7 +151,7 @@ record CheckedManifest(
             } else if (object.size() != size) {
                 return Optional.of(key + " has " + object.size() + " bytes instead of " + size);
             }
-            return isArchived(object) ? Optional.of(key + " is archived") : Optional.empty();
+            return archived.contains(key) ? Optional.of(key + " is archived") : Optional.empty();
         }
 
         private boolean isArchived(ObjectStore.Listed object) throws IOException {
@@ -134,12 +167,15 @@ record CheckedManifest(
             Manifest filled = holed;
             for (int before = -1; before != spare.size(); ) {
                 before = spare.size();
-                for (SweepRule.Filling filling : SweepRule.fillings(filled, spare)) {
-                    Optional<RemoteSegment> segment = describe(filling, holed);
+                List<SweepRule.Filling> fillings = SweepRule.fillings(filled, spare);
+                List<Optional<RemoteSegment>> segments =
+                        ReadLimits.forAll(fillings, filling -> describe(filling, holed));
+                for (int i = 0; i < fillings.size(); i++) {
+                    Optional<RemoteSegment> segment = segments.get(i);
                     if (segment.isPresent()) {
                         filled = filled.with(segment.get(), List.of());
                     } else {
-                        spare.remove(filling.name());
+                        spare.remove(fillings.get(i).name());
                     }
                 }
             }
@@ -154,7 +190,8 @@ record CheckedManifest(
                     || isArchived(object)) {
                 return Optional.empty();
             }
-            try {
+            // The size of the index is not known yet.
+            try (var _ = downloads.reserve(Math.min(object.size(), RemoteIndex.CHUNK_BYTES))) {
                 return stored.describe(filling.name(), object.size())
                         .map(indexed -> indexed.segment()
                                 .within(

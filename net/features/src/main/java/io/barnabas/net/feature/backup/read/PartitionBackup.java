@@ -10,6 +10,7 @@ import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.feature.copy.batch.CopiedBatches;
 import io.barnabas.net.feature.copy.batch.RecordSource;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,7 @@ import org.apache.kafka.common.message.FetchResponseData.AbortedTransaction;
 public final class PartitionBackup implements RecordSource {
 
     private final StoredPartition stored;
+    private final ReadLimits limits;
     private final OptionalLong untilMs;
     private final TreeMap<Long, Gap> gaps = new TreeMap<>();
     private final long startOffset;
@@ -42,16 +44,18 @@ public final class PartitionBackup implements RecordSource {
      * @param highWatermark an offset that the partition is known to have reached
      * @param hasEnded whether the cluster has stopped uploading the topic, as after its deletion
      */
-    PartitionBackup(StoredPartition stored, OptionalLong untilMs, long highWatermark, boolean hasEnded)
+    PartitionBackup(
+            StoredPartition stored, ReadLimits limits, OptionalLong untilMs, long highWatermark, boolean hasEnded)
             throws IOException {
         this.stored = stored;
+        this.limits = limits;
         this.untilMs = untilMs;
-        CheckedManifest checked = CheckedManifest.of(stored, untilMs);
+        CheckedManifest checked = CheckedManifest.of(stored, untilMs, limits);
         // A running cluster may have replaced objects between the reading of the manifest and the listing.
         for (int attempt = 1;
                 attempt < CheckedManifest.ATTEMPTS && !checked.unreadable().isEmpty();
                 attempt++) {
-            checked = CheckedManifest.of(stored, untilMs);
+            checked = CheckedManifest.of(stored, untilMs, limits);
         }
         this.manifest = checked.manifest();
         this.startOffset = manifest.startOffset();
@@ -106,20 +110,28 @@ public final class PartitionBackup implements RecordSource {
     }
 
     /** Notes the offsets that were compacted after the requested time, and whose earlier segments are no longer kept. */
-    private void noteCompacted(long from, long to) {
+    private void noteCompacted(long from, long to) throws IOException {
         if (untilMs.isEmpty()) {
             return;
         }
-        for (RemoteSegment segment : manifest.rewrittenAfter(untilMs.getAsLong())) {
-            RemoteSegment part = segment.within(from, to);
-            if (part.fromOffset() < part.toOffset() && mayLackRecords(segment)) {
-                note(part.fromOffset(), part.toOffset(), Gap.Kind.COMPACTED, "compacted after that time");
+        List<RemoteSegment> parts = manifest.rewrittenAfter(untilMs.getAsLong()).stream()
+                .map(segment -> segment.within(from, to))
+                .filter(part -> part.fromOffset() < part.toOffset())
+                .toList();
+        List<Boolean> mayLack = ReadLimits.forAll(parts, this::mayLackRecords);
+        for (int i = 0; i < parts.size(); i++) {
+            if (mayLack.get(i)) {
+                note(
+                        parts.get(i).fromOffset(),
+                        parts.get(i).toOffset(),
+                        Gap.Kind.COMPACTED,
+                        "compacted after that time");
             }
         }
     }
 
     private boolean mayLackRecords(RemoteSegment segment) {
-        try {
+        try (var _ = limits.downloads().reserve(ReadLimits.heapOfIndex(segment.indexBytes()))) {
             return stored.index(segment).records()
                     < segment.name().nextOffset() - segment.name().baseOffset();
         } catch (IOException unreadable) {
@@ -146,11 +158,18 @@ public final class PartitionBackup implements RecordSource {
 
     /** Finds the first committed record that is later than a time, and downloads only the chunks that may have it. */
     private OptionalLong firstAfter(long timeMs, long end) throws IOException {
-        Reader reader = new Reader(end, OptionalLong.of(timeMs));
-        for (Optional<CopiedBatches> next = reader.next(); next.isPresent(); next = reader.next()) {
-            OptionalLong found = BatchCut.firstAfter(next.get(), startOffset, timeMs);
-            if (found.isPresent()) {
-                return found;
+        int indexBytes = manifest.live().stream()
+                .filter(segment -> segment.maxTimestamp() > timeMs)
+                .mapToInt(RemoteSegment::indexBytes)
+                .max()
+                .orElse(0);
+        try (var _ = limits.searches().reserve(ReadLimits.heapOfIndex(indexBytes));
+                Reader reader = new Reader(end, OptionalLong.of(timeMs))) {
+            for (Optional<CopiedBatches> next = reader.next(); next.isPresent(); next = reader.next()) {
+                OptionalLong found = BatchCut.firstAfter(next.get(), startOffset, timeMs);
+                if (found.isPresent()) {
+                    return found;
+                }
             }
         }
         return OptionalLong.empty();
@@ -233,7 +252,7 @@ public final class PartitionBackup implements RecordSource {
         /** If present, chunks without a later timestamp are passed over. */
         private final OptionalLong afterMs;
 
-        private RemoteBatches batches = new RemoteBatches(stored, manifest);
+        private RemoteBatches batches = new RemoteBatches(stored, manifest, limits.downloads());
         private long copyEnd;
         private long position = startOffset;
         private ByteBuffer chunk = ByteBuffer.allocate(0);
@@ -248,6 +267,7 @@ public final class PartitionBackup implements RecordSource {
         @Override
         public Optional<CopiedBatches> next() throws IOException {
             if (copyEnd >= end) {
+                close();
                 return Optional.empty();
             }
             while (chunkEnd <= copyEnd && position < end) {
@@ -262,7 +282,16 @@ public final class PartitionBackup implements RecordSource {
                 throw new IOException(stored.directory() + " cannot be copied: " + Causes.message(e), e);
             }
             copyEnd = copied.endOffset();
+            if (copyEnd >= chunkEnd) {
+                // The converted batches take the chunk's place in the budget.
+                chunk = ByteBuffer.allocate(0);
+            }
             return Optional.of(copied);
+        }
+
+        @Override
+        public void close() {
+            batches.release();
         }
 
         /** Downloads the chunk at the position, or passes over offsets that have none. */
@@ -275,14 +304,18 @@ public final class PartitionBackup implements RecordSource {
                     return;
                 }
                 try {
-                    download(segment.get());
+                    // What follows a damaged chunk would be downloaded again for each attempt.
+                    download(segment.get(), attempt == 1 && afterMs.isEmpty() ? end : 0);
                     return;
+                } catch (InterruptedIOException e) {
+                    throw e;
                 } catch (IOException e) {
-                    manifest = CheckedManifest.of(stored, untilMs).manifest();
+                    batches.release();
+                    manifest = CheckedManifest.of(stored, untilMs, limits).manifest();
                     if (afterMs.isEmpty()) {
                         noteCompacted(position, end);
                     }
-                    batches = new RemoteBatches(stored, manifest);
+                    batches = new RemoteBatches(stored, manifest, limits.downloads());
                     if (attempt >= CheckedManifest.ATTEMPTS && segment.equals(manifest.segmentAt(position))) {
                         skipLost(endOfChunk(segment.get()), Causes.message(e));
                         return;
@@ -296,10 +329,10 @@ public final class PartitionBackup implements RecordSource {
             position = to;
         }
 
-        private void download(RemoteSegment segment) throws IOException {
+        private void download(RemoteSegment segment, long aheadTo) throws IOException {
             long from = afterMs.isPresent() ? firstChunkAfter(segment, afterMs.getAsLong()) : position;
             batches.seek(from);
-            chunk = batches.next(segment.toOffset());
+            chunk = batches.next(segment.toOffset(), aheadTo);
             if (chunk.hasRemaining()) {
                 position = batches.position();
                 chunkEnd = position;

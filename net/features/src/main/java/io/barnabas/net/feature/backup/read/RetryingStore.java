@@ -3,14 +3,15 @@ package io.barnabas.net.feature.backup.read;
 import io.barnabas.log.store.ArchivedObjectException;
 import io.barnabas.log.store.ObjectStore;
 import io.barnabas.tasks.Waits;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.NoSuchFileException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import java.util.function.Predicate;
 
 /**
@@ -20,9 +21,16 @@ import java.util.function.Predicate;
  *
  * <p>An empty mount point or another cluster's directory must not be taken for a store that has lost its objects. An object
  * therefore counts as missing only if it is absent both before and after a check that the store is still the same.
+ *
+ * <p>At most {@link #MAX_REQUESTS} calls are in flight. On a slow link they all miss their deadlines, so a download goes on where it
+ * was cut off.
  */
 final class RetryingStore implements ObjectStore {
 
+    /** The bytes from which an attempt to download counts as progress. */
+    private static final int LEAST_PROGRESS = 64 << 10;
+
+    private final Semaphore requests = new Semaphore(MAX_REQUESTS, true);
     private final ObjectStore store;
     private final Waits.Backoff retry;
     private final Identity identity;
@@ -46,13 +54,28 @@ final class RetryingStore implements ObjectStore {
     private <T> T retrying(Waits.Attempt<T, IOException> call) {
         try {
             return Waits.IO.retry(
-                    (failure, attempts, failingFor) ->
-                            failure instanceof IOException && !(failure instanceof ArchivedObjectException)
-                                    ? retry.after(failure, attempts, failingFor)
-                                    : Optional.empty(),
-                    call);
+                    (failure, attempts, failingFor) -> failure instanceof IOException
+                                    && !(failure instanceof ArchivedObjectException)
+                                    && !Thread.currentThread().isInterrupted()
+                            ? retry.after(failure, attempts, failingFor)
+                            : Optional.empty(),
+                    () -> inTurn(call));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    private <T> T inTurn(Waits.Attempt<T, IOException> call) throws IOException {
+        try {
+            requests.acquire();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted while waiting for the store");
+        }
+        try {
+            return call.run();
+        } finally {
+            requests.release();
         }
     }
 
@@ -100,29 +123,71 @@ final class RetryingStore implements ObjectStore {
 
     @Override
     public void read(String key, long position, long length, OutputStream into) throws IOException {
-        confirmingAbsence(() -> download(key, position, length), Optional::isEmpty)
-                .orElseThrow(() -> new NoSuchFileException(key))
-                .writeTo(into);
+        Download download = new Download(key, position, length, into);
+        while (download.done < length) {
+            if (!confirmingAbsence(download::advance, isPresent -> !isPresent)) {
+                throw new NoSuchFileException(key);
+            }
+        }
     }
 
-    /** Returns empty when the object is missing, or too short. */
-    private Optional<ByteArrayOutputStream> download(String key, long position, long length) throws IOException {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream(Math.toIntExact(length));
-        try {
-            if (length > 0) {
-                store.read(key, position, length, bytes);
-            }
-            return Optional.of(bytes);
-        } catch (ArchivedObjectException e) {
-            throw e;
-        } catch (IOException e) {
-            int name = key.lastIndexOf('/') + 1;
-            if (store.list(key.substring(0, name)).stream()
-                    .anyMatch(listed ->
-                            listed.name().equals(key.substring(name)) && listed.size() >= position + length)) {
+    /** A range of an object, with the stream that takes it. Objects never change, so it may arrive in parts. */
+    private final class Download extends OutputStream {
+        private final String key;
+        private final long position;
+        private final long length;
+        private final OutputStream into;
+        private long done;
+
+        Download(String key, long position, long length, OutputStream into) {
+            this.key = key;
+            this.position = position;
+            this.length = length;
+            this.into = into;
+        }
+
+        /** Downloads the rest, or a good part of it. Returns false when the object is missing, or too short. */
+        boolean advance() throws IOException {
+            long before = done;
+            try {
+                if (done < length) {
+                    store.read(key, position + done, length - done, this);
+                }
+                return true;
+            } catch (ArchivedObjectException e) {
                 throw e;
+            } catch (IOException e) {
+                if (done - before >= LEAST_PROGRESS) {
+                    return true;
+                }
+                if (Thread.currentThread().isInterrupted() || isListed()) {
+                    throw e;
+                }
+                return false;
             }
-            return Optional.empty();
+        }
+
+        private boolean isListed() throws IOException {
+            int slash = key.lastIndexOf('/') + 1;
+            String name = key.substring(slash);
+            return !store.listAfter(
+                            key.substring(0, slash),
+                            name.substring(0, name.length() - 1),
+                            listed -> listed.name().equals(name) && listed.size() >= position + length,
+                            () -> {})
+                    .isEmpty();
+        }
+
+        @Override
+        public void write(int b) throws IOException {
+            into.write(b);
+            done++;
+        }
+
+        @Override
+        public void write(byte[] bytes, int offset, int size) throws IOException {
+            into.write(bytes, offset, size);
+            done += size;
         }
     }
 

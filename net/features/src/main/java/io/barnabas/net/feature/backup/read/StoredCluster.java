@@ -2,6 +2,7 @@ package io.barnabas.net.feature.backup.read;
 
 import io.barnabas.log.store.ArchivedObjectException;
 import io.barnabas.log.store.ObjectStore;
+import io.barnabas.log.tier.StoreCalls;
 import io.barnabas.log.tier.StoredPartition;
 import io.barnabas.metadata.rules.claim.OwnerRecord;
 import io.barnabas.metadata.rules.claim.StoredJson;
@@ -29,6 +30,8 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.config.TopicConfig;
 
 /** One cluster's directory in a store: its metadata backups and its topics. */
@@ -42,6 +45,10 @@ public final class StoredCluster {
     private final boolean hasMarker;
     private final ObjectStore objects;
     private final BackupDirectory backups;
+    private final ReadLimits limits = ReadLimits.ofHeap();
+
+    /** The names in the directory itself, as of the time when it was opened. */
+    private final Set<String> contents;
     /** The backups that topics were taken from, so that several topics share one. */
     private final Map<BackupName, MetadataBackup> taken = new HashMap<>();
 
@@ -52,7 +59,10 @@ public final class StoredCluster {
         this.created = created;
         this.hasMarker = hasMarker;
         this.objects = objects;
+        StoreCalls<String, List<ObjectStore.Listed>> listing = new StoreCalls<>(1, objects::list);
+        listing.startAhead(List.of(""));
         this.backups = new BackupDirectory(objects);
+        this.contents = listing.take().stream().map(ObjectStore.Listed::name).collect(Collectors.toSet());
     }
 
     /** The storage id, which is the name of the directory. */
@@ -110,13 +120,17 @@ public final class StoredCluster {
     }
 
     /** Whether only one cluster at a time may write here, as from feature level 10 on. */
-    public boolean hasOwner() throws IOException {
-        return objects.list("").stream().anyMatch(listed -> listed.name().equals(OwnerRecord.KEY));
+    public boolean hasOwner() {
+        return contents.contains(OwnerRecord.KEY);
     }
 
     /** Returns the objections of the clusters that have lost this directory to another. */
     public List<OwnerObjection> objections(Consumer<String> damaged) throws IOException {
         List<OwnerObjection> objections = new ArrayList<>();
+        // An empty listing takes four requests to confirm.
+        if (!contents.contains(OwnerObjection.DIRECTORY)) {
+            return objections;
+        }
         for (ObjectStore.Listed listed : objects.list(OwnerObjection.DIRECTORY)) {
             String key = OwnerObjection.DIRECTORY + listed.name();
             objects.get(key)
@@ -249,16 +263,13 @@ public final class StoredCluster {
     /** Returns when a topic was last uploaded to; 0 when that is not known. */
     public long writtenMs(String directory) {
         try {
-            long writtenMs = 0;
-            for (int partition = partitionsIn(directory) - 1; partition >= 0; partition--) {
-                writtenMs = Math.max(
-                        writtenMs,
-                        StoredPartition.of(objects, directory, partition)
-                                .manifestWithoutSegments()
-                                .map(manifest -> manifest.stamp().writtenMs())
-                                .orElse(0L));
-            }
-            return writtenMs;
+            List<Long> times = ReadLimits.forAll(
+                    IntStream.range(0, partitionsIn(directory)).boxed().toList(),
+                    partition -> StoredPartition.of(objects, directory, partition)
+                            .manifestWithoutSegments()
+                            .map(manifest -> manifest.stamp().writtenMs())
+                            .orElse(0L));
+            return times.stream().reduce(0L, Math::max);
         } catch (IOException damaged) {
             return 0;
         }
@@ -296,6 +307,7 @@ public final class StoredCluster {
                 .isPresent();
         return new PartitionBackup(
                 StoredPartition.of(objects, topic.entry().directory(), partition),
+                limits,
                 untilMs,
                 isEarlier ? topic.entry().highWatermarks().getOrDefault(partition, 0L) : 0,
                 topic.hasEnded());

@@ -19,9 +19,13 @@ public interface RecordSource {
     Reader reader(long copyEnd);
 
     /** A reader of the batches that a copy takes, in order. */
-    interface Reader {
+    interface Reader extends AutoCloseable {
 
         /** Returns the next batches; empty when the copy has reached the end. */
         Optional<CopiedBatches> next() throws IOException;
+
+        /** Frees what the reader holds for other readers. */
+        @Override
+        default void close() {}
     }
 }

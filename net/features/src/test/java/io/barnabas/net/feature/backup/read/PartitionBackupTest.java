@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.fail;
 import static org.assertj.core.api.Assertions.tuple;
+import static org.awaitility.Awaitility.await;
 
 import io.barnabas.log.rules.BatchHeader;
 import io.barnabas.log.segment.Pending;
@@ -25,11 +26,12 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.stream.LongStream;
 import java.util.zip.CRC32C;
@@ -39,11 +41,14 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+@Timeout(60)
 class PartitionBackupTest {
 
     private static final long TIME_MS = 1_000;
+    private static final int CHUNK = RemoteIndex.CHUNK_BYTES;
 
     @TempDir
     private Path root;
@@ -60,11 +65,15 @@ class PartitionBackupTest {
 
     /** Uploads and lists a segment with one batch for each offset; timestamps grow with the offsets. */
     private SegmentName upload(long from, long to, long highWatermark) throws IOException {
+        return upload(from, to, highWatermark, 1);
+    }
+
+    private SegmentName upload(long from, long to, long highWatermark, int valueBytes) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         RemoteIndex.Builder index = new RemoteIndex.Builder(List.of());
         for (long offset = from; offset < to; offset++) {
             ByteBuffer batch = MemoryRecords.withRecords(
-                            offset, Compression.NONE, 0, new SimpleRecord(TIME_MS + offset, new byte[1]))
+                            offset, Compression.NONE, 0, new SimpleRecord(TIME_MS + offset, new byte[valueBytes]))
                     .buffer();
             index.add(BatchHeader.parse(batch, 0), batch, TIME_MS + offset);
             bytes.write(batch.array(), 0, batch.limit());
@@ -106,7 +115,8 @@ class PartitionBackupTest {
     @Test
     void objectsThatAreMergedAwayMeanwhileAreReadFromTheirSuccessor() throws IOException {
         List<SegmentName> small = List.of(upload(0, 2, 2), upload(2, 4, 4));
-        PartitionBackup backup = new PartitionBackup(stored, OptionalLong.empty(), 0, false);
+        // Without room to read ahead.
+        PartitionBackup backup = new PartitionBackup(stored, ReadLimits.of(1), OptionalLong.empty(), 0, false);
         PartitionBackup.Reader reader = backup.reader(0);
         assertThat(reader.next().orElseThrow().endOffset()).isEqualTo(2);
 
@@ -125,7 +135,7 @@ class PartitionBackupTest {
         upload(6, 8, 8);
         Files.write(root.resolve(stored.directory() + "manifest"), RemoteBytes.of(listed));
 
-        PartitionBackup backup = new PartitionBackup(stored, OptionalLong.empty(), 0, false);
+        PartitionBackup backup = new PartitionBackup(stored, ReadLimits.ofHeap(), OptionalLong.empty(), 0, false);
 
         assertThat(offsets(backup.reader(0))).containsExactly(0L, 1L, 2L, 3L);
         assertThat(backup.gaps()).containsExactly(new Gap(4, 8, Gap.Kind.EXPECTED, "not uploaded"));
@@ -146,7 +156,7 @@ class PartitionBackupTest {
     }
 
     private PartitionBackup until(long timeMs) throws IOException {
-        return new PartitionBackup(stored, OptionalLong.of(timeMs), 0, false);
+        return new PartitionBackup(stored, ReadLimits.ofHeap(), OptionalLong.of(timeMs), 0, false);
     }
 
     @Test
@@ -180,11 +190,12 @@ class PartitionBackupTest {
     void offsetsKnownToHaveExistedAreMissingUnlessTheTimeIsEarlier() throws IOException {
         upload(0, 4, 6);
 
-        assertThat(new PartitionBackup(stored, OptionalLong.empty(), 5, false).gaps())
+        assertThat(new PartitionBackup(stored, ReadLimits.ofHeap(), OptionalLong.empty(), 5, false).gaps())
                 .containsExactly(new Gap(4, 6, Gap.Kind.EXPECTED, "not uploaded"));
-        assertThat(new PartitionBackup(stored, OptionalLong.empty(), 9, false).gaps())
+        assertThat(new PartitionBackup(stored, ReadLimits.ofHeap(), OptionalLong.empty(), 9, false).gaps())
                 .containsExactly(new Gap(4, 9, Gap.Kind.EXPECTED, "not uploaded"));
-        PartitionBackup earlier = new PartitionBackup(stored, OptionalLong.of(TIME_MS + 2), 0, false);
+        PartitionBackup earlier =
+                new PartitionBackup(stored, ReadLimits.ofHeap(), OptionalLong.of(TIME_MS + 2), 0, false);
         assertThat(earlier.gaps()).isEmpty();
         assertThat(offsets(earlier.reader(1))).containsExactly(1L, 2L);
     }
@@ -196,7 +207,7 @@ class PartitionBackupTest {
         uploadPlaceholder(2, 8);
         upload(8, 9, 9);
 
-        PartitionBackup backup = new PartitionBackup(stored, OptionalLong.empty(), 0, false);
+        PartitionBackup backup = new PartitionBackup(stored, ReadLimits.ofHeap(), OptionalLong.empty(), 0, false);
 
         assertThat(offsets(backup.reader(0))).containsExactly(0L, 1L, 3L, 4L, 8L);
         assertThat(backup.gaps())
@@ -212,7 +223,7 @@ class PartitionBackupTest {
         upload(6, 7, 7);
         store.delete(List.of(stored.directory() + "manifest"));
 
-        PartitionBackup backup = new PartitionBackup(stored, OptionalLong.empty(), 0, false);
+        PartitionBackup backup = new PartitionBackup(stored, ReadLimits.ofHeap(), OptionalLong.empty(), 0, false);
 
         assertThat(backup.isRebuilt()).isTrue();
         assertThat(offsets(backup.reader(0))).containsExactly(0L, 1L, 2L, 3L, 4L, 6L);
@@ -231,7 +242,7 @@ class PartitionBackupTest {
         Files.write(root.resolve(stored.directory() + "manifest"), RemoteBytes.withPagesIn(stored, manifest));
 
         for (boolean arePagesLost : List.of(false, true)) {
-            PartitionBackup backup = new PartitionBackup(stored, OptionalLong.empty(), 0, false);
+            PartitionBackup backup = new PartitionBackup(stored, ReadLimits.ofHeap(), OptionalLong.empty(), 0, false);
 
             assertThat(offsets(backup.reader(0))).isEqualTo(all);
             assertThat(backup.gaps()).isEmpty();
@@ -251,7 +262,7 @@ class PartitionBackupTest {
         upload(4, 6, 6);
         Files.write(root.resolve(stored.directory() + "manifest"), RemoteBytes.of(old));
 
-        PartitionBackup backup = new PartitionBackup(stored, OptionalLong.empty(), 6, false);
+        PartitionBackup backup = new PartitionBackup(stored, ReadLimits.ofHeap(), OptionalLong.empty(), 6, false);
 
         assertThat(offsets(backup.reader(0))).containsExactly(0L, 1L, 2L, 3L, 4L, 5L);
         assertThat(backup.gaps()).isEmpty();
@@ -265,7 +276,7 @@ class PartitionBackupTest {
         SegmentName merged = upload(0, 5, 5);
         store.delete(List.of(stored.directory() + merged));
 
-        PartitionBackup backup = new PartitionBackup(stored, OptionalLong.empty(), 5, false);
+        PartitionBackup backup = new PartitionBackup(stored, ReadLimits.ofHeap(), OptionalLong.empty(), 5, false);
 
         assertThat(offsets(backup.reader(0))).containsExactly(0L, 1L, 2L, 3L);
         assertThat(backup.gaps())
@@ -280,7 +291,7 @@ class PartitionBackupTest {
         Manifest recovered = manifest.abandonedFrom(2, 5_000).stamped(1, 5_000, 2, false);
         Files.write(root.resolve(stored.directory() + "manifest"), RemoteBytes.of(recovered));
 
-        assertThat(offsets(new PartitionBackup(stored, OptionalLong.empty(), 0, false).reader(0)))
+        assertThat(offsets(new PartitionBackup(stored, ReadLimits.ofHeap(), OptionalLong.empty(), 0, false).reader(0)))
                 .containsExactly(0L, 1L);
     }
 
@@ -289,7 +300,7 @@ class PartitionBackupTest {
         upload(2, 4, 4);
         store.delete(List.of(stored.directory() + "manifest"));
 
-        assertThat(new PartitionBackup(stored, OptionalLong.empty(), 6, false).gaps())
+        assertThat(new PartitionBackup(stored, ReadLimits.ofHeap(), OptionalLong.empty(), 6, false).gaps())
                 .extracting(Gap::from, Gap::to, Gap::isLoss)
                 .containsExactly(tuple(0L, 2L, true), tuple(4L, 6L, true));
     }
@@ -302,7 +313,7 @@ class PartitionBackupTest {
             CRC32C crc = new CRC32C();
             crc.update(chunk.array());
             uploadWithIndex(chunk.array(), new RemoteIndex.Chunk(2, 0, chunk.limit(), -1, (int) crc.getValue()));
-            PartitionBackup backup = new PartitionBackup(stored, OptionalLong.empty(), 0, false);
+            PartitionBackup backup = new PartitionBackup(stored, ReadLimits.ofHeap(), OptionalLong.empty(), 0, false);
 
             assertThat(offsets(backup.reader(0))).isEmpty();
             assertThat(backup.gaps())
@@ -317,7 +328,7 @@ class PartitionBackupTest {
     @Test
     void aChunkThatIsLargerThanItsObjectIsLost() throws IOException {
         uploadWithIndex(new byte[100], new RemoteIndex.Chunk(2, 0, Integer.MAX_VALUE, -1, 0));
-        PartitionBackup backup = new PartitionBackup(stored, OptionalLong.empty(), 0, false);
+        PartitionBackup backup = new PartitionBackup(stored, ReadLimits.ofHeap(), OptionalLong.empty(), 0, false);
 
         assertThat(offsets(backup.reader(0))).isEmpty();
         assertThat(backup.gaps()).extracting(Gap::from, Gap::to, Gap::isLoss).containsExactly(tuple(0L, 2L, true));
@@ -341,8 +352,8 @@ class PartitionBackupTest {
         store.put(ObjectStore.MARKER, ObjectStore.Content.of(new byte[1]));
         ObjectStore retrying = new RetryingStore(withArchived(key), (cause, _, _) -> fail(cause));
 
-        PartitionBackup backup =
-                new PartitionBackup(StoredPartition.of(retrying, "t/", 0), OptionalLong.empty(), 4, false);
+        PartitionBackup backup = new PartitionBackup(
+                StoredPartition.of(retrying, "t/", 0), ReadLimits.ofHeap(), OptionalLong.empty(), 4, false);
 
         assertThat(backup.archivedObjects()).containsExactly(key);
         assertThat(backup.gaps()).containsExactly(new Gap(0, 2, Gap.Kind.LOST, key + " is archived"));
@@ -352,12 +363,7 @@ class PartitionBackupTest {
 
     /** Returns the store with all objects in a class that may be archived, and one that is. */
     private ObjectStore withArchived(String archived) {
-        return new ObjectStore() {
-            @Override
-            public Optional<Versioned> get(String key) throws IOException {
-                return store.get(key);
-            }
-
+        return new ObservedStore(store) {
             @Override
             public void read(String key, long position, long length, OutputStream into) throws IOException {
                 if (key.equals(archived)) {
@@ -372,21 +378,150 @@ class PartitionBackupTest {
                         .map(listed -> new Listed(listed.name(), listed.size(), true))
                         .toList();
             }
+        };
+    }
 
-            @Override
-            public void put(String key, Content content) {
-                throw new UnsupportedOperationException();
-            }
+    /** Returns a partition that is read through another view of the store. */
+    private PartitionBackup through(ObjectStore view, ReadLimits limits) throws IOException {
+        return new PartitionBackup(StoredPartition.of(view, "t/", 0), limits, OptionalLong.empty(), 0, false);
+    }
 
-            @Override
-            public Optional<String> replace(String key, Optional<String> version, byte[] bytes) {
-                throw new UnsupportedOperationException();
-            }
+    /** A store that answers no read until a number of them are in flight. */
+    private final class Gathering extends ObservedStore {
+        final AtomicInteger reads = new AtomicInteger();
+        private final int count;
 
+        Gathering(int count) {
+            super(store);
+            this.count = count;
+        }
+
+        @Override
+        public void read(String key, long position, long length, OutputStream into) throws IOException {
+            reads.incrementAndGet();
+
+            await("all reads are in flight together")
+                    .pollInSameThread()
+                    .pollInterval(Duration.ofMillis(5))
+                    .until(() -> reads.get() >= count);
+            super.read(key, position, length, into);
+        }
+    }
+
+    private void uploadSmallObjects(int count) throws IOException {
+        for (long offset = 0; offset < count; offset++) {
+            upload(offset, offset + 1, offset + 1);
+        }
+    }
+
+    @Test
+    void smallObjectsTakeOneRequestEachAndOneWaitTogether() throws IOException {
+        uploadSmallObjects(100);
+        Gathering slow = new Gathering(100);
+
+        assertThat(offsets(through(slow, ReadLimits.ofHeap()).reader(0)))
+                .isEqualTo(LongStream.range(0, 100).boxed().toList());
+        assertThat(slow.reads).hasValue(100);
+    }
+
+    @Test
+    void theIndexesOfLargeObjectsAreReadTogether() throws IOException {
+        for (long offset = 0; offset < 3; offset++) {
+            upload(offset, offset + 1, offset + 1, CHUNK);
+        }
+        Gathering slow = new Gathering(3);
+
+        assertThat(offsets(through(slow, ReadLimits.of(8L * CHUNK)).reader(0))).containsExactly(0L, 1L, 2L);
+        assertThat(slow.reads).hasValue(6);
+    }
+
+    @Test
+    void objectsAreDescribedTogetherWhenTheManifestIsLost() throws IOException {
+        uploadSmallObjects(20);
+        store.delete(List.of(stored.directory() + "manifest"));
+
+        assertThat(through(new Gathering(20), ReadLimits.ofHeap()).endOffset()).isEqualTo(20);
+    }
+
+    @Test
+    void objectsThatMayBeArchivedAreProbedTogether() throws IOException {
+        uploadSmallObjects(20);
+        ObjectStore tiering = new ObservedStore(new Gathering(20)) {
             @Override
-            public void delete(Collection<String> keys) {
-                throw new UnsupportedOperationException();
+            public List<Listed> list(String directory) throws IOException {
+                return withArchived("none").list(directory);
             }
         };
+
+        assertThat(through(tiering, ReadLimits.ofHeap()).archivedObjects()).isEmpty();
+    }
+
+    @Test
+    void aReaderIsAsFarAheadAsTheBudgetAllowsAndNoFurther() throws IOException {
+        upload(0, 6, 6, CHUNK);
+        AtomicInteger chunks = new AtomicInteger();
+        ObjectStore counting = new ObservedStore(store) {
+            @Override
+            public void read(String key, long position, long length, OutputStream into) throws IOException {
+                chunks.addAndGet(length >= CHUNK ? 1 : 0);
+                super.read(key, position, length, into);
+            }
+        };
+
+        try (PartitionBackup.Reader reader =
+                through(counting, ReadLimits.of(7L * CHUNK / 2)).reader(0)) {
+            for (int taken = 0; taken < 6; taken++) {
+                assertThat(reader.next().orElseThrow().endOffset()).isEqualTo(taken + 1);
+                int begun = Math.min(6, taken + 3);
+                await().pollInterval(Duration.ofMillis(5)).until(() -> chunks.get() == begun);
+            }
+        }
+    }
+
+    @Test
+    void readersShareABudgetThatIsSmallerThanAChunk() throws IOException {
+        upload(0, 2, 2, CHUNK);
+        upload(2, 3, 3);
+        ReadLimits limits = ReadLimits.of(CHUNK / 2);
+
+        assertThat(ReadLimits.forAll(
+                        List.of(1, 2, 3), _ -> offsets(through(store, limits).reader(0))))
+                .containsOnly(List.of(0L, 1L, 2L));
+    }
+
+    @Test
+    void damageThatIsDownloadedAheadCostsOnlyItsOwnRecordsAndNoMemory() throws IOException {
+        upload(0, 1, 1);
+        SegmentName small = upload(1, 2, 2);
+        SegmentName badChunk = upload(2, 4, 4, CHUNK);
+        SegmentName badIndex = upload(4, 5, 5, CHUNK);
+        upload(5, 6, 6);
+        flipByte(small, 0);
+        flipByte(badChunk, 0);
+        flipByte(badIndex, -1);
+        ReadLimits limits = ReadLimits.of(8L * CHUNK);
+        PartitionBackup backup = through(store, limits);
+
+        assertThat(offsets(backup.reader(0))).containsExactly(0L, 3L, 5L);
+        assertThat(backup.gaps())
+                .extracting(Gap::from, Gap::to, gap -> gap.reason().replaceFirst(" is damaged: .*", ""))
+                .containsExactly(
+                        tuple(1L, 2L, "t/0/" + small),
+                        tuple(2L, 3L, "t/0/" + badChunk),
+                        tuple(4L, 5L, "the index of t/0/" + badIndex));
+
+        try (PartitionBackup.Reader stopped = backup.reader(0)) {
+            assertThat(stopped.next()).isPresent();
+        }
+        // This waits for ever if a reader has kept a part of the budget.
+        limits.downloads().reserve(Long.MAX_VALUE).close();
+    }
+
+    /** @param position negative counts from the end */
+    private void flipByte(SegmentName name, int position) throws IOException {
+        Path file = root.resolve(stored.directory() + name);
+        byte[] bytes = Files.readAllBytes(file);
+        bytes[Math.floorMod(position, bytes.length)] ^= 1;
+        Files.write(file, bytes);
     }
 }

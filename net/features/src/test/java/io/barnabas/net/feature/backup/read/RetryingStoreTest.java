@@ -7,14 +7,17 @@ import io.barnabas.log.store.ObjectStore;
 import io.barnabas.net.broker.objectstore.StorageUrl;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,6 +47,45 @@ class RetryingStoreTest {
         assertThat(read.toByteArray()).containsExactly(2, 3);
         assertThatThrownBy(() -> retrying.read("a/object", 1, 3, read)).isInstanceOf(NoSuchFileException.class);
         assertThat(causes).singleElement().asString().contains("is the directory mounted?");
+    }
+
+    @Test
+    void aDownloadThatMissesEveryDeadlineGoesOnWhereItWas() throws IOException {
+        byte[] content = new byte[1_000_000];
+        new SplittableRandom(1).nextBytes(content);
+        Files.write(root.resolve("object"), content);
+        ObjectStore slow = new ObservedStore(StorageUrl.parse(root.toString()).open()) {
+            @Override
+            public void read(String key, long position, long length, OutputStream into) throws IOException {
+                super.read(key, position, Math.min(length, 70_000), into);
+                throw new IOException("the store did not respond within 31 s");
+            }
+        };
+        ByteArrayOutputStream read = new ByteArrayOutputStream();
+
+        new RetryingStore(slow, (_, attempts, _) -> Optional.of(Duration.ZERO).filter(_ -> attempts < 2))
+                .read("object", 5, content.length - 5, read);
+
+        assertThat(read.toByteArray()).isEqualTo(Arrays.copyOfRange(content, 5, content.length));
+    }
+
+    @Test
+    void aDownloadThatOnlyTricklesIsGivenUp() throws IOException {
+        Files.write(root.resolve("object"), new byte[100]);
+        ObjectStore trickling =
+                new ObservedStore(StorageUrl.parse(root.toString()).open()) {
+                    @Override
+                    public void read(String key, long position, long length, OutputStream into) throws IOException {
+                        into.write(0);
+                        throw new IOException("the server is overloaded");
+                    }
+                };
+        RetryingStore retrying = new RetryingStore(
+                trickling, (_, attempts, _) -> Optional.of(Duration.ZERO).filter(_ -> attempts < 3));
+
+        assertThatThrownBy(() -> retrying.read("object", 0, 100, new ByteArrayOutputStream()))
+                .isInstanceOf(UncheckedIOException.class)
+                .hasMessageContaining("overloaded");
     }
 
     @Test
