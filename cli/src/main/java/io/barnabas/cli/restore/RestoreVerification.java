@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -186,7 +187,9 @@ final class RestoreVerification {
                 .mapToLong(partition -> partition.offsets() * (records.isRead(partition.id()) ? 1 : 2))
                 .sum();
         ReadProgress read = new ReadProgress(notes.progress(), "Comparing the restored data with its source", offsets);
-        MovingStarts.read(List.copyOf(partitions.keySet()), ids -> starts(ids, result), starts -> {
+        ToLongFunction<TopicPartition> sizes =
+                id -> Objects.requireNonNull(partitions.get(id)).offsets();
+        MovingStarts.read(List.copyOf(partitions.keySet()), sizes, ids -> starts(ids, result), starts -> {
             Map<RestorePlan.Partition, RecordTally.Range> ranges = new HashMap<>();
             starts.forEach((id, start) -> {
                 RestorePlan.Partition partition = Objects.requireNonNull(partitions.get(id));

@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.LongFunction;
+import java.util.function.ToLongFunction;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.TopicConfig;
@@ -158,7 +159,11 @@ public final class FinalComparison {
         List<TopicPartition> ordered = ranges.keySet().stream()
                 .sorted(Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition))
                 .toList();
-        MovingStarts.read(ordered, this::starts, starts -> {
+        ToLongFunction<TopicPartition> sizes = id -> {
+            Range range = requireNonNull(ranges.get(id));
+            return range.to() - range.from();
+        };
+        MovingStarts.read(ordered, sizes, this::starts, starts -> {
             Map<TopicPartition, RecordTally> originals = new HashMap<>();
             starts.forEach((id, start) -> {
                 Range range = requireNonNull(ranges.get(id));

@@ -2,6 +2,7 @@ package io.barnabas.net.common.compare.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -29,7 +30,7 @@ class MovingStartsTest {
         Map<TopicPartition, Long> read = new HashMap<>();
         AtomicInteger calls = new AtomicInteger();
 
-        MovingStarts.read(PARTITIONS, this::starts, from -> {
+        MovingStarts.read(PARTITIONS, _ -> Long.MAX_VALUE, this::starts, from -> {
             assertThat(from.values()).containsOnly(start);
             start += 10;
             if (calls.incrementAndGet() % 2 == 1) {
@@ -40,6 +41,22 @@ class MovingStartsTest {
         });
 
         assertThat(read).containsOnlyKeys(PARTITIONS);
+    }
+
+    @Test
+    void smallPartitionsAreReadInLargerGroups() {
+        assertThat(groupsOf(Long.MAX_VALUE)).containsExactly(16, 16, 16, 16, 16, 16, 4);
+        assertThat(groupsOf(10_000)).containsExactly(80, 20);
+        assertThat(groupsOf(0)).containsExactly(100);
+    }
+
+    private List<Integer> groupsOf(long offsets) {
+        List<Integer> sizes = new ArrayList<>();
+        MovingStarts.read(PARTITIONS, _ -> offsets, this::starts, from -> {
+            sizes.add(from.size());
+            return List.of();
+        });
+        return sizes;
     }
 
     @Test
@@ -54,7 +71,7 @@ class MovingStartsTest {
 
     private int attemptsWhenTheStartMovesBy(long offsets) {
         AtomicInteger attempts = new AtomicInteger();
-        MovingStarts.read(PARTITIONS.subList(0, 1), this::starts, from -> {
+        MovingStarts.read(PARTITIONS.subList(0, 1), _ -> Long.MAX_VALUE, this::starts, from -> {
             attempts.incrementAndGet();
             start += offsets;
             return from.keySet();

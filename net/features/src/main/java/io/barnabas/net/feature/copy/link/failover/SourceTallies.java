@@ -36,7 +36,7 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.requests.FetchRequest;
 
 /**
- * Counts the records of a few partitions of the source, for the comparison of a drain. It streams them, whereas Kafka's consumer
+ * Counts the records of some partitions of the source, for the comparison of a drain. It streams them, whereas Kafka's consumer
  * would hold them decompressed in the node's heap.
  */
 final class SourceTallies {
@@ -45,6 +45,7 @@ final class SourceTallies {
     private static final short FETCH_VERSION = 12;
 
     private static final int PARTITION_BYTES = 1 << 20;
+    private static final int RESPONSE_BYTES = 16 << 20;
     private static final int WAIT_MS = 20;
     private static final Duration PAUSE = Duration.ofMillis(100);
 
@@ -142,7 +143,8 @@ final class SourceTallies {
                         PARTITION_BYTES,
                         Optional.empty())));
         return FetchRequest.Builder.forConsumer(FETCH_VERSION, WAIT_MS, 1, wanted)
-                .isolationLevel(IsolationLevel.READ_COMMITTED);
+                .isolationLevel(IsolationLevel.READ_COMMITTED)
+                .setMaxBytes(RESPONSE_BYTES);
     }
 
     private void count(FetchResponseData response) throws IOException {
