@@ -95,17 +95,17 @@ class RedriveTest {
     }
 
     private static ProducerRecord<String, String> letter(String group, String source, String key, String value) {
+        return letter(group, new TopicPartition(source, 0), key, value);
+    }
+
+    private static ProducerRecord<String, String> letter(
+            String group, TopicPartition source, String key, String value) {
         return new ProducerRecord<>(
                 "dlq." + group,
                 0,
                 key,
                 value,
-                LetterNotes.add(
-                        List.of(),
-                        new TopicPartition(source, 0),
-                        1_000_000,
-                        group,
-                        new GivenUp(0, 0, 1, GivenUp.Reason.REJECTED)));
+                LetterNotes.add(List.of(), source, 1_000_000, group, new GivenUp(0, 0, 1, GivenUp.Reason.REJECTED)));
     }
 
     private static String incompressible(int bytes) {
@@ -159,7 +159,7 @@ class RedriveTest {
                         .containsValue(1L);
             }
 
-            assertThat(coordinator.send(batch)).isEqualTo(new RedriveBatch.Outcome(false, "", 1, ""));
+            assertThat(coordinator.send(batch)).isEqualTo(new RedriveBatch.Outcome(false, "", 1, "", List.of()));
         }
     }
 
@@ -174,12 +174,52 @@ class RedriveTest {
             ByteBuffer damaged = ByteBuffer.wrap(Utils.toArray(batch.records())).putInt(Long.BYTES, 1);
             failsOnce(cluster, new RedriveBatch(batch.letters(), damaged), "bytes");
 
-            assertThat(coordinator.send(batch)).isEqualTo(new RedriveBatch.Outcome(true, "", 1, ""));
+            assertThat(coordinator.send(batch)).isEqualTo(new RedriveBatch.Outcome(true, "", 1, "", List.of()));
             assertThat(cluster.get(admin.describeProducers(List.of(destination)).partitionResult(destination))
                             .activeProducers())
                     .extracting(producer -> producer.producerEpoch())
                     .contains(1)
                     .containsOnlyOnce(0);
+        }
+    }
+
+    @Test
+    void batchesForSeveralPartitionsAreEachWrittenOnceThoughOneFails() {
+        done("topic create several --partitions 4 --config max.message.bytes=1000");
+        done("topic create dlq.several --partitions 1");
+        List<RedriveBatch> batches = IntStream.range(0, 4)
+                .mapToObj(i -> new RedriveBatch(
+                        new RedriveBatch.Letters(
+                                "several", "dlq.several", 0, List.of(new RedriveIntent.Range(i, i)), "several", i),
+                        MemoryRecords.withRecords(
+                                        Compression.NONE,
+                                        new SimpleRecord(System.currentTimeMillis(), new byte[i == 2 ? 2_000 : 1]))
+                                .buffer()))
+                .toList();
+        RedriveBatch first = batches.getFirst();
+        RedriveBatch second = batches.get(1);
+        ByteBuffer damaged = ByteBuffer.wrap(Utils.toArray(second.records())).putInt(Long.BYTES, 1);
+        ClusterClient cluster = new ClusterClient(CLUSTER.bootstrap());
+        try (Admin admin = cluster.admin();
+                RedriveConnection coordinator = new RedriveConnection(cluster, admin)) {
+            failsOnce(
+                    cluster,
+                    new RedriveBatch(
+                            first.letters(), first.records(), List.of(new RedriveBatch(second.letters(), damaged))),
+                    "bytes");
+
+            // The first letter is written, so a request that has it again is refused as a whole.
+            assertThat(coordinator.send(new RedriveBatch(second.letters(), second.records(), List.of(first))))
+                    .isEqualTo(new RedriveBatch.Outcome(false, "", 1, "", List.of()));
+            // The third is too large.
+            assertThat(coordinator.send(new RedriveBatch(second.letters(), second.records(), batches.subList(2, 4))))
+                    .isEqualTo(new RedriveBatch.Outcome(true, "", 2, "3", List.of(1)));
+            List<TopicPartition> partitions = IntStream.range(0, 4)
+                    .mapToObj(i -> new TopicPartition("several", i))
+                    .toList();
+            // The second partition also has the marker that has fenced the failed write.
+            assertThat(partitions.stream().map(cluster.offsets(admin, partitions, OffsetSpec.latest())::get))
+                    .containsExactly(1L, 2L, 0L, 1L);
         }
     }
 
@@ -215,13 +255,15 @@ class RedriveTest {
 
     @Test
     void concurrentRedrivesWriteEachLetterOnce() {
-        done("topic create racing --partitions 1");
+        done("topic create racing --partitions 5");
         done("topic create dlq.racing --partitions 1");
         done("config set group:racing errors.deadletterqueue.topic.name=dlq.racing");
         done("group reset-offsets racing --share --topic racing --to-earliest --yes");
         try (KafkaProducer<String, String> producer = new KafkaProducer<>(
                 Map.of("bootstrap.servers", CLUSTER.bootstrap()), new StringSerializer(), new StringSerializer())) {
-            IntStream.range(0, COUNT).forEach(i -> producer.send(letter("racing", "racing", "key-" + i, "value")));
+            IntStream.range(0, COUNT)
+                    .forEach(i ->
+                            producer.send(letter("racing", new TopicPartition("racing", i % 5), "key-" + i, "value")));
         }
 
         List<CompletableFuture<String>> runs = Stream.of("", "", " --filter 7")

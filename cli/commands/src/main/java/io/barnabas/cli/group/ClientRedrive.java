@@ -6,6 +6,7 @@ import io.barnabas.net.admin.message.share.Redrive;
 import io.barnabas.net.admin.message.share.Redrive.Letter;
 import io.barnabas.net.admin.message.share.RedriveBatch;
 import io.barnabas.net.admin.message.share.RedriveProgress;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -79,15 +80,17 @@ record ClientRedrive(
     }
 
     @Override
-    public RedriveBatch.Outcome writeOnce(List<Letter> letters) {
+    public RedriveBatch.Outcome writeOnce(List<List<Letter>> batches) {
+        return coordinator.send(RedriveBatch.of(group, queue.topicName(), batches, ClientRedrive::encode));
+    }
+
+    private static ByteBuffer encode(List<Letter> letters) {
         long nowMs = System.currentTimeMillis();
         SimpleRecord[] records = letters.stream()
                 .map(Letter::record)
                 .map(record -> new SimpleRecord(nowMs, record.key(), record.value(), record.headers()))
                 .toArray(SimpleRecord[]::new);
-        return coordinator.send(new RedriveBatch(
-                RedriveBatch.Letters.of(group, queue.topicName(), letters),
-                MemoryRecords.withRecords(Compression.gzip().build(), records).buffer()));
+        return MemoryRecords.withRecords(Compression.gzip().build(), records).buffer();
     }
 
     @Override

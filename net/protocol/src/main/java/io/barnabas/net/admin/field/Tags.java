@@ -143,6 +143,12 @@ public final class Tags {
     /** The record batch that a redrive writes. */
     public static final Tag<ApiMessage> REDRIVEN_RECORDS = new Tag<>(10_331);
 
+    /** JSON: the letters and the sizes of further batches of a redrive. A node of release 0.4.0 leaves those unwritten. */
+    public static final Tag<ApiMessage> MORE_REDRIVEN_LETTERS = new Tag<>(10_332);
+
+    /** Their record batches, one after the other. */
+    public static final Tag<ApiMessage> MORE_REDRIVEN_RECORDS = new Tag<>(10_333);
+
     /** Why a request about set-aside logs was refused. */
     public static final Tag<ApiMessage> SET_ASIDE_REFUSAL = new Tag<>(10_112);
 

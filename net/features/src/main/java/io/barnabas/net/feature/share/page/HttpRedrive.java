@@ -25,7 +25,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
-import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 
 /** Reads and writes for a redrive that an HTTP request has started, with the permissions and quotas of its user. */
@@ -64,18 +63,29 @@ record HttpRedrive(
     }
 
     @Override
-    public RedriveBatch.Outcome writeOnce(List<Letter> letters) throws RefusedException {
-        MemoryRecords records = OutgoingBatch.compressed(
-                letters.stream().map(letter -> stamped(letter.record())).toList());
-        RedriveBatch batch =
-                new RedriveBatch(RedriveBatch.Letters.of(group, queue.topicName(), letters), records.buffer());
+    public RedriveBatch.Outcome writeOnce(List<List<Letter>> batches) throws RefusedException {
+        RedriveBatch batch = RedriveBatch.of(
+                group,
+                queue.topicName(),
+                batches,
+                letters -> OutgoingBatch.compressed(letters.stream()
+                                .map(letter -> stamped(letter.record()))
+                                .toList())
+                        .buffer());
         try {
             quotas.throttle(
                     request,
                     QuotaKey.CONSUMED,
-                    DefaultRecordBatch.sizeInBytes(
-                            letters.stream().map(Letter::record).toList()));
-            quotas.throttle(request, QuotaKey.PRODUCED, records.sizeInBytes());
+                    DefaultRecordBatch.sizeInBytes(batches.stream()
+                            .flatMap(List::stream)
+                            .map(Letter::record)
+                            .toList()));
+            quotas.throttle(
+                    request,
+                    QuotaKey.PRODUCED,
+                    batch.all().stream()
+                            .mapToInt(one -> one.records().remaining())
+                            .sum());
             return AdminApis.REDRIVE.answerIn(new Questions(broker)
                     .askCoordinator(
                             request,

@@ -36,6 +36,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.RetriableException;
@@ -44,8 +45,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes each dead letter back once. The coordinator of a redrive's progress takes one batch at a time: it stores an intent,
- * writes the batch, commits the progress, and removes the intent. An intent that a failure has left is settled first.
+ * Writes each dead letter back once. The coordinator of a redrive's progress takes one request at a time: it stores an intent,
+ * writes the batch, commits the progress, and removes the intent. The batches for several destinations take these steps together,
+ * each with an intent of its own. An intent that a failure has left is settled first.
  *
  * <p>A transaction would not do, because share groups also deliver aborted records by default.
  */
@@ -69,10 +71,18 @@ public final class RedriveWriter implements AdminHandler<RedriveBatch, RedriveBa
     }
 
     @Override
-    public CompletionStage<RedriveBatch.Outcome> handle(RequestContext context, RedriveBatch batch) {
+    public CompletionStage<RedriveBatch.Outcome> handle(RequestContext context, RedriveBatch request) {
+        request.all().forEach(batch -> check(context.access(), batch));
+        ForwardedUser user =
+                new ForwardedUser(context.login().identity(), context.remote().getAddress());
+        return CompletableFuture.supplyAsync(
+                () -> inTurn(request.letters().group(), turn -> turn.write(user, request)), Thread::startVirtualThread);
+    }
+
+    private static void check(Access access, RedriveBatch batch) {
         RedriveBatch.Letters letters = batch.letters();
         String group = RedriveProgress.groupOf(letters.group());
-        Access access = context.access();
+
         if (!access.allowsGroup(Operation.READ, group)
                 || !access.allowsTopic(Operation.READ, letters.topic())
                 || !access.allowsTopic(Operation.WRITE, letters.destination())) {
@@ -82,10 +92,6 @@ public final class RedriveWriter implements AdminHandler<RedriveBatch, RedriveBa
         if (!FencedWrite.isIntact(batch.records())) {
             throw AdminException.invalid("the records of the redrive are corrupt");
         }
-        ForwardedUser user =
-                new ForwardedUser(context.login().identity(), context.remote().getAddress());
-        return CompletableFuture.supplyAsync(
-                () -> inTurn(letters.group(), turn -> turn.write(user, batch)), Thread::startVirtualThread);
     }
 
     /** Settles the intents that failures have left, while their destinations still have the records. */
@@ -139,6 +145,45 @@ public final class RedriveWriter implements AdminHandler<RedriveBatch, RedriveBa
         }
     }
 
+    private RedriveIntent end(RedriveIntent intent) {
+        propose(new SafetyCommand.EndRedrive(intent));
+        return intent;
+    }
+
+    /** A batch that was written, unless its destination has rejected it. */
+    private record Sent(RedriveIntent intent, Optional<String> rejection) {}
+
+    private interface Step<A, T> {
+        T run(A argument) throws IOException;
+    }
+
+    /** Runs a step for all arguments at once, and waits until each has succeeded or failed. */
+    private static <A, T> List<CompletableFuture<T>> together(List<A> arguments, Step<A, T> step) {
+        List<CompletableFuture<T>> results = arguments.stream()
+                .map(argument -> CompletableFuture.supplyAsync(
+                        () -> {
+                            try {
+                                return step.run(argument);
+                            } catch (IOException e) {
+                                throw new CompletionException(e);
+                            }
+                        },
+                        Thread::startVirtualThread))
+                .toList();
+        results.forEach(result -> result.handle((_, _) -> true).join());
+        return results;
+    }
+
+    private static void requireSuccess(List<? extends CompletableFuture<?>> results) {
+        for (CompletableFuture<?> result : results) {
+            try {
+                result.join();
+            } catch (CompletionException e) {
+                throw e.getCause() instanceof AdminException refusal ? refusal : e;
+            }
+        }
+    }
+
     private TopicInfo topic(String name, int partition) {
         return broker.image()
                 .topic(name)
@@ -164,17 +209,49 @@ public final class RedriveWriter implements AdminHandler<RedriveBatch, RedriveBa
             }
         }
 
-        RedriveBatch.Outcome write(ForwardedUser user, RedriveBatch batch) throws IOException {
+        RedriveBatch.Outcome write(ForwardedUser user, RedriveBatch request) throws IOException {
+            List<RedriveBatch> batches = request.all();
+            RedriveIntent.Letters origin = request.letters().stored();
+            UUID topicId = topic(origin.topic(), origin.partition()).id();
+
+            RedriveProgress before = progress(origin);
+            List<RedriveIntent.Range> letters = batches.stream()
+                    .flatMap(batch -> batch.letters().ranges().stream())
+                    .toList();
+            // A failure may leave any of the batches written, and the progress must be able to store that.
+            boolean fits =
+                    batches.size() == 1 ? before.with(letters).text().isPresent() : before.hasRoomForAnyOf(letters);
+            if (!fits || letters.stream().anyMatch(letter -> before.contains(letter.offset()))) {
+                return outcome(false, "", before, List.of());
+            }
+            List<CompletableFuture<Sent>> writes = together(batches, batch -> send(user, topicId, batch));
+            List<Integer> written = IntStream.range(0, writes.size())
+                    .filter(i -> !writes.get(i).isCompletedExceptionally()
+                            && writes.get(i).join().rejection().isEmpty())
+                    .boxed()
+                    .toList();
+            List<RedriveIntent> intents =
+                    written.stream().map(i -> writes.get(i).join().intent()).toList();
+            RedriveProgress after = before.with(intents.stream()
+                    .flatMap(intent -> intent.letters().ranges().stream())
+                    .toList());
+            if (!intents.isEmpty()) {
+                commit(intents.getFirst(), after);
+            }
+            requireSuccess(together(intents, RedriveWriter.this::end));
+            requireSuccess(writes);
+            return outcome(
+                    written.contains(0),
+                    writes.getFirst().join().rejection().orElse(""),
+                    after,
+                    written.stream().filter(i -> i > 0).map(i -> i - 1).toList());
+        }
+
+        /** Stores an intent and writes its batch. The intent stays, unless it is certain that nothing was written. */
+        private Sent send(ForwardedUser user, UUID topicId, RedriveBatch batch) throws IOException {
             RedriveIntent.Letters letters = batch.letters().stored();
-            UUID topicId = topic(letters.topic(), letters.partition()).id();
             int partition = letters.destinationPartition();
             TopicInfo destination = topic(letters.destination(), partition);
-            RedriveProgress before = progress(letters);
-            RedriveProgress after = before.with(letters.ranges());
-            if (after.text().isEmpty()
-                    || letters.ranges().stream().anyMatch(letter -> before.contains(letter.offset()))) {
-                return outcome(false, "", before);
-            }
             RedriveIntent intent = new RedriveIntent(
                     producerIds
                             .next()
@@ -201,16 +278,14 @@ public final class RedriveWriter implements AdminHandler<RedriveBatch, RedriveBa
                     throw e;
                 }
                 // The leader has not appended the batch.
-                propose(new SafetyCommand.EndRedrive(intent));
+                end(intent);
                 if (RecordWriter.isRefusal(e)) {
-                    return outcome(false, Causes.message(e), before);
+                    return new Sent(intent, Optional.of(Causes.message(e)));
                 }
                 throw AdminException.refused(
                         "a dead letter could not be written to topic " + destination.name() + ": " + Causes.message(e));
             }
-            commit(intent, after);
-            propose(new SafetyCommand.EndRedrive(intent));
-            return outcome(true, "", after);
+            return new Sent(intent, Optional.empty());
         }
 
         void settle(RedriveIntent intent) throws IOException {
@@ -226,7 +301,7 @@ public final class RedriveWriter implements AdminHandler<RedriveBatch, RedriveBa
                     commit(intent, before.with(letters.ranges()));
                 }
             }
-            propose(new SafetyCommand.EndRedrive(intent));
+            end(intent);
         }
 
         private RedriveProgress progress(RedriveIntent.Letters letters) {
@@ -262,8 +337,9 @@ public final class RedriveWriter implements AdminHandler<RedriveBatch, RedriveBa
             return response;
         }
 
-        private RedriveBatch.Outcome outcome(boolean written, String rejection, RedriveProgress progress) {
-            return new RedriveBatch.Outcome(written, rejection, progress.position(), textOf(progress));
+        private RedriveBatch.Outcome outcome(
+                boolean written, String rejection, RedriveProgress progress, List<Integer> moreWritten) {
+            return new RedriveBatch.Outcome(written, rejection, progress.position(), textOf(progress), moreWritten);
         }
 
         private String textOf(RedriveProgress progress) {

@@ -1,14 +1,15 @@
 package io.barnabas.net.admin.message.share;
 
+import io.barnabas.metadata.rules.image.RedriveIntent;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.header.Header;
@@ -44,8 +45,8 @@ public final class Redrive<X extends Exception> {
         /** Fails unless the user may write to the partitions and commit the progress. */
         void requirePermissions(Collection<TopicPartition> destinations) throws X;
 
-        /** Sends letters of one partition and destination as a {@link RedriveBatch}. */
-        RedriveBatch.Outcome writeOnce(List<Letter> letters) throws X;
+        /** Sends letters of one partition as a {@link RedriveBatch}. Each list has one destination. */
+        RedriveBatch.Outcome writeOnce(List<List<Letter>> batches) throws X;
 
         /** Returns the progress in a partition of the dead letter topic, which the redrive changes. */
         RedriveProgress progress(int partition);
@@ -185,14 +186,52 @@ public final class Redrive<X extends Exception> {
             count(letters);
             return;
         }
-        for (List<Letter> alike : letters.stream()
-                .collect(Collectors.groupingBy(
-                        letter -> Map.entry(letter.partition(), letter.destination()),
-                        LinkedHashMap::new,
-                        Collectors.toList()))
-                .values()) {
+        for (List<Letter> some : grouped(letters, Letter::partition)) {
+            redriveTogether(some);
+        }
+    }
+
+    private static List<List<Letter>> grouped(List<Letter> letters, Function<Letter, Object> key) {
+        return List.copyOf(letters.stream()
+                .collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()))
+                .values());
+    }
+
+    private static List<RedriveIntent.Range> ranges(List<Letter> letters) {
+        return letters.stream()
+                .map(letter -> new RedriveIntent.Range(letter.from(), letter.offset()))
+                .toList();
+    }
+
+    /** Has the node write letters of one partition to all their destinations at once. What it leaves is sent for each alone. */
+    private void redriveTogether(List<Letter> letters) throws X {
+        RedriveProgress progress = cluster.progress(letters.getFirst().partition());
+        List<List<Letter>> batches = grouped(letters, Letter::destination);
+        if (batches.size() > 1) {
+            if (batches.size() > RedriveBatch.MOST_BATCHES || !progress.hasRoomForAnyOf(ranges(letters))) {
+                redriveTogether(letters.subList(0, letters.size() / 2));
+                redriveTogether(letters.subList(letters.size() / 2, letters.size()));
+                return;
+            }
+            write(batches, progress);
+        }
+        for (List<Letter> alike : batches) {
             redriveOnce(alike);
         }
+    }
+
+    private RedriveBatch.Outcome write(List<List<Letter>> batches, RedriveProgress progress) throws X {
+        RedriveBatch.Outcome outcome = cluster.writeOnce(batches);
+        progress.restore(outcome.position(), outcome.text());
+        for (int i = 0; i < batches.size(); i++) {
+            if (i == 0 ? outcome.written() : outcome.moreWritten().contains(i - 1)) {
+                topics.merge(
+                        batches.get(i).getFirst().destination().topic(),
+                        batches.get(i).size(),
+                        Integer::sum);
+            }
+        }
+        return outcome;
     }
 
     /** Has the node write the letters that no other redrive has written. A batch that it leaves is retried in halves. */
@@ -204,11 +243,11 @@ public final class Redrive<X extends Exception> {
         if (letters.isEmpty()) {
             return;
         }
-        RedriveBatch.Outcome outcome = cluster.writeOnce(letters);
-        progress.restore(outcome.position(), outcome.text());
+        RedriveBatch.Outcome outcome = write(List.of(letters), progress);
         if (outcome.written()) {
-            topics.merge(letters.getFirst().destination().topic(), letters.size(), Integer::sum);
-        } else if (letters.size() > 1) {
+            return;
+        }
+        if (letters.size() > 1) {
             redriveOnce(letters.subList(0, letters.size() / 2));
             redriveOnce(letters.subList(letters.size() / 2, letters.size()));
         } else if (!outcome.rejection().isEmpty()) {
@@ -237,6 +276,6 @@ public final class Redrive<X extends Exception> {
 
     private boolean isTrackable(List<Letter> letters) {
         return letters.stream().collect(Collectors.groupingBy(Letter::partition)).entrySet().stream()
-                .allMatch(some -> cluster.progress(some.getKey()).hasRoomForAnyOf(some.getValue()));
+                .allMatch(some -> cluster.progress(some.getKey()).hasRoomForAnyOf(ranges(some.getValue())));
     }
 }

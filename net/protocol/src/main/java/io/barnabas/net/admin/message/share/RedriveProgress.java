@@ -64,12 +64,9 @@ public final class RedriveProgress {
     }
 
     /** Whether {@link #text} stays short enough, whichever of some letters are added. */
-    boolean hasRoomForAnyOf(List<Redrive.Letter> letters) {
+    public boolean hasRoomForAnyOf(List<RedriveIntent.Range> letters) {
         if (letters.size() == 1) {
-            Redrive.Letter only = letters.getFirst();
-            return with(List.of(new RedriveIntent.Range(only.from(), only.offset())))
-                    .text()
-                    .isPresent();
+            return with(letters).text().isPresent();
         }
         // A letter adds at most its offset and a separator, for each end of its range.
         int growth = letters.stream()
