@@ -356,9 +356,10 @@ class BenchIT {
                 .singleElement()
                 .asString()
                 .contains("round 1, Stillborn", "stopped while starting", "no settings");
-        assertThat(comparison.runs())
-                .extracting(run -> run.system() + " " + run.measurement().workload())
-                .containsOnly(
+        assertThat(comparison.runs().stream()
+                        .map(run -> run.system() + " " + run.measurement().workload())
+                        .distinct())
+                .containsExactly(
                         "Barnabas start",
                         "Barnabas produce:records=500:warm-up=0",
                         "Barnabas " + compacted,
@@ -409,7 +410,7 @@ class BenchIT {
         assertThat(comparison.failures()).singleElement().asString().contains("Stillborn");
         assertThat(comparison.workloads())
                 .containsExactly("warm-up", workloads.getFirst().name());
-        Map<String, Double> figures = comparison.runs().getLast().measurement().figures().stream()
+        Map<String, Double> figures = comparison.runs().get(1).measurement().figures().stream()
                 .collect(Collectors.toMap(figure -> figure.name() + " " + figure.unit(), Figure::value));
         assertThat(figures.get("received records")).isEqualTo(100);
         assertThat(figures.get("each produce request KB allocated")).isPositive();

@@ -106,7 +106,7 @@ public final class CompareRun {
                                 turn.system().withoutNodes(turn.workload()).isEmpty())
                         .map(Turn::key)
                         .collect(Collectors.toSet()));
-                run(groups.get(i), afterEach);
+                runRounds(groups.get(i), afterEach);
             }
         } finally {
             if (!isBrokenOff()) {
@@ -171,7 +171,7 @@ public final class CompareRun {
     }
 
     /** Runs all rounds of a workload, or of a pair. */
-    private void run(List<Workload> group, Consumer<Comparison> afterEach) {
+    private void runRounds(List<Workload> group, Consumer<Comparison> afterEach) {
         List<Turn> turns = turns(group);
         for (int round = 1; round <= settings.rounds(); round++) {
             for (Turn turn : ComparePlan.order(turns, round)) {

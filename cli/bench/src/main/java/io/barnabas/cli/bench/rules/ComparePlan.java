@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 public final class ComparePlan {
 
     // Rough times in seconds, from runs on two cores.
-    private static final int START = 15;
+    private static final int START_PER_NODE = 5;
     private static final int BETWEEN_TURNS = 3;
     private static final int FAULT = 15;
     private static final int JOIN = 120;
@@ -70,7 +70,8 @@ public final class ComparePlan {
         Set<String> seen = new HashSet<>();
         for (Workload workload : workloads) {
             if (started.add(workload.shape())) {
-                all = all.plus(Estimate.of(Duration.ofSeconds(START)));
+                all = all.plus(Estimate.of(Duration.ofSeconds(START_PER_NODE)
+                        .multipliedBy(workload.shape().nodes())));
             }
             if (!workload.countsWaits() && workload.kind() != Workload.Kind.START && warmed.add(workload.shape())) {
                 all = all.plus(new Estimate(first.minimum(), first.longest()));
