@@ -1,19 +1,14 @@
 package io.barnabas.cli.restore;
 
-import io.barnabas.log.store.ObjectStore;
-import io.barnabas.log.tier.HeapBudget;
-import io.barnabas.log.tier.rules.RemoteIndex;
 import io.barnabas.net.common.compare.rules.RecordTally;
+import io.barnabas.net.feature.backup.read.OpenReaders;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 
-/**
- * Reads many partitions at once: hundreds of small ones, whose time is that of their requests, or a few large ones, which read
- * ahead. A partition counts with its bytes up to one chunk, and with the keys that its tally may hold.
- */
+/** Reads as many partitions at once as {@link OpenReaders} admits. Each also counts with the keys that its tally may hold. */
 record OpenPartitions(long heapBytes) {
     static final OpenPartitions IN_HEAP =
             new OpenPartitions(Runtime.getRuntime().maxMemory() / 4);
@@ -30,9 +25,9 @@ record OpenPartitions(long heapBytes) {
             Collection<RestorePlan.Partition> partitions,
             Function<RestorePlan.Partition, RecordTally.Range> ranges,
             Reading reading) {
-        HeapBudget open = new HeapBudget(heapBytes, ObjectStore.MAX_REQUESTS);
+        OpenReaders open = new OpenReaders(heapBytes);
         Workers.run(
-                ObjectStore.MAX_REQUESTS,
+                OpenReaders.MOST,
                 partitions.stream()
                         .map(partition ->
                                 Map.entry(partition, partition.backup().bytesFrom(0)))
@@ -43,11 +38,10 @@ record OpenPartitions(long heapBytes) {
                             long keys = ranges.apply(partition).compacted()
                                     ? Math.min(partition.offsets(), RecordTally.MAX_KEYS)
                                     : 0;
-                            try (var _ = open.reserve(
-                                    Math.min(sized.getValue(), RemoteIndex.CHUNK_BYTES) + keys * HEAP_PER_KEY)) {
+                            return open.run(sized.getValue(), keys * HEAP_PER_KEY, () -> {
                                 reading.run(partition);
-                            }
-                            return partition;
+                                return partition;
+                            });
                         })
                         .toList());
     }

@@ -2,7 +2,6 @@ package io.barnabas.cli.restore;
 
 import io.barnabas.cli.apply.rules.InheritedSettings;
 import io.barnabas.cli.follow.Copies;
-import io.barnabas.log.store.ObjectStore;
 import io.barnabas.net.broker.objectstore.StorageUrl;
 import io.barnabas.net.common.config.DynamicKeys;
 import io.barnabas.net.common.config.Follows;
@@ -10,6 +9,7 @@ import io.barnabas.net.common.config.RestoreMark;
 import io.barnabas.net.common.config.ScheduleNames;
 import io.barnabas.net.common.config.TopicConfigs;
 import io.barnabas.net.feature.backup.MetadataBackup;
+import io.barnabas.net.feature.backup.read.OpenReaders;
 import io.barnabas.net.feature.backup.read.PartitionBackup;
 import io.barnabas.net.feature.backup.read.StoredCluster;
 import io.barnabas.net.feature.backup.read.StoredTopic;
@@ -170,7 +170,7 @@ final class RestorePlanner {
 
     private List<RestorePlan.Topic> examine(List<StoredTopic> stored, Optional<Map<String, String>> defaults) {
         List<Integer> counts = Workers.run(
-                ObjectStore.MAX_REQUESTS,
+                OpenReaders.MOST,
                 stored.stream()
                         .<Callable<Integer>>map(topic -> () -> partitionsOf(topic))
                         .toList(),
@@ -186,7 +186,7 @@ final class RestorePlanner {
                     }));
         }
         Iterator<PartitionBackup> examined = Workers.run(
-                        ObjectStore.MAX_REQUESTS,
+                        OpenReaders.MOST,
                         tasks,
                         () -> notes.progress("examining partition " + begun + " of " + tasks.size()))
                 .iterator();

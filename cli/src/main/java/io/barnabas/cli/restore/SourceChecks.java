@@ -1,10 +1,10 @@
 package io.barnabas.cli.restore;
 
 import io.barnabas.cli.shared.CommandFailedException;
-import io.barnabas.log.store.ObjectStore;
 import io.barnabas.net.broker.objectstore.OwnerObjection;
 import io.barnabas.net.common.config.DynamicKeys;
 import io.barnabas.net.feature.backup.MetadataBackup;
+import io.barnabas.net.feature.backup.read.OpenReaders;
 import io.barnabas.net.feature.backup.read.StoredCluster;
 import io.barnabas.net.feature.backup.rules.BackupChoice;
 import io.barnabas.net.feature.backup.rules.BackupEntry;
@@ -64,8 +64,7 @@ record SourceChecks(StoredCluster source, long untilMs, Notes notes) {
                         .<Callable<Optional<Rollback.Point>>>map(
                                 name -> () -> source.indexOf(name).map(index -> new Rollback.Point(name, index)))
                         .toList();
-        return Workers.run(ObjectStore.MAX_REQUESTS, reads, () -> notes.progress("comparing the metadata backups"))
-                .stream()
+        return Workers.run(OpenReaders.MOST, reads, () -> notes.progress("comparing the metadata backups")).stream()
                 .flatMap(Optional::stream)
                 .toList();
     }

@@ -1,12 +1,12 @@
 package io.barnabas.cli.restore;
 
 import io.barnabas.cli.shared.CommandFailedException;
-import io.barnabas.log.store.ObjectStore;
 import io.barnabas.net.broker.objectstore.StorageLayout;
 import io.barnabas.net.broker.objectstore.rules.BackupName;
 import io.barnabas.net.common.config.RestoreMark;
 import io.barnabas.net.common.config.ScheduleNames;
 import io.barnabas.net.feature.backup.MetadataBackup;
+import io.barnabas.net.feature.backup.read.OpenReaders;
 import io.barnabas.net.feature.backup.read.StoredCluster;
 import io.barnabas.net.feature.backup.read.StoredTopic;
 import io.barnabas.net.feature.backup.rules.BackupEntry;
@@ -94,7 +94,7 @@ record TopicSearch(StoredCluster source, long untilMs, Notes notes) {
                 .map(BackupEntry.Topic::directory)
                 .collect(Collectors.toSet());
         return Workers.run(
-                        ObjectStore.MAX_REQUESTS,
+                        OpenReaders.MOST,
                         source.topicNames().stream()
                                 .<Callable<List<String>>>map(name ->
                                         () -> source.directoriesOf(name, described).stream()

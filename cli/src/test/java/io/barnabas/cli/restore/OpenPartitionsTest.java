@@ -2,8 +2,8 @@ package io.barnabas.cli.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.log.store.ObjectStore;
 import io.barnabas.net.common.compare.rules.RecordTally;
+import io.barnabas.net.feature.backup.read.OpenReaders;
 import io.barnabas.net.feature.copy.batch.RecordSource;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +36,7 @@ class OpenPartitionsTest {
     @ParameterizedTest
     @CsvSource({"100, 100000, true, 256", "1000000, 1000000000, false, 16", "1000000, 1000000000, true, 8"})
     void theNumberOfOpenPartitionsFollowsTheirMemory(long offsets, long bytes, boolean compacted, int expected) {
-        List<RestorePlan.Partition> partitions = IntStream.range(0, 2 * ObjectStore.MAX_REQUESTS)
+        List<RestorePlan.Partition> partitions = IntStream.range(0, 2 * OpenReaders.MOST)
                 .mapToObj(i -> new RestorePlan.Partition(new TopicPartition("t", i), new Sized(offsets, bytes)))
                 .toList();
         CountDownLatch together = new CountDownLatch(expected);
