@@ -2,11 +2,13 @@ package io.barnabas.log.directory;
 
 import io.barnabas.log.segment.OpenSegments;
 import io.barnabas.log.segment.SegmentFiles;
+import io.barnabas.log.segment.Syncs;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
@@ -26,7 +28,11 @@ final class DeferredFiles implements SegmentFiles {
     /** The number that {@link LogDirectory#replicaCreated} has given to the replica's directory. */
     private volatile long creation = NOT_CREATED;
 
-    private volatile boolean parentsSynced;
+    /** Whether the names in the replica's directory are durable. */
+    private volatile boolean isRootSynced;
+
+    /** Whether the name of that directory is durable. */
+    private volatile boolean isRootNamed;
 
     private DeferredFiles(SegmentFiles beneath, LogDirectory home, UUID partitionId, PartitionProperties name) {
         this.beneath = beneath;
@@ -135,14 +141,29 @@ final class DeferredFiles implements SegmentFiles {
 
     @Override
     public void syncDirectory(Path directory) throws IOException {
-        if (!exists()) {
-            return;
+        for (Syncs.Sync sync : syncsOf(directory)) {
+            sync.run();
         }
-        beneath.syncDirectory(directory);
-        if (!parentsSynced) {
-            beneath.syncDirectory(home.replica(partitionId));
-            home.syncReplicas(creation, beneath);
-            parentsSynced = true;
+    }
+
+    @Override
+    public List<Syncs.Sync> syncsOf(Path directory) {
+        List<Syncs.Sync> syncs = new ArrayList<>();
+        if (exists()) {
+            syncs.add(() -> beneath.syncDirectory(directory));
+            if (!isRootSynced) {
+                syncs.add(() -> {
+                    beneath.syncDirectory(home.replica(partitionId));
+                    isRootSynced = true;
+                });
+            }
+            if (!isRootNamed) {
+                syncs.add(() -> {
+                    home.syncReplicas(creation, beneath);
+                    isRootNamed = true;
+                });
+            }
         }
+        return syncs;
     }
 }

@@ -11,12 +11,14 @@ import io.barnabas.log.segment.AbortedTransactions;
 import io.barnabas.log.segment.DiskFault;
 import io.barnabas.log.segment.Pending;
 import io.barnabas.log.segment.SegmentLog;
+import io.barnabas.log.segment.Syncs;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -299,9 +301,14 @@ final class LogFiles {
 
     /** Syncs the segments, and returns the offset up to which they are durable. May run beside the other methods. */
     long sync() throws IOException {
+        return sync(Syncs.NO_HELPERS);
+    }
+
+    /** As {@link #sync()}, for batches that producers wait for. */
+    long sync(Executor helpers) throws IOException {
         setting.disk().delays().syncBegins();
         try {
-            return segments.flush(setting.metrics().segmentSync::record);
+            return segments.flush(setting.metrics().segmentSync::record, helpers);
         } finally {
             setting.disk().delays().syncEnded();
         }

@@ -176,7 +176,7 @@ final class LogWriter implements DiskLog {
             files.continueTrim();
             files.perform(operations);
             if (setting.flushMode() == FlushMode.SYNC) {
-                noted = files.synced(files.sync());
+                noted = files.synced(files.sync(setting.disk().syncs()));
             }
             writeRecoveryPointIfDue();
             end = segments.logEndOffset();

@@ -285,6 +285,11 @@ final class Segment {
         dirty.set(true);
     }
 
+    /** Whether {@link #flush} has anything to do. */
+    boolean isDirty() {
+        return dirty.get();
+    }
+
     /** Syncs the file, so that all bytes written before the call are durable. */
     void flush(LongConsumer took) throws IOException {
         if (!dirty.getAndSet(false)) {

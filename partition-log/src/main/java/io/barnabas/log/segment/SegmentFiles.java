@@ -96,4 +96,9 @@ public interface SegmentFiles {
 
     /** Syncs a directory, so that the names in it are durable. */
     void syncDirectory(Path directory) throws IOException;
+
+    /** Returns the fsyncs of {@link #syncDirectory}, which may run side by side. */
+    default List<Syncs.Sync> syncsOf(Path directory) {
+        return List.of(() -> syncDirectory(directory));
+    }
 }

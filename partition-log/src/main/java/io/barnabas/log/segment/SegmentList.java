@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongConsumer;
@@ -92,15 +93,29 @@ final class SegmentList {
         return segment;
     }
 
-    /** Syncs the directory, so that the names of new files are durable. */
-    void syncNames() throws IOException {
-        if (directoryDirty.getAndSet(false)) {
-            try {
-                files.syncDirectory(directory);
-            } catch (IOException e) {
-                directoryDirty.set(true);
-                throw DiskFault.ofDirectorySync(directory, e);
-            }
+    /** Whether the name of a file may not be durable. */
+    boolean hasNewNames() {
+        return directoryDirty.get();
+    }
+
+    /** Syncs the directory, so that the names of the existing files are durable, together with other syncs. */
+    void syncNames(List<Syncs.Sync> others, Executor helpers) throws IOException {
+        directoryDirty.set(false);
+        List<Syncs.Sync> syncs = new ArrayList<>(others);
+        for (Syncs.Sync sync : files.syncsOf(directory)) {
+            syncs.add(() -> {
+                try {
+                    sync.run();
+                } catch (IOException e) {
+                    throw DiskFault.ofDirectorySync(directory, e);
+                }
+            });
+        }
+        try {
+            Syncs.runAll(syncs, helpers);
+        } catch (IOException | RuntimeException e) {
+            directoryDirty.set(true);
+            throw e;
         }
     }
 

@@ -11,8 +11,10 @@ import java.io.IOException;
 import java.io.Reader;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
@@ -230,30 +232,46 @@ public final class SegmentLog implements Compactable, Closeable {
      * @throws IOException when the disk failed; then nothing more may be claimed durable
      */
     public long flush() throws IOException {
-        return flush(nanos -> {});
+        return flush(nanos -> {}, Syncs.NO_HELPERS);
     }
 
-    /** As {@link #flush()}; {@code took} is given the nanoseconds of each fsync of a segment. */
-    public synchronized long flush(LongConsumer took) throws IOException {
+    /**
+     * As {@link #flush()}. A crash may keep any part of what is not synced, so the fsyncs need no order.
+     *
+     * @param took is given the nanoseconds of each fsync of a segment
+     * @param helpers may run some of the fsyncs, of which a new segment needs several
+     */
+    public synchronized long flush(LongConsumer took, Executor helpers) throws IOException {
         List<Segment> all = segments.open();
         long end = all.getLast().extent().nextOffset();
+        List<Syncs.Sync> syncs = new ArrayList<>();
         for (Segment segment : all) {
-            if (segment.file().retain()) {
-                try {
-                    segment.flush(took);
-                } finally {
-                    segment.file().release();
-                }
+            if (segment.isDirty()) {
+                syncs.add(() -> flush(segment, took));
             }
         }
         // A first segment without batches need not outlast a crash: it is created again.
         boolean vouched = all.size() > 1
                 || all.getFirst().baseOffset() > 0
                 || all.getFirst().extent().size() > 0;
-        if (vouched) {
-            segments.syncNames();
+        if (vouched && segments.hasNewNames()) {
+            // The first write creates the file.
+            writeBuffered();
+            segments.syncNames(syncs, helpers);
+        } else {
+            Syncs.runAll(syncs, helpers);
         }
         return end;
+    }
+
+    private static void flush(Segment segment, LongConsumer took) throws IOException {
+        if (segment.file().retain()) {
+            try {
+                segment.flush(took);
+            } finally {
+                segment.file().release();
+            }
+        }
     }
 
     /** Removes most of the flushed batches from the page cache, for a log that has no readers. Reads still find them. */
