@@ -31,11 +31,6 @@ public record MachineSize(int processors, long heapBytes) {
         return Math.clamp(processors, 8, 32);
     }
 
-    /** For each log directory. */
-    public int checkpointThreads() {
-        return Math.clamp(processors / 2, 4, 16);
-    }
-
     /** Each thread has a key map of its own outside the heap. */
     public int compactionThreads() {
         return Math.clamp(Math.min(processors / 4, heapBytes / GB), 1, 4);
@@ -49,6 +44,11 @@ public record MachineSize(int processors, long heapBytes) {
     /** More lanes fill a journal faster, and its replay keeps the place of each entry in the heap. */
     public long journalBytes(int lanes) {
         long steps = Math.min(lanes, heapBytes / 4 / JournalConfig.DEFAULT_BYTES);
-        return Math.clamp(steps * JournalConfig.DEFAULT_BYTES, JournalConfig.DEFAULT_BYTES, GB);
+        return Math.clamp(steps * JournalConfig.DEFAULT_BYTES, JournalConfig.DEFAULT_BYTES, JournalConfig.MAX_BYTES);
+    }
+
+    /** The largest round of each journal. Together they take at most a sixteenth of the heap's size, outside of it. */
+    public int journalRoundBytes(int directories) {
+        return Math.clamp(heapBytes / 16 / directories, JournalConfig.ROUND_BYTES, JournalConfig.MAX_ROUND_BYTES);
     }
 }

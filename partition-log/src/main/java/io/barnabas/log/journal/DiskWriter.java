@@ -3,6 +3,7 @@ package io.barnabas.log.journal;
 import io.barnabas.log.FlushMode;
 import io.barnabas.log.MemoryShare;
 import io.barnabas.log.metrics.LogMetrics;
+import io.barnabas.log.rules.JournalPace;
 import io.barnabas.log.segment.DiskFault;
 import io.barnabas.log.segment.SegmentFiles;
 import java.io.IOException;
@@ -55,6 +56,10 @@ public final class DiskWriter {
     private final AtomicLong roundTurns = new AtomicLong();
     private final AtomicLong syncTurns = new AtomicLong();
     private final AtomicBoolean isAwake = new AtomicBoolean();
+
+    /** The calls of {@link #wake} since the last round took its logs. */
+    private final AtomicInteger arrivals = new AtomicInteger();
+
     private final Queue<DiskLog> buffering = new LinkedBlockingQueue<>();
 
     /** The logs whose buffers were left to the checkpoint. */
@@ -69,11 +74,15 @@ public final class DiskWriter {
     /** Whether the journal has failed or ended, so that no round may be written. */
     private volatile boolean suspended;
 
+    private volatile int smallWriteBytes;
+
     // These belong to the thread of the rounds.
     private final List<DiskLog> inRound = new ArrayList<>();
     private @Nullable JournalRound round;
     private @Nullable Journal journal;
     private CompletableFuture<Void> ending = CompletableFuture.completedFuture(null);
+    private int lastArrivals;
+    private boolean wasRoundFull;
     private boolean closed;
 
     /**
@@ -107,6 +116,7 @@ public final class DiskWriter {
         this.threads = threads;
         this.metrics = metrics;
         this.afterRound = afterRound;
+        this.smallWriteBytes = settings.journal().smallWriteBytes();
         this.delays = new DiskDelays(settings.flushMode());
         this.checkpoint =
                 new CheckpointQueue(threads.checkpoints(), settings.journal().filesPerStep());
@@ -140,7 +150,7 @@ public final class DiskWriter {
     }
 
     private boolean isForRound(DiskLog log) {
-        if (!log.hasSmallWrite(settings.journal().smallWriteBytes())) {
+        if (!log.hasSmallWrite(smallWriteBytes)) {
             return false;
         }
         if (suspended) {
@@ -151,8 +161,16 @@ public final class DiskWriter {
                 || settings.journal().fileBytes() > 0 && settings.mayJournal().getAsBoolean();
     }
 
-    /** Begins a round with the logs that were added, unless one is under way: then they share the next. */
+    /**
+     * Begins a round with the logs that were added, unless one is under way: then they share the next. Called once for all
+     * batches that have arrived together.
+     */
     public void wake() {
+        arrivals.incrementAndGet();
+        beginRound();
+    }
+
+    private void beginRound() {
         if (!waiting.isEmpty() && !isAwake.getAndSet(true)) {
             threads.rounds().execute(this::runRound);
         }
@@ -166,7 +184,7 @@ public final class DiskWriter {
         return !threads.isSyncWanted() && !isForRound(log);
     }
 
-    /** The thread for what follows a wait of a log that syncs its own segments. */
+    /** The threads of logs that sync their own segments, for their further fsyncs and for what follows a wait. */
     public Executor syncs() {
         return threads.syncs();
     }
@@ -261,14 +279,14 @@ public final class DiskWriter {
             if (settings.flushMode() == FlushMode.SYNC) {
                 writeDurably();
             } else {
-                gather(null);
+                gather(null, 0);
                 inRound.forEach(DiskLog::roundEnded);
             }
         } finally {
             inRound.clear();
             afterRound.run();
             isAwake.set(false);
-            wake();
+            beginRound();
         }
     }
 
@@ -280,8 +298,11 @@ public final class DiskWriter {
             }
             return;
         }
+        awaitBurst(open.pace());
+        int roundBytes = open.roundBytes();
+        smallWriteBytes = open.pace().smallWriteBytes(settings.journal().smallWriteBytes(), roundBytes);
         JournalRound next = emptyRound();
-        gather(next);
+        wasRoundFull = gather(next, roundBytes);
         if (inRound.isEmpty() || append(open, next)) {
             inRound.forEach(DiskLog::roundEnded);
         } else {
@@ -289,13 +310,27 @@ public final class DiskWriter {
         }
     }
 
-    private void gather(@Nullable JournalRound into) {
-        int small = settings.journal().smallWriteBytes();
-        while (into == null || into.hasRoomFor(small)) {
-            DiskLog log = waiting.poll();
-            if (log == null) {
-                return;
+    /** Without this, the first of a producer's pipelined requests gets an fsync of its own, and the others wait for two. */
+    private void awaitBurst(JournalPace pace) {
+        long pauseNs = wasRoundFull ? 0 : pace.pauseNs(arrivals.get(), lastArrivals);
+        for (int pauses = 0; pauseNs > 0 && pauses < JournalPace.MAX_PAUSES; pauses++) {
+            int before = arrivals.get();
+            threads.clock().pause(pauseNs);
+            if (!JournalPace.hasPaid(before, arrivals.get())) {
+                break;
             }
+        }
+        lastArrivals = arrivals.getAndSet(0);
+    }
+
+    /** Returns whether logs are left for which the round has no room. */
+    private boolean gather(@Nullable JournalRound into, int roundBytes) {
+        int small = smallWriteBytes;
+        while (!waiting.isEmpty()) {
+            if (into != null && !into.makeRoomFor(small, roundBytes)) {
+                return true;
+            }
+            DiskLog log = waiting.remove();
             roundTurns.incrementAndGet();
             if (log.writeSmall(into, small)) {
                 inRound.add(log);
@@ -303,6 +338,7 @@ public final class DiskWriter {
                 syncLater(log);
             }
         }
+        return false;
     }
 
     private boolean append(Journal open, JournalRound full) {
@@ -323,6 +359,12 @@ public final class DiskWriter {
         }
         round.clear();
         return round;
+    }
+
+    private void shrinkRound() {
+        if (round != null) {
+            round.shrink();
+        }
     }
 
     /** Returns the journal, which is begun with the first small write; null when none may be written. */
@@ -358,6 +400,7 @@ public final class DiskWriter {
             if (closed) {
                 return;
             }
+            shrinkRound();
             if (suspended) {
                 resume();
             } else if (journal != null) {
@@ -386,6 +429,7 @@ public final class DiskWriter {
                             if (!suspended && journal != null || ending.isCompletedExceptionally()) {
                                 ending = end();
                             }
+                            shrinkRound();
                             closed = true;
                             suspended = true;
                             return ending;

@@ -1,15 +1,14 @@
 package io.barnabas.log.journal;
 
 import io.barnabas.log.metrics.LogMetrics;
+import io.barnabas.log.rules.JournalPace;
 import io.barnabas.tasks.InternalErrors;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,10 +22,12 @@ final class Journal {
     private static final Logger LOG = LoggerFactory.getLogger(Journal.class);
 
     private final DiskWriter.Disk disk;
+    private final JournalConfig config;
     private final DiskThreads threads;
     private final CheckpointQueue queue;
     private final LogMetrics metrics;
     private final JournalFiles files;
+    private final JournalPace pace = new JournalPace();
     /** The first round that the mark names. Guarded by this object, so that marks are stored in their order. */
     private long firstRound;
 
@@ -44,8 +45,14 @@ final class Journal {
     private record Checkpoint(Set<DiskLog> logs, long nextRound) {}
 
     private Journal(
-            DiskWriter.Disk disk, DiskThreads threads, CheckpointQueue queue, LogMetrics metrics, JournalFiles files) {
+            DiskWriter.Disk disk,
+            JournalConfig config,
+            DiskThreads threads,
+            CheckpointQueue queue,
+            LogMetrics metrics,
+            JournalFiles files) {
         this.disk = disk;
+        this.config = config;
         this.threads = threads;
         this.queue = queue;
         this.metrics = metrics;
@@ -67,13 +74,32 @@ final class Journal {
             throws IOException {
         JournalFiles files = JournalFiles.begin(disk.files(), disk.journal(), config);
         try {
-            Journal journal = new Journal(disk, threads, queue, metrics, files);
-            journal.storeMark(files.append(empty)).join();
+            Journal journal = new Journal(disk, config, threads, queue, metrics, files);
+            files.write(empty, config.roundBytes());
+            files.sync();
+            journal.storeMark(0).join();
             return journal;
         } catch (IOException | CompletionException e) {
             files.close();
             throw new IOException(e.getMessage(), e);
         }
+    }
+
+    JournalPace pace() {
+        return pace;
+    }
+
+    /** Returns the size to which the next round may be filled. It exceeds the usual one only if the journal has the room. */
+    int roundBytes() {
+        long usableBytes = disk.usableBytes().getAsLong();
+        long room = Math.max(activeEnd(usableBytes) - files.used(), due == null ? files.idleEnd(usableBytes) : 0);
+        return Math.clamp(room, config.roundBytes(), pace.roundBytes(config.roundBytes(), config.maxRoundBytes()));
+    }
+
+    /** While the idle file is not free, the active one grows further: bypassing the journal would slow the checkpoint down. */
+    private long activeEnd(long usableBytes) {
+        return files.activeEnd(
+                due == null ? config.fileBytes() : config.limits().fileBytes(), usableBytes);
     }
 
     /**
@@ -84,43 +110,45 @@ final class Journal {
      * @throws IOException when the disk failed; then no more rounds may be written
      */
     boolean append(JournalRound round, List<DiskLog> logs) throws IOException {
-        boolean fits = files.fits(round) || grow();
-        if (fits) {
-            write(round);
-        } else if (due == null) {
-            switchFiles(round);
+        long usableBytes = disk.usableBytes().getAsLong();
+        long end = activeEnd(usableBytes);
+        if (files.used() + round.size() <= end) {
+            write(round, end);
+        } else if (due == null && round.size() <= files.idleEnd(usableBytes)) {
+            switchFiles(round, usableBytes);
         } else {
-            queue.hurry();
+            queue.hurry(pace.maxSyncs());
             return false;
         }
-        if (!fits || files.isHalfUsed()) {
-            queue.hurry();
+        if (due != null) {
+            queue.keepUp(files.used(), files.activeEnd(config.fileBytes(), usableBytes), pace.maxSyncs());
         }
         active.addAll(logs);
         return true;
     }
 
-    private boolean grow() throws IOException {
-        if (!files.grow(disk.usableBytes().getAsLong())) {
-            return false;
-        }
-        // A recovery reads the files to their ends, and needs the sizes only to notice that one was cut.
-        CompletableFuture<Void> _ = storeMark(0);
-        return true;
-    }
-
-    private long write(JournalRound round) throws IOException {
-        long begunNs = System.nanoTime();
-        long sequence = files.append(round);
-        metrics.journalSync.recordSince(begunNs);
+    private void write(JournalRound round, long end) throws IOException {
+        int syncs = queue.syncs();
+        long begunNs = threads.clock().nanos();
+        files.write(round, end);
+        long writtenNs = threads.clock().nanos();
+        boolean hasGrown = files.sync();
+        long syncedNs = threads.clock().nanos();
+        pace.roundEnded(writtenNs - begunNs, syncedNs - writtenNs, syncs);
+        metrics.journalSync.record(syncedNs - begunNs);
         metrics.journalRound(round.entries(), round.size());
-        return sequence;
+        if (hasGrown) {
+            // A recovery reads the files to their ends, and needs the sizes only to notice that one was cut.
+            CompletableFuture<Void> _ = storeMark(0);
+        }
     }
 
     /** Writes a round as the first of the other file, and begins the checkpoint of the file that was active. */
-    private void switchFiles(JournalRound first) throws IOException {
+    private void switchFiles(JournalRound first, long usableBytes) throws IOException {
+        long end = files.idleEnd(usableBytes);
+        Checkpoint next = new Checkpoint(active, files.nextRound());
         files.switchFiles();
-        Checkpoint next = new Checkpoint(active, write(first));
+        write(first, end);
         active = new HashSet<>();
         due = next;
         run(next);
@@ -133,7 +161,7 @@ final class Journal {
      */
     void checkpoint(JournalRound empty) throws IOException {
         if (due == null && !active.isEmpty()) {
-            switchFiles(empty);
+            switchFiles(empty, disk.usableBytes().getAsLong());
         } else if (due != null && running.isDone()) {
             run(due);
         }
@@ -141,7 +169,7 @@ final class Journal {
 
     private void run(Checkpoint checkpoint) {
         long begunNs = System.nanoTime();
-        running = sync(checkpoint.logs(), queue)
+        running = queue.hold(checkpoint.logs())
                 .thenComposeAsync(synced -> storeMark(checkpoint.nextRound()), threads.checkpoints())
                 .handleAsync(
                         (stored, error) -> {
@@ -161,20 +189,6 @@ final class Journal {
         queue.step();
     }
 
-    private static CompletableFuture<Void> sync(Set<DiskLog> logs, Executor on) {
-        return CompletableFuture.allOf(logs.stream()
-                .map(log -> CompletableFuture.runAsync(
-                        () -> {
-                            try {
-                                log.checkpoint();
-                            } catch (IOException e) {
-                                throw new UncheckedIOException(e.getMessage(), e);
-                            }
-                        },
-                        on))
-                .toArray(CompletableFuture[]::new));
-    }
-
     /** Stores the sizes of the files, and that the rounds before a number are not needed. Also called on checkpoint threads. */
     private synchronized CompletableFuture<Void> storeMark(long neededRound) {
         firstRound = Math.max(firstRound, neededRound);
@@ -186,15 +200,16 @@ final class Journal {
      * failed, it may be called again.
      */
     CompletableFuture<Void> end() {
-        queue.hurry();
+        queue.hurry(JournalPace.MAX_SYNCS);
         return running.thenComposeAsync(
                 idle -> {
                     if (due != null) {
                         active.addAll(due.logs());
                     }
                     closeFiles();
-                    return sync(active, threads.checkpoints())
-                            .thenCompose(synced -> disk.marks().store(null));
+                    CompletableFuture<Void> synced = queue.hold(active);
+                    queue.hurry(JournalPace.MAX_SYNCS);
+                    return synced.thenCompose(_ -> disk.marks().store(null));
                 },
                 threads.rounds());
     }

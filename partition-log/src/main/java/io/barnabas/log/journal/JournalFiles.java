@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
  * The two files of a journal, which take turns: rounds are written into the active one while the other is checkpointed. Both
- * are filled with zeros beforehand and then overwritten, so a round needs no space on the disk and its fsync writes no metadata.
+ * grow by zeros that are then overwritten, so most rounds need no space on the disk and their fsyncs write no metadata.
  *
  * <p>One thread writes rounds; another may ask for the {@link #mark} meanwhile.
  */
@@ -24,6 +24,12 @@ final class JournalFiles implements Closeable {
     /** A file grows only while the disk has room for this many times its size. */
     private static final int ROOM_FOR_GROWTH = 8;
 
+    /**
+     * A replay keeps each entry's place in the heap. So a file is used beyond its usual size only while it has fewer entries
+     * than fit into that size with so many bytes each, which is twice the smallest.
+     */
+    private static final int BYTES_PER_ENTRY = 256;
+
     private static final ByteBuffer ZEROS = ByteBuffer.allocateDirect((256 << 10) + JournalRound.BLOCK)
             .alignedSlice(JournalRound.BLOCK)
             .slice(0, 256 << 10);
@@ -34,6 +40,8 @@ final class JournalFiles implements Closeable {
     private final AtomicLongArray sizes = new AtomicLongArray(2);
     private int active;
     private long position;
+    private long writtenSize;
+    private long entries;
     private long nextRound;
 
     private JournalFiles(JournalConfig config, FileChannel first, FileChannel second) {
@@ -70,38 +78,66 @@ final class JournalFiles implements Closeable {
     }
 
     private void prepare(int file) throws IOException {
-        long size = Math.min(channels[file].size() / JournalRound.BLOCK * JournalRound.BLOCK, config.fileBytes());
+        long size = Math.min(blocksOf(channels[file].size()), config.fileBytes());
         channels[file].truncate(size);
-        fill(file, size, Math.max(size, config.roundBytes()));
+        long filled = Math.max(size, config.roundBytes());
+        fill(channels[file], size, filled);
+        channels[file].force(true);
+        sizes.set(file, filled);
     }
 
-    private void fill(int file, long from, long size) throws IOException {
-        FileChannel channel = channels[file].position(from);
+    private static long blocksOf(long bytes) {
+        return bytes / JournalRound.BLOCK * JournalRound.BLOCK;
+    }
+
+    private static void fill(FileChannel channel, long from, long size) throws IOException {
+        channel.position(from);
         for (long at = from; at < size; ) {
             at += channel.write(ZEROS.slice(0, (int) Math.min(ZEROS.capacity(), size - at)));
         }
-        channel.force(true);
-        sizes.set(file, size);
     }
 
-    /** Whether the active file has room for a round. */
-    boolean fits(JournalRound round) {
-        return position + round.size() <= sizes.get(active);
+    /** The bytes that the rounds in the active file take. */
+    long used() {
+        return position;
     }
 
-    /** Whether the rounds in the active file take more than half of the size to which it may grow. */
-    boolean isHalfUsed() {
-        return position > config.fileBytes() / 2;
+    /**
+     * Returns the position up to which the active file may be written. A journal begins small, so that a node with little to
+     * write starts quickly and takes little space.
+     *
+     * @param wanted the size to which the file may grow
+     * @param usableBytes the free space of the disk, most of which is left to the segments
+     */
+    long activeEnd(long wanted, long usableBytes) {
+        return entries < config.fileBytes() / BYTES_PER_ENTRY
+                ? endOf(active, wanted, usableBytes)
+                : Math.min(config.fileBytes(), endOf(active, wanted, usableBytes));
+    }
+
+    /** As {@link #activeEnd}, for the idle file and its usual size. */
+    long idleEnd(long usableBytes) {
+        return endOf(1 - active, config.fileBytes(), usableBytes);
+    }
+
+    private long endOf(int file, long wanted, long usableBytes) {
+        return Math.max(sizes.get(file), Math.min(wanted, blocksOf(usableBytes / ROOM_FOR_GROWTH)));
     }
 
     /** Makes the idle file the active one; its rounds must not be needed any more. */
     void switchFiles() {
         active = 1 - active;
         position = 0;
+        entries = 0;
     }
 
-    /** Writes a round that {@link #fits}; durable on return. Returns its sequence number. */
-    long append(JournalRound round) throws IOException {
+    /**
+     * Writes a round, which {@link #sync} must make durable before the next is written. If the file is too short, it grows with
+     * the same fsync.
+     *
+     * @param end the size that the file may reach, and within which the round ends
+     */
+    void write(JournalRound round, long end) throws IOException {
         ByteBuffer bytes = round.seal(id, nextRound);
         FileChannel channel = channels[active];
         if (position == 0) {
@@ -110,26 +146,27 @@ final class JournalFiles implements Closeable {
         while (bytes.hasRemaining()) {
             channel.write(bytes);
         }
-        channel.force(false);
         position += bytes.limit();
-        return nextRound++;
+        entries += round.entries();
+        writtenSize = sizes.get(active);
+        if (position > writtenSize) {
+            writtenSize = Math.clamp(writtenSize + (long) GROWTH_ROUNDS * config.roundBytes(), position, end);
+            fill(channel, position, writtenSize);
+            channel.position(position);
+        }
     }
 
-    /**
-     * Enlarges the active file so that any round fits, if the configuration and the free space allow that. A journal begins
-     * small, so that a node with little to write starts quickly and takes little space.
-     *
-     * @param usableBytes the free space of the disk, most of which is left to the segments
-     */
-    boolean grow(long usableBytes) throws IOException {
-        long before = sizes.get(active);
-        long size = Math.min(before + (long) GROWTH_ROUNDS * config.roundBytes(), config.fileBytes());
-        if (size < position + config.roundBytes() || size > usableBytes / ROOM_FOR_GROWTH) {
-            return false;
-        }
-        fill(active, before, size);
-        channels[active].position(position);
-        return true;
+    /** Makes the written round durable, and returns whether the file has grown. */
+    boolean sync() throws IOException {
+        channels[active].force(false);
+        nextRound++;
+        // Only now may a mark have the size, or a power cut would look like a file that was cut.
+        return sizes.getAndSet(active, writtenSize) < writtenSize;
+    }
+
+    /** The sequence number that the next round gets. */
+    long nextRound() {
+        return nextRound;
     }
 
     /** Returns the mark by which the rounds from {@code firstRound} on are needed. */

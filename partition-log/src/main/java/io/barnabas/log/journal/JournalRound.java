@@ -1,8 +1,10 @@
 package io.barnabas.log.journal;
 
+import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
 import java.util.UUID;
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The entries that one write and one fsync of the journal make durable. Each round begins at a block of its own, so that a torn
@@ -25,12 +27,18 @@ public final class JournalRound {
     private static final int CRC_AT = 20;
     private static final byte[] ZEROS = new byte[BLOCK];
 
-    private final ByteBuffer bytes;
+    private final ByteBuffer usual;
+    private ByteBuffer bytes;
+
+    /** The memory of a round that has outgrown the usual buffer. The collector might never free it. */
+    private @Nullable Arena enlarged;
+
     private int entries;
 
     /** @param capacity a multiple of the block size */
     JournalRound(int capacity) {
-        bytes = ByteBuffer.allocateDirect(capacity + BLOCK).alignedSlice(BLOCK).slice(0, capacity);
+        usual = ByteBuffer.allocateDirect(capacity + BLOCK).alignedSlice(BLOCK).slice(0, capacity);
+        bytes = usual;
         clear();
     }
 
@@ -73,8 +81,32 @@ public final class JournalRound {
         return entry;
     }
 
-    boolean hasRoomFor(int size) {
-        return bytes.remaining() >= ENTRY_HEADER + size;
+    /** Makes room for an entry, unless the round would then take more than {@code mostBytes} of a file. */
+    boolean makeRoomFor(int size, int mostBytes) {
+        int needed = padded(bytes.position() + ENTRY_HEADER + size);
+        if (needed > mostBytes) {
+            return false;
+        }
+        if (needed > bytes.capacity()) {
+            Arena arena = Arena.ofShared();
+            int capacity = Math.clamp(2L * bytes.capacity(), needed, mostBytes);
+            use(arena.allocate(capacity, BLOCK).asByteBuffer().put(bytes.slice(0, bytes.position())), arena);
+        }
+        return true;
+    }
+
+    /** Empties the round, and frees the memory that it has gained. */
+    void shrink() {
+        use(usual, null);
+        clear();
+    }
+
+    private void use(ByteBuffer next, @Nullable Arena memory) {
+        if (enlarged != null) {
+            enlarged.close();
+        }
+        bytes = next;
+        enlarged = memory;
     }
 
     int entries() {

@@ -67,13 +67,12 @@ public final class JournalScan implements Closeable {
             Path path = JournalFiles.fileOf(directory, file);
             if (exists(files, directory, path)) {
                 try (FileChannel channel = files.open(path)) {
-                    long size = Math.min(channel.size(), JournalConfig.ROUND_BYTES);
-                    ByteBuffer first = read(channel, 0, (int) size);
-                    if (size >= JournalRound.HEADER
-                            && JournalRound.sizeOf(first) <= size
-                            && JournalRound.isIntact(first.limit((int) JournalRound.sizeOf(first)))) {
-                        return Optional.of(read(
-                                files, directory, new JournalMark(JournalRound.journalIdOf(first), 0, 0, 0, true)));
+                    Optional<ByteBuffer> first = channel.size() < JournalRound.HEADER
+                            ? Optional.empty()
+                            : readRound(channel, 0, read(channel, 0, JournalRound.HEADER));
+                    if (first.isPresent()) {
+                        long id = JournalRound.journalIdOf(first.get());
+                        return Optional.of(read(files, directory, new JournalMark(id, 0, 0, 0, true)));
                     }
                 }
             }
@@ -97,10 +96,10 @@ public final class JournalScan implements Closeable {
         for (long at = 0; at + JournalRound.HEADER <= size; ) {
             ByteBuffer header = read(channel, at, JournalRound.HEADER);
             boolean isNeeded = JournalRound.journalIdOf(header) == mark.id()
-                    && JournalRound.sequenceOf(header) >= mark.firstRound()
-                    && JournalRound.sizeOf(header) <= Math.min(size - at, JournalConfig.ROUND_BYTES);
-            ByteBuffer round = isNeeded ? read(channel, at, (int) JournalRound.sizeOf(header)) : header;
-            if (isNeeded && JournalRound.isIntact(round)) {
+                    && JournalRound.sequenceOf(header) >= mark.firstRound();
+            Optional<ByteBuffer> intact = isNeeded ? readRound(channel, at, header) : Optional.empty();
+            if (intact.isPresent()) {
+                ByteBuffer round = intact.get();
                 List<JournalRound.Entry> found = new ArrayList<>();
                 for (round.position(JournalRound.HEADER); round.hasRemaining(); ) {
                     found.add(JournalRound.readEntry(round, file, at));
@@ -111,6 +110,15 @@ public final class JournalScan implements Closeable {
                 at += JournalRound.BLOCK;
             }
         }
+    }
+
+    /** Reads the round that a header claims, without its padding; empty unless it is intact. */
+    private static Optional<ByteBuffer> readRound(FileChannel channel, long position, ByteBuffer header)
+            throws IOException {
+        long size = JournalRound.sizeOf(header);
+        return size <= Math.min(channel.size() - position, JournalConfig.MAX_ROUND_BYTES)
+                ? Optional.of(read(channel, position, (int) size)).filter(JournalRound::isIntact)
+                : Optional.empty();
     }
 
     private static boolean exists(SegmentFiles files, Path directory, Path file) throws IOException {
@@ -143,12 +151,15 @@ public final class JournalScan implements Closeable {
 
     private static ByteBuffer read(FileChannel channel, long position, int size) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(size);
-        while (bytes.hasRemaining()) {
-            if (channel.read(bytes, position + bytes.position()) < 0) {
+        for (int at = 0; at < size; ) {
+            // The JDK reads through a direct buffer of the same size, which the thread keeps.
+            int read = channel.read(bytes.slice(at, Math.min(size - at, JournalConfig.ROUND_BYTES)), position + at);
+            if (read < 0) {
                 throw new EOFException("a file became shorter while it was read");
             }
+            at += read;
         }
-        return bytes.flip();
+        return bytes;
     }
 
     /** Why batches that were durable may be missing; empty when the journal is whole. */

@@ -10,6 +10,7 @@
  * </pre>
  *
  * {@link io.barnabas.log.journal.DiskWriter} runs the rounds, and {@link io.barnabas.log.journal.JournalScan} reads them back.
+ * {@link io.barnabas.log.rules.JournalPace} sizes rounds and checkpoints by the disk's speed.
  */
 @NullMarked
 package io.barnabas.log.journal;

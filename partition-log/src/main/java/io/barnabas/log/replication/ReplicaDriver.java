@@ -353,7 +353,9 @@ final class ReplicaDriver {
     private void submit() {
         // Followers come first: once a batch is written it has to be read from the file.
         leader.replicate();
-        lane.wakeAtEndOfRound(log.submit());
+        if (log.hasStaged()) {
+            lane.wakeAtEndOfRound(log.submit());
+        }
     }
 
     ReplicaInbox inbox() {

@@ -457,6 +457,11 @@ final class ReplicaLog implements Closeable {
         return writer.queueTurns();
     }
 
+    /** Whether appended batches wait for {@link #submit}. */
+    boolean hasStaged() {
+        return queue.hasStaged();
+    }
+
     /** Passes the appended batches to the disk's writer, and returns it: the caller wakes it once for all its logs. */
     DiskWriter submit() {
         if (queue.submit()) {

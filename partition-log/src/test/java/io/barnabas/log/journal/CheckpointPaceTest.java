@@ -11,6 +11,8 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.UUID;
@@ -49,7 +51,7 @@ class CheckpointPaceTest {
         writer = new DiskWriter(
                 new DiskWriter.Disk(SegmentFiles.direct(), directory, this::store, () -> usableBytes, () -> usableLogs),
                 new DiskWriter.Settings(FlushMode.SYNC, CONFIG, () -> true, new MemoryShare("buffers", 1)),
-                new DiskThreads(tasks::add, tasks::add, tasks::add),
+                new DiskThreads(tasks::add, tasks::add, tasks::add, new ManualClock()),
                 metrics,
                 () -> {});
         writeRound(35);
@@ -140,15 +142,15 @@ class CheckpointPaceTest {
     }
 
     @Test
-    void aCheckpointHurriesWhenTheOtherFileIsHalfUsed() {
+    void aCheckpointKeepsUpWithTheOtherFileAndEndsWhenThreeQuartersAreUsed() {
         run(writer::tick);
-        for (int rounds = 1; rounds < FILE_ROUNDS / 2; rounds++) {
+        List<Integer> progress = new ArrayList<>();
+        for (int rounds = 1; rounds < FILE_ROUNDS * 3 / 4; rounds++) {
             writeRound(1);
+            progress.add(synced);
         }
-        assertThat(synced).isEqualTo(PER_STEP);
 
-        writeRound(1);
-        assertThat(synced).isEqualTo(35);
+        assertThat(progress).containsExactly(PER_STEP, PER_STEP, 11, 14, 17, 20, 23, 26, 29, 32, 35);
         assertThat(metrics.bypassedFullJournal.sum()).isZero();
     }
 
@@ -193,7 +195,7 @@ class CheckpointPaceTest {
         assertThat(synced).isZero();
 
         writeRound(1);
-        assertThat(synced).isEqualTo(35 + FILE_ROUNDS - 2);
+        assertThat(synced).isEqualTo(PER_STEP);
         assertThat(Files.size(directory.resolve("0.journal"))).isEqualTo(CONFIG.fileBytes());
     }
 

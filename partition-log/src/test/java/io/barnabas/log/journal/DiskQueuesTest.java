@@ -23,8 +23,9 @@ class DiskQueuesTest {
     private final DiskWriter writer = new DiskWriter(
             new DiskWriter.Disk(
                     SegmentFiles.direct(), Path.of("unused"), mark -> new CompletableFuture<>(), () -> 0, () -> 0),
-            new DiskWriter.Settings(FlushMode.ASYNC, JournalConfig.of(0), () -> false, new MemoryShare("buffers", 1)),
-            new DiskThreads(rounds::add, syncs::add, Runnable::run),
+            new DiskWriter.Settings(
+                    FlushMode.ASYNC, JournalConfig.of(0, 0, () -> 0), () -> false, new MemoryShare("buffers", 1)),
+            new DiskThreads(rounds::add, syncs::add, Runnable::run, new ManualClock()),
             new LogMetrics(),
             () -> {});
 

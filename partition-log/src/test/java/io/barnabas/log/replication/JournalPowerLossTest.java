@@ -18,13 +18,14 @@ class JournalPowerLossTest {
 
     private static final int ACTIONS = 200;
 
-    @Test
-    void nothingDurableIsLostAtWhicheverWriteOrSyncThePowerGoes() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void nothingDurableIsLostAtWhicheverWriteOrSyncThePowerGoes(boolean isSlow) throws Exception {
         Seeds.run("power cut at every step", Seeds.bound(1, 6), random -> {
             long seed = random.nextLong();
             boolean wasCut = true;
             for (int step = 0; wasCut; step++) {
-                JournalSimulation simulation = new JournalSimulation(seed, Sabotage.NONE);
+                JournalSimulation simulation = new JournalSimulation(seed, Sabotage.NONE, isSlow);
                 wasCut = simulation.work(ACTIONS, step);
                 simulation.crashAndCheck();
             }
@@ -36,6 +37,19 @@ class JournalPowerLossTest {
         Seeds.run("series of power cuts", Seeds.bound(3, 15), random -> {
             JournalSimulation simulation = series(random.nextLong(), Sabotage.NONE);
             assertThat(simulation.metrics.journalRounds.sum()).isPositive();
+        });
+    }
+
+    @Test
+    void nothingDurableIsLostWhenRoundsAndFilesGrowOnASlowDisk() throws Exception {
+        Seeds.run("power cuts on a slow disk", Seeds.bound(1, 10), random -> {
+            JournalSimulation simulation = new JournalSimulation(random.nextLong(), Sabotage.NONE, true);
+            for (int cut = 0; cut < 60; cut++) {
+                simulation.work(5 * ACTIONS, random.nextInt(1_000));
+                simulation.crashAndCheck();
+            }
+            assertThat(simulation.largeRounds).isPositive();
+            assertThat(simulation.lateRounds).isPositive();
         });
     }
 

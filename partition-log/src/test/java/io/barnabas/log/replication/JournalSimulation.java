@@ -14,6 +14,7 @@ import io.barnabas.log.journal.JournalMark;
 import io.barnabas.log.journal.JournalScan;
 import io.barnabas.log.journal.JournaledWrite;
 import io.barnabas.log.journal.LogIdentity;
+import io.barnabas.log.journal.ManualClock;
 import io.barnabas.log.metrics.LogMetrics;
 import io.barnabas.log.producer.ProducerMemory;
 import io.barnabas.log.producer.ProducerThreads;
@@ -31,6 +32,7 @@ import io.barnabas.log.segment.ForwardingFiles;
 import io.barnabas.log.segment.PowerLossFiles;
 import io.barnabas.log.segment.SegmentFiles;
 import io.barnabas.log.segment.SegmentLogConfig;
+import io.barnabas.log.segment.Syncs;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -63,7 +65,10 @@ final class JournalSimulation {
     enum Sabotage {
         NONE,
         JOURNAL_NOT_SYNCED,
+        GROWTH_NOT_SYNCED,
+        GROWTH_MARKED_BEFORE_ITS_SYNC,
         LARGE_WRITE_NOT_SYNCED,
+        LARGE_WRITE_WITHOUT_DIRECTORIES,
         CHECKPOINT_WITHOUT_SEGMENTS,
         CHECKPOINT_WITHOUT_DIRECTORIES,
         MARK_NOT_STORED,
@@ -76,6 +81,12 @@ final class JournalSimulation {
     private static final Path JOURNAL = Path.of("/disk/journal");
     private static final int SMALL = 700;
     private static final JournalConfig CONFIG = new JournalConfig(16 << 10, 8 << 10, SMALL, 1, 1);
+
+    /** On a slow disk, rounds and files outgrow these sizes. */
+    private static final JournalConfig SLOW_CONFIG =
+            new JournalConfig(32 << 10, 4 << 10, SMALL, 1, 1, new JournalConfig.Limits(48 << 10, () -> 8 << 10));
+
+    private static final long SLOW_FSYNC_NS = 20_000_000;
     private static final SegmentLogConfig SEGMENTS =
             new SegmentLogConfig(1_500, 3_600_000, 300, DecompressionBudget.alone());
     /** Enough for some of the logs, so that batches are written both at once and later. */
@@ -85,6 +96,14 @@ final class JournalSimulation {
 
     final LogMetrics metrics = new LogMetrics();
 
+    /** The number of rounds that were larger than usual. */
+    int largeRounds;
+
+    /** The number of rounds that were written beyond the usual size of a file. */
+    int lateRounds;
+
+    private final boolean isSlow;
+    private final JournalConfig config;
     private final SplittableRandom random;
     private final Sabotage sabotage;
     private final List<Log> logs = new ArrayList<>();
@@ -94,6 +113,7 @@ final class JournalSimulation {
     private final Deque<Runnable> rounds = new ArrayDeque<>();
     private final Deque<Runnable> syncs = new ArrayDeque<>();
     private final Deque<Runnable> checkpoints = new ArrayDeque<>();
+    private final ManualClock clock = new ManualClock();
     private Deque<Runnable> running;
     private PowerLossFiles disk;
     private SegmentFiles files;
@@ -103,10 +123,17 @@ final class JournalSimulation {
     private boolean refusesSnapshots;
 
     JournalSimulation(long seed, Sabotage sabotage) throws IOException {
+        this(seed, sabotage, false);
+    }
+
+    /** @param isSlow whether fsyncs take long, and more logs write in bursts */
+    JournalSimulation(long seed, Sabotage sabotage, boolean isSlow) throws IOException {
+        this.isSlow = isSlow;
+        this.config = isSlow ? SLOW_CONFIG : CONFIG;
         this.random = new SplittableRandom(seed);
         this.sabotage = sabotage;
         use(new PowerLossFiles(random.split()));
-        for (int i = 1; i <= 3; i++) {
+        for (int i = 1; i <= (isSlow ? 10 : 3); i++) {
             Log log = new Log(new UUID(0, i));
             logs.add(log);
             log.open(ReplicaLog.Replay.NOTHING);
@@ -119,10 +146,19 @@ final class JournalSimulation {
         List.of(rounds, syncs, checkpoints).forEach(Deque::clear);
         writer = new DiskWriter(
                 new DiskWriter.Disk(files, JOURNAL, this::storeMark, () -> Long.MAX_VALUE, () -> Long.MAX_VALUE),
-                new DiskWriter.Settings(FlushMode.SYNC, CONFIG, () -> true, new MemoryShare("buffers", BUFFERS)),
-                new DiskThreads(rounds::add, syncs::add, checkpoints::add),
+                new DiskWriter.Settings(FlushMode.SYNC, config, () -> true, new MemoryShare("buffers", BUFFERS)),
+                new DiskThreads(rounds::add, this::onSyncThread, checkpoints::add, clock),
                 metrics,
                 () -> {});
+    }
+
+    /** The fsyncs of one log come in any order when another thread helps it. */
+    private void onSyncThread(Runnable task) {
+        if (task.getClass().getEnclosingClass() == Syncs.class && random.nextBoolean()) {
+            task.run();
+        } else {
+            syncs.add(task);
+        }
     }
 
     private CompletableFuture<Void> storeMark(byte[] mark) {
@@ -155,7 +191,9 @@ final class JournalSimulation {
         disk.cutPowerAtStep(cutAtStep);
         for (int i = 0; i < actions && !disk.isLost(); i++) {
             int choice = random.nextInt(100);
-            if (choice < 25) {
+            if (isSlow && choice < 3) {
+                logs.stream().filter(log -> !log.isTruncating).forEach(log -> log.append(SMALL / 3));
+            } else if (choice < 25) {
                 logs.get(random.nextInt(logs.size())).change();
             } else if (choice < 27) {
                 writer.tick();
@@ -365,6 +403,12 @@ final class JournalSimulation {
             log.open(replay);
         }
         RecoveryPoint.await(store(MARK, null));
+        if (random.nextBoolean()) {
+            // The next journal then has to grow again.
+            for (Path file : files.list(JOURNAL).stream().sorted().toList()) {
+                files.delete(file);
+            }
+        }
     }
 
     private List<JournaledWrite> writesOf(JournalScan scan, LogIdentity log) {
@@ -574,6 +618,20 @@ final class JournalSimulation {
         }
     }
 
+    private void markSize(Path file, long size) throws IOException {
+        JournalMark mark = JournalMark.decode(stored.get(MARK));
+        boolean isFirst = file.endsWith("0.journal");
+        stored.put(
+                MARK,
+                new JournalMark(
+                                mark.id(),
+                                mark.firstRound(),
+                                isFirst ? size : mark.bytes0(),
+                                isFirst ? mark.bytes1() : size,
+                                false)
+                        .encode());
+    }
+
     /** Leaves out the syncs that the sabotage names. */
     private final class Sabotaged extends ForwardingFiles {
 
@@ -583,7 +641,9 @@ final class JournalSimulation {
 
         @Override
         public void syncDirectory(Path directory) throws IOException {
-            if (sabotage != Sabotage.CHECKPOINT_WITHOUT_DIRECTORIES || running != checkpoints) {
+            boolean isLeftOut = sabotage == Sabotage.CHECKPOINT_WITHOUT_DIRECTORIES && running == checkpoints
+                    || sabotage == Sabotage.LARGE_WRITE_WITHOUT_DIRECTORIES && running == syncs;
+            if (!isLeftOut) {
                 super.syncDirectory(directory);
             }
         }
@@ -591,9 +651,17 @@ final class JournalSimulation {
         @Override
         public FileChannel open(Path file) throws IOException {
             boolean isSegment = file.toString().endsWith(".log");
+            boolean isJournal = file.startsWith(JOURNAL);
             return new ForwardingChannel(super.open(file)) {
+                private long syncedSize;
+
                 @Override
                 public int write(ByteBuffer bytes) throws IOException {
+                    // A round begins with the journal's id, and the space that a file gains with zeros.
+                    if (isJournal && bytes.getLong(0) != 0) {
+                        largeRounds += bytes.remaining() > config.roundBytes() ? 1 : 0;
+                        lateRounds += position() >= config.fileBytes() ? 1 : 0;
+                    }
                     if (isSegment ? refusesSegments : refusesSnapshots && file.endsWith("producers.tmp")) {
                         throw new IOException("No space left on device");
                     }
@@ -602,8 +670,16 @@ final class JournalSimulation {
 
                 @Override
                 public void force(boolean metaData) throws IOException {
+                    boolean isRound = isJournal && !metaData;
+                    boolean hasGrown = isRound && size() > syncedSize;
+                    syncedSize = size();
+                    clock.pause(isSlow ? SLOW_FSYNC_NS : 0);
+                    if (hasGrown && sabotage == Sabotage.GROWTH_MARKED_BEFORE_ITS_SYNC) {
+                        markSize(file, size());
+                    }
                     boolean isLeftOut = switch (sabotage) {
-                        case JOURNAL_NOT_SYNCED -> file.startsWith(JOURNAL) && !metaData && running == rounds;
+                        case JOURNAL_NOT_SYNCED -> isRound && running == rounds;
+                        case GROWTH_NOT_SYNCED -> hasGrown;
                         case LARGE_WRITE_NOT_SYNCED -> isSegment && running == syncs;
                         case CHECKPOINT_WITHOUT_SEGMENTS -> isSegment && running == checkpoints;
                         default -> false;

@@ -130,7 +130,9 @@ public final class FeatureLevels {
         /** Shards of groups number their proposals, and the quorum's leader moves them by command. */
         COORDINATION_AT_LEADER(11, "commits that wait for one round trip"),
         /** The state of a transaction that is ending may name a group with offsets in the next one. */
-        OVERLAPPING_TRANSACTIONS(11, "offsets that do not wait for the markers of the previous transaction");
+        OVERLAPPING_TRANSACTIONS(11, "offsets that do not wait for the markers of the previous transaction"),
+        /** Earlier releases would not replay a round of the journal that is larger than 1 MiB. */
+        LARGE_ROUNDS(11, "more small batches for each fsync of a slow disk");
 
         private final int level;
         private final String words;

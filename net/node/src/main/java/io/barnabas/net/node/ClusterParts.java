@@ -1,7 +1,6 @@
 package io.barnabas.net.node;
 
 import io.barnabas.log.FlushMode;
-import io.barnabas.log.journal.JournalConfig;
 import io.barnabas.log.replication.PartitionHost;
 import io.barnabas.log.replication.PartitionHostConfig;
 import io.barnabas.log.replication.ReplicaHost;
@@ -188,7 +187,10 @@ final class ClusterParts {
                 // A replica deletes nothing by this node's file, before it has the settings of its topic.
                 TopicConfigs.resolve(Map.of(), config.broker().explicit()).holdingDeletions(true),
                 flush,
-                JournalConfig.of(SizedSettings.of(config).journalBytes()),
+                SizedSettings.of(config)
+                        .journal(
+                                directories.logDirectories().size(),
+                                () -> quorum.image().has(FeatureLevels.Feature.LARGE_ROUNDS)),
                 context.configAt(quorum.image()).host(context.storage(), new QuorumLogStarts(quorum)),
                 config.log().retentionCheck().toMillis(),
                 config.log().scrub(),
