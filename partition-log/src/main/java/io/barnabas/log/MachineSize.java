@@ -36,7 +36,7 @@ public record MachineSize(int processors, long heapBytes) {
         return Math.clamp(Math.min(processors / 4, heapBytes / GB), 1, 4);
     }
 
-    /** Each works for one partition at a time. They share the 100 connections of the store's client with all other calls. */
+    /** Each works for one partition at a time. They share the connections of the store's client with all other calls. */
     public int uploadThreads() {
         return Math.clamp(processors, 8, 24);
     }
