@@ -40,7 +40,7 @@ public final class TransactionMachine {
     static final long TIMEOUT_MS = 10_000;
 
     /** The heap for a transactional id, without its characters. */
-    private static final long ID_BYTES = 490;
+    private static final long ID_BYTES = 500;
 
     private final Supplier<TransactionSettings> settings;
     private final Supplier<OptionalLong> producerIds;
