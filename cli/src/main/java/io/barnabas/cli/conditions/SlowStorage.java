@@ -1,14 +1,14 @@
 package io.barnabas.cli.conditions;
 
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
-import java.nio.file.StandardOpenOption;
 import io.barnabas.cli.conditions.rules.Conditions;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -49,8 +49,7 @@ public final class SlowStorage {
      */
     public static SlowStorage build(Conditions conditions, Path directory, Optional<Path> bucket) {
         Optional<Path> slowBucket = bucket.filter(_ -> conditions.bucketMs() > 0);
-        SlowStorage storage =
-                conditions.fsyncMs() > 0 || slowBucket.isPresent() ? build(directory, slowBucket) : NONE;
+        SlowStorage storage = conditions.fsyncMs() > 0 || slowBucket.isPresent() ? build(directory, slowBucket) : NONE;
         storage.impose(conditions);
         return storage;
     }

@@ -1,7 +1,7 @@
 package io.barnabas.cli.conditions;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.barnabas.cli.conditions.rules.Conditions;

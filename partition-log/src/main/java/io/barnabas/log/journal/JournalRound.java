@@ -82,6 +82,7 @@ public final class JournalRound {
     }
 
     /** Makes room for an entry, unless the round would then take more than {@code mostBytes} of a file. */
+    @SuppressWarnings("MustBeClosedChecker") // The arena is closed when the round gets its next buffer.
     boolean makeRoomFor(int size, int mostBytes) {
         int needed = padded(bytes.position() + ENTRY_HEADER + size);
         if (needed > mostBytes) {
