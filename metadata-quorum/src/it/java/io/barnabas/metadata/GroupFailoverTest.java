@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
+import io.barnabas.metadata.group.GroupCoordinator;
 import io.barnabas.metadata.group.GroupCoordinatorConfig;
 import io.barnabas.metadata.group.NodeGroupCoordinator;
 import io.barnabas.metadata.rules.CommandReply;
@@ -17,6 +18,7 @@ import io.barnabas.metadata.rules.group.GroupSettings;
 import io.barnabas.metadata.rules.group.GroupSummary;
 import io.barnabas.metadata.rules.image.Coordinator;
 import io.barnabas.metadata.rules.image.Endpoint;
+import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.GroupShards;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.transaction.TransactionSettings;
@@ -213,6 +215,61 @@ class GroupFailoverTest {
 
         assertThat(deletion.get(60, TimeUnit.SECONDS)).isEqualTo(new GroupResponse.Done());
         assertThat(node.groupRecords().offsets(group)).isEmpty();
+    }
+
+    @Test
+    void aCoordinatorThatAppliesLateListsTheGroupsThatItWasGiven() throws Exception {
+        int late = quorum.leader() % 3 + 1;
+        RatisMetadataQuorum node = quorum.node(late);
+        node.standForElection(false);
+        accept(new MetadataCommand.RaiseFeatureLevel(FeatureLevels.NEWEST));
+        String group = groupOf(late % 3 + 1, "group");
+        CompletableFuture<GroupCoordinator.Listing> listing;
+
+        // The state machine needs this monitor to store the join, so it does not get to the move.
+        synchronized (node.groupRecords().log()) {
+            join(group);
+            move(group, late);
+            listing = coordinators.get(late).listForClient();
+            assertThat(coordinators.get(late).list().get(60, TimeUnit.SECONDS).groups())
+                    .isEmpty();
+        }
+
+        GroupCoordinator.Listing listed = listing.get(60, TimeUnit.SECONDS);
+        assertThat(!listed.isComplete() || !listed.groups().isEmpty())
+                .as("has the group, or says that some may be missing: %s", listed)
+                .isTrue();
+    }
+
+    @Test
+    void aFormerCoordinatorListsAGroupForOneMoreSecond() throws Exception {
+        accept(new MetadataCommand.RaiseFeatureLevel(FeatureLevels.NEWEST));
+        String group = groupOf(1, "group");
+        // A busy machine can take longer than that for a move and a list.
+        await().atMost(Duration.ofMinutes(3)).until(() -> {
+            int from = image().coordinator(group).nodeId();
+            if (!(answer(commit(group, "", -1, 1)) instanceof GroupResponse.OffsetsChanged)) {
+                return false;
+            }
+            move(group, from % 3 + 1);
+            return !listedBy(from).isEmpty();
+        });
+
+        await().atMost(Duration.ofMinutes(3))
+                .until(() ->
+                        listedBy(1).size() + listedBy(2).size() + listedBy(3).size() == 1);
+    }
+
+    private List<GroupSummary> listedBy(int node) throws Exception {
+        return coordinators.get(node).listForClient().get(60, TimeUnit.SECONDS).groups();
+    }
+
+    private void move(String group, int node) throws Exception {
+        var move = new MetadataCommand.ShardMove(
+                GroupShards.of(group), image().coordinator(group).epoch(), node);
+        assertThat(quorum.node(quorum.leader()).propose(new MetadataCommand.MoveShards(List.of(move))))
+                .succeedsWithin(Duration.ofMinutes(1))
+                .isInstanceOf(CommandResult.Accepted.class);
     }
 
     @Test

@@ -26,14 +26,24 @@ public interface GroupCoordinator extends AutoCloseable {
     /** Sends a request to the coordinator of its transactional id, in the same way. */
     CompletableFuture<TransactionResponse> submit(TransactionRequest request);
 
-    /** The transactional ids that this node coordinates; empty until it has read them all. The future never fails. */
+    /** The transactional ids of the shards that {@link #listForClient} covers; empty if some may be missing. The future never fails. */
     CompletableFuture<Optional<List<TransactionSummary>>> transactions();
 
     /** Returns the groups in the shards that this node coordinates; never fails. */
     CompletableFuture<Listing> list();
 
-    /** The groups of a node. They are not complete while shards wait for a new epoch. */
-    record Listing(List<GroupSummary> groups, boolean isComplete) {}
+    /**
+     * Returns this node's part of a list that a client gathers from all nodes; never fails. It covers each shard that was given to
+     * this node before the call, and those that have just left it.
+     */
+    default CompletableFuture<Listing> listForClient() {
+        return list();
+    }
+
+    /** The groups of a node. They are not complete while shards wait for a new epoch, or the node stops. */
+    record Listing(List<GroupSummary> groups, boolean isComplete) {
+        static final Listing NONE = new Listing(List.of(), false);
+    }
 
     /** Notes which share of its limits the last reading of the groups' lag has used. */
     default void reportLagLoad(double share) {}

@@ -1,6 +1,7 @@
 package io.barnabas.metadata.group;
 
 import io.barnabas.metadata.GroupRecords;
+import io.barnabas.metadata.MetadataBarrier;
 import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.ProducerIds;
 import io.barnabas.metadata.rules.CommandResult;
@@ -40,6 +41,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -55,6 +57,7 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
     private static final int MAX_REQUESTS_QUEUED = 50_000;
     private static final long TICK_MS = 20;
     private static final long RETRY_MS = 200;
+    private static final long CATCH_UP_MS = 5_000;
     private static final long MAX_CLOCK_ERROR_MS = 2_000;
 
     private final MetadataQuorum quorum;
@@ -70,7 +73,9 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
 
     private final AtomicInteger queued = new AtomicInteger();
     private final MetadataQuorum.Subscription subscription;
+    private final MetadataBarrier barrier;
     private volatile double lagLoad;
+    private volatile boolean isClosed;
 
     /** The coordinator's thread alone uses this field and those below. */
     private final Map<Integer, Shard> shards = new HashMap<>();
@@ -78,6 +83,7 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
     /** Shards that wait for a new epoch, with their old one, which is not used any more. */
     private final Map<Integer, Long> renewing = new HashMap<>();
 
+    private final DepartedShards departed = new DepartedShards();
     private final Proposer proposer = new Proposer(new ProposerOwner());
 
     private MetadataImage appliedImage = MetadataImage.EMPTY;
@@ -91,6 +97,7 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
         this.records = records;
         this.config = config;
         this.markers = markers;
+        this.barrier = new MetadataBarrier(quorum);
         this.clockOffsetMs = config.clockMs().getAsLong() - elapsedMs();
         this.budget = new ShardBudget(config.budget());
         this.producerIds = new ProducerIds(quorum, config.nodeId());
@@ -251,36 +258,60 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
 
     @Override
     public CompletableFuture<Listing> list() {
-        CompletableFuture<Listing> answer = new CompletableFuture<>();
-        if (!execute(() -> listOnceLoaded(answer))) {
-            answer.complete(new Listing(List.of(), false));
-        }
-        return answer;
+        return onceLoaded(isLoaded -> new Listing(collect(Shard::groups, List.of()), isLoaded), Listing.NONE);
     }
 
-    /** Waits for shards that are loading, as other requests do, but not for new epochs, which need the quorum. */
-    private void listOnceLoaded(CompletableFuture<Listing> answer) {
-        boolean isComplete = hasLoadedAll();
-        if (isComplete || !renewing.isEmpty() || thread.isShutdown()) {
-            answer.complete(new Listing(collectFromShards(Shard::groups), isComplete));
-        } else {
-            thread.schedule(guarded(() -> listOnceLoaded(answer)), TICK_MS, TimeUnit.MILLISECONDS);
-        }
+    @Override
+    public CompletableFuture<Listing> listForClient() {
+        return catchUp()
+                .thenCompose(isCurrent -> onceLoaded(
+                        isLoaded -> new Listing(collect(Shard::groups, departed.groups()), isCurrent && isLoaded),
+                        Listing.NONE));
     }
 
     @Override
     public CompletableFuture<Optional<List<TransactionSummary>>> transactions() {
-        CompletableFuture<Optional<List<TransactionSummary>>> answer = new CompletableFuture<>();
-        if (!execute(() -> answer.complete(
-                hasLoadedAll() ? Optional.of(collectFromShards(Shard::transactions)) : Optional.empty()))) {
-            answer.complete(Optional.empty());
+        return catchUp()
+                .thenCompose(isCurrent -> onceLoaded(
+                        isLoaded -> isCurrent && isLoaded
+                                ? Optional.of(collect(Shard::transactions, departed.transactions()))
+                                : Optional.empty(),
+                        Optional.empty()));
+    }
+
+    /**
+     * Completes with whether this node knows of all shards that were given to it. A node that has lost the quorum gets none, and
+     * lists what it has.
+     */
+    private CompletableFuture<Boolean> catchUp() {
+        return config.trusted().getAsBoolean()
+                ? barrier.pass().orTimeout(CATCH_UP_MS, TimeUnit.MILLISECONDS).handle((_, error) -> error == null)
+                : CompletableFuture.completedFuture(true);
+    }
+
+    /**
+     * Waits for shards that are loading, as other requests do, but not for new epochs, which need the quorum.
+     *
+     * @param read gets whether all shards are loaded
+     * @param stopping the result while the node stops
+     */
+    private <T> CompletableFuture<T> onceLoaded(Function<Boolean, T> read, T stopping) {
+        CompletableFuture<T> answer = new CompletableFuture<>();
+        if (!execute(() -> readIfLoaded(read, stopping, answer))) {
+            answer.complete(stopping);
         }
         return answer;
     }
 
-    private boolean hasLoadedAll() {
+    private <T> void readIfLoaded(Function<Boolean, T> read, T stopping, CompletableFuture<T> answer) {
         followImage();
-        return renewing.isEmpty() && shards.values().stream().noneMatch(Shard::isLoading);
+        if (isClosed) {
+            answer.complete(stopping);
+        } else if (!renewing.isEmpty() || shards.values().stream().noneMatch(Shard::isLoading)) {
+            answer.complete(read.apply(renewing.isEmpty()));
+        } else {
+            thread.schedule(guarded(() -> readIfLoaded(read, stopping, answer)), TICK_MS, TimeUnit.MILLISECONDS);
+        }
     }
 
     @Override
@@ -293,14 +324,14 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
         return records.offsets(group);
     }
 
-    private <T> List<T> collectFromShards(Function<Shard, List<T>> listed) {
-        return shards.values().stream()
-                .flatMap(shard -> listed.apply(shard).stream())
+    private <T> List<T> collect(Function<Shard, List<T>> listed, List<T> others) {
+        return Stream.concat(shards.values().stream().flatMap(shard -> listed.apply(shard).stream()), others.stream())
                 .toList();
     }
 
     private void tick() {
         followClock();
+        departed.expire(elapsedMs());
         if (!config.trusted().getAsBoolean()) {
             // This node may not learn that it has lost its shards, and their clients would wait for as long.
             renew(shards.values().stream().filter(Shard::hasRequests).collect(Collectors.toSet()));
@@ -329,6 +360,7 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
             boolean mine = registered && coordinator.nodeId() == config.nodeId();
             if (shard != null && (!mine || shard.epoch() != coordinator.epoch())) {
                 shards.remove(number);
+                departed.left(number, shard.groups(), shard.transactions(), elapsedMs());
                 shard.lost(GroupError.NOT_COORDINATOR, "another node coordinates the group now");
                 proposer.changed(shard);
             }
@@ -382,6 +414,7 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
      */
     private void load(Shard shard) {
         shards.put(shard.number(), shard);
+        departed.returned(shard.number());
         GroupMachine groups = new GroupMachine(config.settings(), records, UUID::randomUUID);
         TransactionMachine transactions = new TransactionMachine(
                 config.transactionSettings(),
@@ -528,6 +561,7 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
 
     @Override
     public void close() {
+        isClosed = true;
         subscription.close();
         execute(() -> {
             shards.values().forEach(shard -> shard.lost(GroupError.COORDINATOR_NOT_AVAILABLE, "the node is stopping"));

@@ -4,11 +4,11 @@ import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.Durations;
 import io.barnabas.cli.shared.Output;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListTransactionsOptions;
 import org.apache.kafka.clients.admin.TransactionListing;
@@ -49,13 +49,11 @@ final class TransactionListCommand extends ClientCommand implements Runnable {
             options.filterOnDuration(openFor.toMillis());
         }
         try (Admin admin = cluster.admin()) {
-            List<Map<String, Object>> rows = cluster
-                    .get(admin.listTransactions(options).all())
-                    .stream()
-                    .sorted(Comparator.comparing(TransactionListing::transactionalId))
-                    .map(TransactionListCommand::row)
-                    .toList();
-            output.rows(spec.commandLine().getOut(), rows);
+            // Two nodes list an id that has just moved.
+            Map<String, Map<String, Object>> rows = new TreeMap<>();
+            cluster.get(admin.listTransactions(options).all())
+                    .forEach(listing -> rows.put(listing.transactionalId(), row(listing)));
+            output.rows(spec.commandLine().getOut(), List.copyOf(rows.values()));
         }
     }
 

@@ -131,9 +131,10 @@ public final class GroupLagReader {
 
         private int offsets;
 
-        /** Returns false if it ends at a limit. */
+        /** Returns false if it ends at a limit, or shards are missing. */
         boolean readAll() throws InterruptedException, ExecutionException, TimeoutException {
-            List<GroupSummary> all = new ArrayList<>(await(coordinator.list()).groups());
+            GroupCoordinator.Listing listing = await(coordinator.list());
+            List<GroupSummary> all = new ArrayList<>(listing.groups());
             all.sort(Comparator.comparing(GroupLagReader::isEmpty).thenComparing(GroupSummary::group));
             for (int from = 0; from < all.size(); from += GROUPS_AT_ONCE) {
                 List<GroupSummary> some = all.subList(from, Math.min(all.size(), from + GROUPS_AT_ONCE));
@@ -148,7 +149,7 @@ public final class GroupLagReader {
                 // Virtual threads are not preempted, and the node's heartbeats need one too.
                 Thread.yield();
             }
-            return true;
+            return listing.isComplete();
         }
 
         private List<Position> positions(Asked asked)

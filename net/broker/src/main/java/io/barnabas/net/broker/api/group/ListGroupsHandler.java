@@ -31,7 +31,7 @@ public final class ListGroupsHandler implements ApiHandler<ListGroupsRequestData
         Access access = context.access().quietly();
         boolean all = access.allowsCluster(Operation.DESCRIBE);
         return broker.groups()
-                .list()
+                .listForClient()
                 .thenApply(listing -> new ListGroupsResponseData()
                         .setErrorCode((listing.isComplete() ? Errors.NONE : Errors.COORDINATOR_LOAD_IN_PROGRESS).code())
                         .setGroups(listing.groups().stream()

@@ -113,7 +113,9 @@ const MOST_LAGS = 2000
  * members are skipped last.
  */
 export async function groups(known) {
-  const { all, silent } = await everywhere(known, node => groupsOf(node))
+  const { all: listed, silent } = await everywhere(known, node => groupsOf(node))
+  // Two nodes list a group that has just moved.
+  const all = [...new Map(listed.map(one => [one.groupId, one])).values()]
   all.sort((a, b) => (a.groupState === 'Empty') - (b.groupState === 'Empty') || a.groupId.localeCompare(b.groupId))
   const found = await withLags(all.slice(0, MOST_LAGS))
   const skipped = all.slice(MOST_LAGS).map(one => ({ ...one, partitions: [] }))

@@ -2,6 +2,8 @@ import { html, useState } from './vendor/preact-htm.js'
 import { cluster, everywhere, kafka, requireDone } from './api.js'
 import { Answer, Command, confirmAction, number, operands, Silent, Table, useAnswer } from './parts.js'
 
+const NOT_COORDINATOR = 16
+
 async function look() {
   const known = await cluster()
   const { all, silent } = await everywhere(known, async node => {
@@ -9,7 +11,8 @@ async function look() {
     if (!listed.length) return []
     const { transactionStates: described } = await kafka(
       'DESCRIBE_TRANSACTIONS', { transactionalIds: listed.map(one => one.transactionalId) }, { node })
-    return described.map(one => ({ ...one, node }))
+    // A node lists an id that has just moved, but does not describe it.
+    return described.filter(one => one.errorCode !== NOT_COORDINATOR).map(one => ({ ...one, node }))
   })
   return { silent, transactions: all.sort((a, b) => isOpen(b) - isOpen(a) || a.transactionalId.localeCompare(b.transactionalId)) }
 }
