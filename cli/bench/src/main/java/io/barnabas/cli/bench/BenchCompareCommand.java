@@ -191,8 +191,9 @@ final class BenchCompareCommand implements Runnable {
     @Option(
             names = "--markdown",
             paramLabel = "FILE",
-            description = "Also write a table of the main figures to this Markdown file, between the lines '<!--"
-                    + " bench compare -->' and '<!-- end of bench compare -->'.")
+            description =
+                    "Also write a table of the main figures to this existing Markdown file, between the lines '<!--"
+                            + " bench compare -->' and '<!-- end of bench compare -->'.")
     private Optional<Path> markdown = Optional.empty();
 
     @Option(
@@ -346,7 +347,7 @@ final class BenchCompareCommand implements Runnable {
 
     private Comparison compare(List<Workload> planned, Conditions conditions) {
         ComparedSystem baseline = earlier.<ComparedSystem>map(home -> BarnabasSystem.earlier(home, barnabasConfig, tls))
-                .orElseGet(this::kafka);
+                .orElseGet(() -> kafka(planned));
         List<ComparedSystem> systems = new ArrayList<>(List.of(baseline, new BarnabasSystem(barnabasConfig, tls)));
         if (earlier.isEmpty() && flush == Flush.DEFAULT) {
             systems.add(new SyncingKafka(baseline));
@@ -375,8 +376,10 @@ final class BenchCompareCommand implements Runnable {
                 : new WarmUp(Duration.ofSeconds(Math.min(WARM_SECONDS, firstWarmUp)), Duration.ofSeconds(firstWarmUp));
     }
 
-    private ComparedSystem kafka() {
-        Path libraries = KafkaJars.fetch(work.path(), kafkaVersion);
+    private ComparedSystem kafka(List<Workload> planned) {
+        Path libraries = planned.stream().anyMatch(KafkaSystem::takesPartIn)
+                ? KafkaJars.fetch(work.path(), kafkaVersion)
+                : KafkaJars.directory(work.path(), kafkaVersion);
         return new KafkaSystem(kafkaVersion, libraries, List.of(kafkaJava.split(" +")), kafkaConfig, tls);
     }
 

@@ -18,8 +18,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
 
 /** Reports a measurement, on the screen and in files. */
 final class BenchReport {
@@ -29,14 +31,39 @@ final class BenchReport {
     @Mixin
     private Output output;
 
-    @Option(names = "--json", paramLabel = "FILE", description = "Also write all measurements to this file as JSON.")
+    @Option(
+            names = "--json",
+            paramLabel = "FILE",
+            converter = Writable.class,
+            description = "Also write all measurements to this file as JSON.")
     private Optional<Path> json = Optional.empty();
 
     @Option(
             names = "--html",
             paramLabel = "FILE",
+            converter = Writable.class,
             description = "Also write a self-contained HTML page with tables and charts to this file.")
     private Optional<Path> html = Optional.empty();
+
+    /** Refuses a file that cannot be written, before a measurement would be lost. */
+    static final class Writable implements ITypeConverter<Path> {
+
+        @Override
+        public Path convert(String text) {
+            Path file = Path.of(text);
+            Path directory = file.toAbsolutePath().getParent();
+            if (directory == null || Files.isDirectory(file)) {
+                throw new TypeConversionException(text + " is a directory");
+            }
+            if (!Files.isDirectory(directory)) {
+                throw new TypeConversionException("there is no directory " + directory);
+            }
+            if (!Files.isWritable(Files.exists(file) ? file : directory)) {
+                throw new TypeConversionException("you may not write " + text);
+            }
+            return file;
+        }
+    }
 
     void tell(PrintWriter out, Measurement measurement) {
         List<Map<String, Object>> rows = new ArrayList<>();

@@ -113,7 +113,7 @@ public final class CompareRun {
                 Runtime.getRuntime().removeShutdownHook(atExit);
             }
         }
-        return comparison();
+        return comparison(!isBrokenOff());
     }
 
     private List<Turn> turns(List<Workload> workloads) {
@@ -166,8 +166,12 @@ public final class CompareRun {
         clusters.close();
     }
 
-    private Comparison comparison() {
-        return new Comparison(systems.get(0).name(), systems.get(1).name(), settings.shown(), runs, failures);
+    private Comparison comparison(boolean isFinished) {
+        List<String> failed = new ArrayList<>(failures);
+        if (!isFinished) {
+            failed.add("the comparison has not finished");
+        }
+        return new Comparison(systems.get(0).name(), systems.get(1).name(), settings.shown(), runs, failed);
     }
 
     /** Runs all rounds of a workload, or of a pair. */
@@ -250,7 +254,7 @@ public final class CompareRun {
     /** Holds the lock of {@link #breakOff}, so that this process does not end in the middle of writing a report. */
     private synchronized void save(Consumer<Comparison> afterEach) {
         if (!brokenOff) {
-            afterEach.accept(comparison());
+            afterEach.accept(comparison(false));
         }
     }
 

@@ -13,6 +13,8 @@ import java.util.Objects;
 /** Fetches Apache Kafka and its MirrorMaker from Maven Central, once for each version. */
 public final class KafkaJars {
 
+    private static final String LIBRARIES = "lib";
+
     private KafkaJars() {}
 
     /**
@@ -21,7 +23,16 @@ public final class KafkaJars {
      * @param cache the directory where the jars of all versions are kept
      */
     public static Path fetch(Path cache, String version) {
-        return fetch(cache.resolve("kafka-" + version), "kafka-broker.xml", version);
+        return fetch(home(cache, version), "kafka-broker.xml", version);
+    }
+
+    /** Returns the directory that {@link #fetch} would fill. */
+    public static Path directory(Path cache, String version) {
+        return home(cache, version).resolve(LIBRARIES);
+    }
+
+    private static Path home(Path cache, String version) {
+        return cache.resolve("kafka-" + version);
     }
 
     /** Returns the directory of the jars of MirrorMaker 2, and fetches them when they are missing. */
@@ -30,7 +41,7 @@ public final class KafkaJars {
     }
 
     private static Path fetch(Path home, String pomName, String version) {
-        Path libraries = home.resolve("lib");
+        Path libraries = home.resolve(LIBRARIES);
         Path complete = home.resolve("complete");
         if (Files.exists(complete)) {
             return libraries;

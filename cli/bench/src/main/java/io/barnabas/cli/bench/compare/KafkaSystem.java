@@ -64,12 +64,15 @@ public final class KafkaSystem implements ComparedSystem {
     }
 
     /** Leaves out {@code join}, because a new broker has no offsets to fetch. */
+    public static boolean takesPartIn(Workload workload) {
+        return workload.kind() != Workload.Kind.JOIN
+                && !workload.shape().isSpecial()
+                && !workload.text("kafka").equals("none");
+    }
+
     @Override
     public Optional<Workload> adapt(Workload workload) {
-        return Optional.of(workload)
-                .filter(_ -> workload.kind() != Workload.Kind.JOIN
-                        && !workload.shape().isSpecial()
-                        && !workload.text("kafka").equals("none"));
+        return Optional.of(workload).filter(KafkaSystem::takesPartIn);
     }
 
     @Override

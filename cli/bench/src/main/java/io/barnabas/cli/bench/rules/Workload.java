@@ -333,6 +333,10 @@ public record Workload(String name, String group, Kind kind, Map<String, String>
         if (!pair.find()) {
             return List.of(parse(text, changed));
         }
+        if (text.indexOf('/') != text.lastIndexOf('/')) {
+            throw new IllegalArgumentException(
+                    "'" + text + "' has too many values; only one parameter may have two, and none more");
+        }
         if (pair.group(1).equals(pair.group(2))) {
             throw new IllegalArgumentException("the two values in '" + text + "' must differ");
         }

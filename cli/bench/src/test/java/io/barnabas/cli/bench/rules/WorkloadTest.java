@@ -158,8 +158,6 @@ class WorkloadTest {
                 "commits:nodes=0",
                 "commits:kafka=sync",
                 "encoded:lanes=1/1",
-                "encoded:lanes=1/2/3",
-                "encoded:lanes=1/2:size=3/4",
                 "failover:nodes=1",
                 "failover:fault=stop"
             })
@@ -167,5 +165,12 @@ class WorkloadTest {
         assertThatThrownBy(() -> Workload.parseAll(List.of(text), List.of(), List.of(), Map.of()))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("'");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"encoded:lanes=1/2/3", "encoded:lanes=1/2:size=3/4"})
+    void tooManyValuesAreReportedAsTyped(String text) {
+        assertThatThrownBy(() -> Workload.parseAll(List.of(text), List.of(), List.of(), Map.of()))
+                .hasMessageStartingWith("'" + text + "' has too many values");
     }
 }
