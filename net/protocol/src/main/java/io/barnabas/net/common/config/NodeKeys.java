@@ -242,13 +242,13 @@ public final class NodeKeys {
             the reserve by a quarter. -1 means an eighth of the volume, but at most 512 MiB. 0 means no reserve.""");
     public static final Setting<Long> LOG_JOURNAL_BYTES =
             STORAGE.add("log.journal.bytes", longInteger(0, JournalConfig.MAX_BYTES), JournalConfig.DEFAULT_BYTES, """
-            Maximum size of the journal of each log directory. A journal starts at 2 MiB, even if this value is
+            Maximum size of the journal of each log directory. If it is not set, the journal may have 128 MiB for each
+            lane, up to a quarter of the heap, and grows further when checkpoints do not end in time, to 1 GiB at most.
+            Any value that you set, also the default, prevents that. A journal starts at 2 MiB, even if this value is
             smaller. One fsync of the journal makes the small batches of all partitions durable. A larger journal
             needs fewer checkpoints, but takes longer to replay after a crash. With 0, no journal is written and each
             partition syncs its own segment; once the node has started with 0 and all its replicas work, you can
-            delete the journal directory. If it is not set, a node raises it to 128 MiB for each lane, up to a quarter
-            of the heap and at most 1 GiB, and lets the journal grow further, up to 1 GiB, when checkpoints do not end
-            in time. A larger journal shrinks with the first small write after a restart.""");
+            delete the journal directory. A larger journal shrinks with the first small write after a restart.""");
     public static final Setting<Boolean> LOG_FOLLOWER_EVICT =
             STORAGE.add("log.follower.cache.evict", bool(), true, """
             Whether followers evict synced records from the page cache, which leaves more of the cache to leaders.
