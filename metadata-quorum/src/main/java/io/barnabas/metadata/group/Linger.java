@@ -19,6 +19,9 @@ final class Linger {
     static final int MAX_IN_FLIGHT = 16;
     static final long MIN_OVERLAP_NS = 2_000_000;
 
+    private static final long OVERLAP_PER_COMMIT_NS = 1_000_000;
+    static final long MAX_BUSY_OVERLAP_NS = 20_000_000;
+
     private int expected;
     private long tookNs;
     private long untilNs;
@@ -39,8 +42,13 @@ final class Linger {
         return commits >= expected ? 0 : Math.max(0, untilNs - nowNs);
     }
 
-    /** Returns how much longer any records wait while a proposal is in flight, so that proposals leave evenly in a round trip. */
-    long overlapDelayNs(long lastSentNs, long nowNs) {
-        return Math.max(0, Math.max(MIN_OVERLAP_NS, tookNs / MAX_IN_FLIGHT) - (nowNs - lastSentNs));
+    /**
+     * Returns how much longer any records wait while a proposal is in flight, so that proposals leave evenly in a round trip. Many
+     * commits wait longer: a busy coordinator would otherwise spend its processors on small proposals.
+     */
+    long overlapDelayNs(int commits, long lastSentNs, long nowNs) {
+        long busyNs = Math.min(commits * OVERLAP_PER_COMMIT_NS, MAX_BUSY_OVERLAP_NS);
+        long apartNs = Math.max(Math.max(MIN_OVERLAP_NS, tookNs / MAX_IN_FLIGHT), busyNs);
+        return Math.max(0, apartNs - (nowNs - lastSentNs));
     }
 }

@@ -127,7 +127,7 @@ final class Proposer {
         long nowNs = owner.nowNs();
         int commits = unsentCommits();
         long delayNs = Math.max(
-                inFlight.isEmpty() ? 0 : linger.overlapDelayNs(inFlight.getLast().sentNs, nowNs),
+                inFlight.isEmpty() ? 0 : linger.overlapDelayNs(commits, inFlight.getLast().sentNs, nowNs),
                 ready.stream().anyMatch(Shard::isUrgent) ? 0 : linger.delayNs(commits, nowNs));
         if (delayNs > 0) {
             proposeAt(nowNs + delayNs, nowNs);

@@ -29,6 +29,15 @@ class LingerTest {
     }
 
     @Test
+    void manyCommitsOverlapAProposalLaterThanOneButWithinTheLimit() {
+        assertThat(linger.overlapDelayNs(1, 0, 0)).isEqualTo(Linger.MIN_OVERLAP_NS);
+        assertThat(linger.overlapDelayNs(10, 0, 0))
+                .isBetween(Linger.MIN_OVERLAP_NS + 1, Linger.MAX_BUSY_OVERLAP_NS - 1);
+        assertThat(linger.overlapDelayNs(50_000, 0, 0)).isEqualTo(Linger.MAX_BUSY_OVERLAP_NS);
+        assertThat(linger.overlapDelayNs(50_000, 0, Linger.MAX_BUSY_OVERLAP_NS)).isZero();
+    }
+
+    @Test
     void everyWaitEndsWhenItWasAnnouncedToAndWithinTheLimit() throws Exception {
         Seeds.run("linger", 200, random -> {
             // System.nanoTime may have any origin.
