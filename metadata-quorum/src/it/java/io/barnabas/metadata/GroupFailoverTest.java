@@ -260,6 +260,37 @@ class GroupFailoverTest {
                         listedBy(1).size() + listedBy(2).size() + listedBy(3).size() == 1);
     }
 
+    @Test
+    void aFormerCoordinatorListsAGroupForAsLongAsItIsAbsent() throws Exception {
+        accept(new MetadataCommand.RaiseFeatureLevel(FeatureLevels.NEWEST));
+        String group = groupOf(1, "group");
+        assertThat(answer(commit(group, "", -1, 1))).isInstanceOf(GroupResponse.OffsetsChanged.class);
+        int from = image().coordinator(group).nodeId();
+
+        isTrusted = false;
+        move(group, from % 3 + 1);
+
+        await().during(Duration.ofSeconds(2))
+                .atMost(Duration.ofMinutes(1))
+                .until(() -> listedBy(from).size() == 1
+                        && coordinators.get(from).list().get().groups().isEmpty());
+    }
+
+    @Test
+    void aRestartedNodeListsTheGroupsOfAllShardsButNoDeletedOne() throws Exception {
+        String kept = groupOf(2, "kept");
+        String deleted = groupOf(3, "deleted");
+        join(kept);
+        assertThat(answer(commit(deleted, "", -1, 1))).isInstanceOf(GroupResponse.OffsetsChanged.class);
+        coordinators.get(1).restarted();
+        assertThat(answer(new GroupRequest.DeleteGroup(deleted))).isNotInstanceOf(GroupResponse.Failed.class);
+
+        coordinators.get(1).restarted();
+
+        assertThat(listedBy(1)).extracting(GroupSummary::group).containsExactly(kept);
+        await().atMost(Duration.ofMinutes(3)).until(() -> listedBy(1).isEmpty());
+    }
+
     private List<GroupSummary> listedBy(int node) throws Exception {
         return coordinators.get(node).listForClient().get(60, TimeUnit.SECONDS).groups();
     }

@@ -40,6 +40,12 @@ public interface GroupCoordinator extends AutoCloseable {
         return list();
     }
 
+    /**
+     * Notes that clients are about to be served again after a restart. Some may still wait for a list from the earlier process. Its
+     * shards are unknown, so lists cover all shards for a few seconds.
+     */
+    default void restarted() {}
+
     /** The groups of a node. They are not complete while shards wait for a new epoch, or the node stops. */
     record Listing(List<GroupSummary> groups, boolean isComplete) {
         static final Listing NONE = new Listing(List.of(), false);

@@ -3,11 +3,9 @@ package io.barnabas.metadata.group;
 import io.barnabas.metadata.GroupRecords;
 import io.barnabas.metadata.MetadataBarrier;
 import io.barnabas.metadata.MetadataQuorum;
-import io.barnabas.metadata.ProducerIds;
 import io.barnabas.metadata.rules.CommandResult;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.group.GroupError;
-import io.barnabas.metadata.rules.group.GroupMachine;
 import io.barnabas.metadata.rules.group.GroupRecord;
 import io.barnabas.metadata.rules.group.GroupRequest;
 import io.barnabas.metadata.rules.group.GroupResponse;
@@ -15,7 +13,6 @@ import io.barnabas.metadata.rules.image.Coordinator;
 import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.GroupShards;
 import io.barnabas.metadata.rules.image.MetadataImage;
-import io.barnabas.metadata.rules.transaction.TransactionMachine;
 import io.barnabas.metadata.rules.transaction.TransactionRequest;
 import io.barnabas.metadata.rules.transaction.TransactionResponse;
 import io.barnabas.metadata.rules.transaction.TransactionSummary;
@@ -28,19 +25,19 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -64,13 +61,9 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
     private final GroupRecords records;
     private final GroupCoordinatorConfig config;
     private final TransactionMarkers markers;
-    private final ProducerIds producerIds;
+    private final ShardReader reader;
     private final ShardBudget budget;
     private final ScheduledExecutorService thread = TaskRunner.newThreads("group-coordinator", 1);
-    /** Loading does not yield its thread, so all shards at once would keep other virtual threads from running. */
-    private final Semaphore loading =
-            new Semaphore(Math.max(2, Runtime.getRuntime().availableProcessors() / 2), true);
-
     private final AtomicInteger queued = new AtomicInteger();
     private final MetadataQuorum.Subscription subscription;
     private final MetadataBarrier barrier;
@@ -100,7 +93,7 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
         this.barrier = new MetadataBarrier(quorum);
         this.clockOffsetMs = config.clockMs().getAsLong() - elapsedMs();
         this.budget = new ShardBudget(config.budget());
-        this.producerIds = new ProducerIds(quorum, config.nodeId());
+        this.reader = new ShardReader(quorum, records, config);
         this.subscription = quorum.subscribe(image -> execute(() -> applyImage(image)));
         config.tasks()
                 .start(
@@ -258,25 +251,51 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
 
     @Override
     public CompletableFuture<Listing> list() {
-        return onceLoaded(isLoaded -> new Listing(collect(Shard::groups, List.of()), isLoaded), Listing.NONE);
+        return onceLoaded(isLoaded -> new Listing(collect(Shard::groups), isLoaded), Listing.NONE);
     }
 
     @Override
     public CompletableFuture<Listing> listForClient() {
-        return catchUp()
-                .thenCompose(isCurrent -> onceLoaded(
-                        isLoaded -> new Listing(collect(Shard::groups, departed.groups()), isCurrent && isLoaded),
-                        Listing.NONE));
+        return forClient(Shard::groups, reader::groups)
+                .thenApply(all -> all.map(groups -> new Listing(groups, true)).orElse(Listing.NONE));
     }
 
     @Override
     public CompletableFuture<Optional<List<TransactionSummary>>> transactions() {
+        return forClient(Shard::transactions, reader::transactions);
+    }
+
+    @Override
+    public void restarted() {
+        execute(() -> {
+            IntStream.range(0, GroupShards.COUNT).forEach(number -> departed.left(number, elapsedMs()));
+            departed.absent(elapsedMs());
+        });
+    }
+
+    /** Lists this node's shards from memory, and the {@link DepartedShards} from the store; empty if some may be missing. */
+    private <T> CompletableFuture<Optional<List<T>>> forClient(
+            Function<Shard, List<T>> listed, Function<List<Integer>, CompletableFuture<List<T>>> stored) {
+        CompletableFuture<Optional<List<T>>> incomplete = CompletableFuture.completedFuture(Optional.empty());
         return catchUp()
                 .thenCompose(isCurrent -> onceLoaded(
-                        isLoaded -> isCurrent && isLoaded
-                                ? Optional.of(collect(Shard::transactions, departed.transactions()))
-                                : Optional.empty(),
-                        Optional.empty()));
+                        isLoaded -> isCurrent && isLoaded ? withDeparted(collect(listed), stored) : incomplete,
+                        incomplete))
+                .thenCompose(Function.identity());
+    }
+
+    private <T> CompletableFuture<Optional<List<T>>> withDeparted(
+            List<T> own, Function<List<Integer>, CompletableFuture<List<T>>> stored) {
+        List<Integer> numbers = departed.numbers().stream()
+                .filter(number -> !shards.containsKey(number))
+                .toList();
+        return stored.apply(numbers)
+                .thenApply(read ->
+                        Optional.of(Stream.concat(own.stream(), read.stream()).toList()))
+                .exceptionally(error -> {
+                    InternalErrors.reportIfUnexpected("listing the shards that have moved", error);
+                    return Optional.empty();
+                });
     }
 
     /**
@@ -324,15 +343,20 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
         return records.offsets(group);
     }
 
-    private <T> List<T> collect(Function<Shard, List<T>> listed, List<T> others) {
-        return Stream.concat(shards.values().stream().flatMap(shard -> listed.apply(shard).stream()), others.stream())
+    private <T> List<T> collect(Function<Shard, List<T>> listed) {
+        return shards.values().stream()
+                .flatMap(shard -> listed.apply(shard).stream())
                 .toList();
     }
 
     private void tick() {
         followClock();
+        boolean isTrusted = config.trusted().getAsBoolean();
+        if (!isTrusted || !renewing.isEmpty()) {
+            departed.absent(elapsedMs());
+        }
         departed.expire(elapsedMs());
-        if (!config.trusted().getAsBoolean()) {
+        if (!isTrusted) {
             // This node may not learn that it has lost its shards, and their clients would wait for as long.
             renew(shards.values().stream().filter(Shard::hasRequests).collect(Collectors.toSet()));
         }
@@ -359,10 +383,7 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
             Shard shard = shards.get(number);
             boolean mine = registered && coordinator.nodeId() == config.nodeId();
             if (shard != null && (!mine || shard.epoch() != coordinator.epoch())) {
-                shards.remove(number);
-                departed.left(number, shard.groups(), shard.transactions(), elapsedMs());
-                shard.lost(GroupError.NOT_COORDINATOR, "another node coordinates the group now");
-                proposer.changed(shard);
+                drop(shard, GroupError.NOT_COORDINATOR, "another node coordinates the group now");
             }
             if (!mine || renewing.getOrDefault(number, coordinator.epoch()) != coordinator.epoch()) {
                 renewing.remove(number);
@@ -414,35 +435,32 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
      */
     private void load(Shard shard) {
         shards.put(shard.number(), shard);
-        departed.returned(shard.number());
-        GroupMachine groups = new GroupMachine(config.settings(), records, UUID::randomUUID);
-        TransactionMachine transactions = new TransactionMachine(
-                config.transactionSettings(),
-                producerIds::poll,
-                producerIds::isCurrent,
-                () -> image().has(FeatureLevels.Feature.OVERLAPPING_TRANSACTIONS));
-        Thread.ofVirtual().name("group-shard-" + shard.number()).start(() -> {
-            loading.acquireUninterruptibly();
-            try {
-                records.scan(shard.number(), groups::replay);
-                records.scanTransactions(shard.number(), transactions::replay);
-                execute(() -> loaded(shard, groups, transactions));
-            } catch (RuntimeException e) {
-                if (!InternalErrors.reportIfUnexpected("loading group shard " + shard.number(), e)) {
-                    LOG.error("the groups of shard {} cannot be read; retrying in {} ms", shard.number(), RETRY_MS, e);
-                }
-                execute(() -> renew(Set.of(shard)));
-            } finally {
-                loading.release();
-            }
-        });
+        Callbacks.whenComplete(
+                reader.load(shard.number()),
+                (machines, error) -> execute(() -> {
+                    if (error != null) {
+                        failedToLoad(shard, error);
+                    } else if (shards.get(shard.number()) == shard) {
+                        inShard(shard, () -> shard.loaded(Objects.requireNonNull(machines), this));
+                        proposer.propose();
+                    }
+                }));
     }
 
-    private void loaded(Shard shard, GroupMachine groups, TransactionMachine transactions) {
-        if (shards.get(shard.number()) == shard) {
-            inShard(shard, () -> shard.loaded(groups, transactions, this));
-            proposer.propose();
+    private void failedToLoad(Shard shard, Throwable error) {
+        if (!InternalErrors.reportIfUnexpected("loading group shard " + shard.number(), error)) {
+            LOG.error("the groups of shard {} cannot be read; retrying in {} ms", shard.number(), RETRY_MS, error);
         }
+        renew(Set.of(shard));
+    }
+
+    private void drop(Shard shard, GroupError why, String message) {
+        shards.remove(shard.number());
+        if (!shard.isEmpty()) {
+            departed.left(shard.number(), elapsedMs());
+        }
+        shard.lost(why, message);
+        proposer.changed(shard);
     }
 
     private final class ProposerOwner implements Proposer.Owner {
@@ -497,9 +515,8 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
     private void renew(Set<Shard> dropped) {
         boolean any = false;
         for (Shard shard : dropped) {
-            if (shards.remove(shard.number(), shard)) {
-                shard.lost(GroupError.COORDINATOR_NOT_AVAILABLE, "the group's coordinator is moving to a new epoch");
-                proposer.changed(shard);
+            if (shards.get(shard.number()) == shard) {
+                drop(shard, GroupError.COORDINATOR_NOT_AVAILABLE, "the group's coordinator is moving to a new epoch");
                 renewing.put(shard.number(), shard.epoch());
                 any = true;
             }

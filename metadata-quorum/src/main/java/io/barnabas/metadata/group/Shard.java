@@ -85,7 +85,7 @@ final class Shard {
     private boolean isMeasured;
 
     /** The state of the shard's groups and transactions. */
-    private record Machines(GroupMachine groups, TransactionMachine transactions) {}
+    record Machines(GroupMachine groups, TransactionMachine transactions) {}
 
     /** An action that waits until the shard has committed that many records. */
     private record Waiting(long records, Runnable action) {}
@@ -130,11 +130,10 @@ final class Shard {
     }
 
     /** Starts to serve requests from the state that was read. */
-    void loaded(GroupMachine groups, TransactionMachine transactions, Moment moment) {
-        Machines read = new Machines(groups, transactions);
+    void loaded(Machines read, Moment moment) {
         machines = read;
-        take(groups.loaded(moment.nowMs(), moment.image()));
-        take(transactions.loaded(moment.nowMs()), transactions, moment);
+        take(read.groups().loaded(moment.nowMs(), moment.image()));
+        take(read.transactions().loaded(moment.nowMs()), read.transactions(), moment);
         measure(read, moment.nowMs());
         whenLoaded.forEach(action -> action.accept(read));
         whenLoaded.clear();
@@ -268,6 +267,11 @@ final class Shard {
         if (machines != null) {
             take(machines.groups().topicsDeleted(topics, nowMs));
         }
+    }
+
+    /** Whether the shard is loaded, and has neither a group nor a transactional id. */
+    boolean isEmpty() {
+        return !isLoading() && groups().isEmpty() && transactions().isEmpty();
     }
 
     List<GroupSummary> groups() {

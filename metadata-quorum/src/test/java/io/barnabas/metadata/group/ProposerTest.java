@@ -145,9 +145,10 @@ class ProposerTest {
                     (_, _, _) -> new CompletableFuture<>(),
                     new ShardBudget(new StateBudget(1L << 30, () -> MetadataImage.EMPTY)));
             shards[number].loaded(
-                    new GroupMachine(() -> GroupSettings.DEFAULT, new ShardTest.Store(), UUID::randomUUID),
-                    new TransactionMachine(
-                            () -> TransactionSettings.DEFAULT, OptionalLong::empty, _ -> true, () -> true),
+                    new Shard.Machines(
+                            new GroupMachine(() -> GroupSettings.DEFAULT, new ShardTest.Store(), UUID::randomUUID),
+                            new TransactionMachine(
+                                    () -> TransactionSettings.DEFAULT, OptionalLong::empty, _ -> true, () -> true)),
                     this);
         }
 
@@ -158,10 +159,15 @@ class ProposerTest {
             if (fault == 0) {
                 events.add(() -> reply.completeExceptionally(new TimeoutException()));
             }
+            // Proposals only overlap on a slow link.
+            long dueNs = nowNs + 40 * MS;
             for (int copies = fault == 1 || fault == 2 ? 2 : 1; copies > 0; copies--) {
                 events.add(() -> {
                     CommandResult result = apply(command);
-                    events.add(() -> reply.complete(result));
+                    events.add(() -> {
+                        nowNs = Math.max(nowNs, dueNs);
+                        reply.complete(result);
+                    });
                 });
             }
             return reply;

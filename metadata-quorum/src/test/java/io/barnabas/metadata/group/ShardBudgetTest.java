@@ -209,9 +209,13 @@ class ShardBudgetTest implements Shard.Moment {
 
     private void load() {
         shard.loaded(
-                groups,
-                new TransactionMachine(
-                        () -> TransactionSettings.DEFAULT, () -> OptionalLong.of(ids++), _ -> true, () -> true),
+                new Shard.Machines(
+                        groups,
+                        new TransactionMachine(
+                                () -> TransactionSettings.DEFAULT,
+                                () -> OptionalLong.of(ids++),
+                                _ -> true,
+                                () -> true)),
                 this);
     }
 

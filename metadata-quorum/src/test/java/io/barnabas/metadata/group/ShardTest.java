@@ -318,9 +318,10 @@ class ShardTest {
 
     private void load() {
         shard.loaded(
-                new GroupMachine(() -> GroupSettings.DEFAULT, store, () -> new UUID(1, 1)),
-                new TransactionMachine(
-                        () -> TransactionSettings.DEFAULT, () -> OptionalLong.of(5), _ -> true, () -> true),
+                new Shard.Machines(
+                        new GroupMachine(() -> GroupSettings.DEFAULT, store, () -> new UUID(1, 1)),
+                        new TransactionMachine(
+                                () -> TransactionSettings.DEFAULT, () -> OptionalLong.of(5), _ -> true, () -> true)),
                 moment);
     }
 

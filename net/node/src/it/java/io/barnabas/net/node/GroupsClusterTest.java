@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.TransactionListing;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -197,6 +198,27 @@ class GroupsClusterTest {
                 admin.deleteConsumerGroups(List.of(GROUP)).all().get();
                 assertThat(admin.listGroups().all().get()).isEmpty();
             }
+        }
+    }
+
+    /** A client may have the empty lists of the other nodes from before the restart. */
+    @Test
+    void aRestartedNodeListsWhatItsEarlierProcessMayHaveCoordinated() throws Exception {
+        try (TestCluster nodes = new TestCluster(directory, 3)) {
+            nodes.startAll();
+            List<String> ids =
+                    IntStream.range(0, 8).mapToObj(i -> "writer-" + i).toList();
+            nodes.admin().fenceProducers(ids).all().get();
+
+            // A busy machine can take longer for the list than the node keeps it.
+            await().pollInSameThread().atMost(TIMEOUT).untilAsserted(() -> {
+                nodes.restart(1);
+                try (Admin admin = Admin.create(Map.of("bootstrap.servers", nodes.bootstrap()))) {
+                    assertThat(admin.listTransactions().allByBrokerId().get().get(1))
+                            .extracting(TransactionListing::transactionalId)
+                            .containsExactlyInAnyOrderElementsOf(ids);
+                }
+            });
         }
     }
 

@@ -190,6 +190,7 @@ final class NodeStartup {
             throw new NodeStartException("the cluster's feature level is too low");
         }
         obstacle = "the node is starting: joining the cluster";
+        boolean isRestart = quorum.image().node(config.nodeId()).isPresent();
 
         nodes.answer(new PeerRpcServer(
                 quorum, groups, led, answers, site::show, new JoinRequests(config, quorum)::answer, nodes::relay));
@@ -225,6 +226,9 @@ final class NodeStartup {
             await(finisher.finished());
         } else {
             new RecoveredOffsets(broker).limitToReturnedLogs();
+        }
+        if (isRestart) {
+            groups.restarted();
         }
         stopSteps.whileStarting(() -> listeners.forEach(KafkaListener::open));
         LOG.info(
