@@ -1,5 +1,7 @@
 package io.barnabas.metadata.group;
 
+import java.util.Arrays;
+
 /**
  * Decides how long offset commits wait for others, so that they share a proposal. A proposal costs several times as much as
  * a commit in it. Without a wait, busy consumers fall into two halves that take turns: one is being answered while the next
@@ -10,7 +12,8 @@ package io.barnabas.metadata.group;
  * a commit that finds the coordinator idle.
  *
  * <p>A proposal that has taken a while is overlapped by the next, so that no record waits for two round trips. On a fast network
- * it has ended by then. Times are in nanoseconds.
+ * it has ended by then. Overlapping hides the time of links and disks, which the fastest recent proposal shows. Any further time is
+ * spent in queues, which more proposals would only lengthen. Times are in nanoseconds.
  */
 final class Linger {
 
@@ -22,9 +25,18 @@ final class Linger {
     private static final long OVERLAP_PER_COMMIT_NS = 1_000_000;
     static final long MAX_BUSY_OVERLAP_NS = 20_000_000;
 
+    static final int RECENT_PROPOSALS = 16;
+
+    private final long[] recentNs = new long[RECENT_PROPOSALS];
+    private int oldest;
+    private long fastestNs = Long.MAX_VALUE;
     private int expected;
     private long tookNs;
     private long untilNs;
+
+    Linger() {
+        Arrays.fill(recentNs, fastestNs);
+    }
 
     /**
      * Notes the end of a proposal.
@@ -35,6 +47,9 @@ final class Linger {
         expected = commits;
         tookNs = nowNs - begunNs;
         untilNs = nowNs + Math.min(2 * tookNs, MAX_NS);
+        recentNs[oldest] = tookNs;
+        oldest = (oldest + 1) % RECENT_PROPOSALS;
+        fastestNs = Arrays.stream(recentNs).min().orElseThrow();
     }
 
     /** Returns how much longer this many commits wait; 0 if they are proposed now. */
@@ -47,8 +62,16 @@ final class Linger {
      * commits wait longer: a busy coordinator would otherwise spend its processors on small proposals.
      */
     long overlapDelayNs(int commits, long lastSentNs, long nowNs) {
-        long busyNs = Math.min(commits * OVERLAP_PER_COMMIT_NS, MAX_BUSY_OVERLAP_NS);
-        long apartNs = Math.max(Math.max(MIN_OVERLAP_NS, tookNs / MAX_IN_FLIGHT), busyNs);
+        long apartNs = Math.max(spacingNs(commits), tookNs / MAX_IN_FLIGHT);
         return Math.max(0, apartNs - (nowNs - lastSentNs));
+    }
+
+    /** Returns how many proposals may be in flight while this many commits wait: as many as leave in the fastest round trip. */
+    int maxInFlight(int commits) {
+        return Math.clamp(Math.ceilDiv(fastestNs, spacingNs(Math.max(commits, expected))), 1, MAX_IN_FLIGHT);
+    }
+
+    private static long spacingNs(int commits) {
+        return Math.clamp(commits * OVERLAP_PER_COMMIT_NS, MIN_OVERLAP_NS, MAX_BUSY_OVERLAP_NS);
     }
 }

@@ -154,7 +154,7 @@ final class Proposer {
             }
             bytes += proposal.bytes;
         }
-        return inFlight.size() < Linger.MAX_IN_FLIGHT && bytes < MAX_BYTES_IN_FLIGHT;
+        return inFlight.size() < linger.maxInFlight(unsentCommits()) && bytes < MAX_BYTES_IN_FLIGHT;
     }
 
     private int unsentCommits() {

@@ -7,6 +7,8 @@ import org.junit.jupiter.api.Test;
 
 class LingerTest {
 
+    private static final long MS = 1_000_000;
+
     private final Linger linger = new Linger();
 
     @Test
@@ -38,6 +40,37 @@ class LingerTest {
     }
 
     @Test
+    void aSlowLinkIsOverlappedButALongQueueIsNot() {
+        endProposals(1, 80 * MS);
+        assertThat(linger.maxInFlight(1)).isEqualTo(Linger.MAX_IN_FLIGHT);
+        assertThat(linger.maxInFlight(50_000)).isEqualTo(4);
+
+        linger.ended(1, 0, MS);
+        for (int i = 1; i < Linger.RECENT_PROPOSALS; i++) {
+            linger.ended(1, 0, 80 * MS);
+            assertThat(linger.maxInFlight(1)).isOne();
+        }
+
+        linger.ended(1, 0, 80 * MS);
+        assertThat(linger.maxInFlight(1)).isEqualTo(Linger.MAX_IN_FLIGHT);
+    }
+
+    @Test
+    void theFirstCommitOfABurstDoesNotOverlapALargeProposal() {
+        endProposals(1, 8 * MS);
+        assertThat(linger.maxInFlight(1)).isEqualTo(4);
+
+        endProposals(100, 8 * MS);
+        assertThat(linger.maxInFlight(1)).isOne();
+    }
+
+    private void endProposals(int commits, long tookNs) {
+        for (int i = 0; i < Linger.RECENT_PROPOSALS; i++) {
+            linger.ended(commits, 0, tookNs);
+        }
+    }
+
+    @Test
     void everyWaitEndsWhenItWasAnnouncedToAndWithinTheLimit() throws Exception {
         Seeds.run("linger", 200, random -> {
             // System.nanoTime may have any origin.
@@ -52,6 +85,7 @@ class LingerTest {
             assertThat(delayNs).isBetween(0L, Linger.MAX_NS - (nowNs - endedNs));
             assertThat(linger.delayNs(commits + 1, nowNs)).isLessThanOrEqualTo(delayNs);
             assertThat(linger.delayNs(commits, nowNs + delayNs)).isZero();
+            assertThat(linger.maxInFlight(commits)).isBetween(1, Linger.MAX_IN_FLIGHT);
         });
     }
 }
