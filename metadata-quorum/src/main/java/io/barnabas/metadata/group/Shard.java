@@ -271,7 +271,9 @@ final class Shard {
 
     /** Whether the shard is loaded, and has neither a group nor a transactional id. */
     boolean isEmpty() {
-        return !isLoading() && groups().isEmpty() && transactions().isEmpty();
+        return machines != null
+                && machines.groups().isEmpty()
+                && machines.transactions().isEmpty();
     }
 
     List<GroupSummary> groups() {

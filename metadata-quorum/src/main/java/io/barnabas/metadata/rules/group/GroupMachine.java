@@ -166,6 +166,10 @@ public final class GroupMachine {
         return GroupFootprint.growth(request, groups.find(request.group()));
     }
 
+    public boolean isEmpty() {
+        return groups.all().isEmpty();
+    }
+
     /** All groups, by id. */
     public List<GroupSummary> list() {
         return groups.all().stream().map(Group::summary).toList();

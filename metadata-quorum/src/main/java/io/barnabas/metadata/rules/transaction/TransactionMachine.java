@@ -624,4 +624,8 @@ public final class TransactionMachine {
         byId.values().forEach(transaction -> all.add(transaction.summary()));
         return all;
     }
+
+    public boolean isEmpty() {
+        return byId.isEmpty();
+    }
 }
