@@ -142,6 +142,8 @@ class UnseenUploadsTest {
         partition.write(RECORDS);
         awaitErased(2);
         awaitWithheld(3, "is missing");
+        // Node 3 may lead for a moment. It would upload its records to its own store, and then withhold nothing.
+        other.fail("put", "replace");
 
         partition.hosts.stop(1);
         partition.write(1);
