@@ -1,6 +1,7 @@
 package io.barnabas.cli.shared;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -17,7 +18,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicCollection;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.PolicyViolationException;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -25,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Compares what a dry run predicts with what the real run then does. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
@@ -173,6 +178,40 @@ class LossPreviewsTest {
         await().untilAsserted(() ->
                 assertThat(CLUSTER.succeed("topic delete paid --dry-run")).contains("up to 2 records"));
         assertThat(records("paid", 1)).isOne();
+    }
+
+    @Test
+    void aProtectedTopicIsRefusedByThePreviewAndByEachRequest(@TempDir Path directory) throws Exception {
+        CLUSTER.succeed("topic create ledger -p 1");
+        CLUSTER.write(new TopicPartition("ledger", 0), 0, 2);
+        CLUSTER.succeed("config set topic:ledger deletion.protection=true");
+        Uuid id = CLUSTER.admin()
+                .describeTopics(List.of("ledger"))
+                .allTopicNames()
+                .get()
+                .get("ledger")
+                .topicId();
+        Path file =
+                Files.writeString(directory.resolve("cluster.yaml"), "topics:\n  journal:\n    partitions: 1\n...\n");
+        String remedy = "config unset topic:ledger deletion.protection";
+
+        for (TopicCollection topics :
+                List.of(TopicCollection.ofTopicNames(List.of("ledger")), TopicCollection.ofTopicIds(List.of(id)))) {
+            assertThatThrownBy(() -> CLUSTER.admin().deleteTopics(topics).all().get())
+                    .hasCauseInstanceOf(PolicyViolationException.class)
+                    .hasMessageContaining(remedy);
+        }
+        await().untilAsserted(() ->
+                assertThat(CLUSTER.fail("topic delete ledger --dry-run")).contains(remedy));
+        assertThat(CLUSTER.fail("topic delete ledger --yes")).contains(remedy);
+        assertThat(CLUSTER.fail("apply --prune --yes " + file)).contains(remedy);
+        assertThat(CLUSTER.admin().listTopics().names().get())
+                .contains("ledger")
+                .doesNotContain("journal");
+        assertThat(CLUSTER.read(new TopicPartition("ledger", 0))).hasSize(2);
+
+        CLUSTER.succeed(remedy);
+        await().untilAsserted(() -> CLUSTER.succeed("topic delete ledger --yes"));
     }
 
     @Test

@@ -424,7 +424,8 @@ public final class MetadataRules {
 
     private static Outcome deleteTopic(MetadataImage image, MetadataCommand.DeleteTopic delete, long index) {
         return image.topic(delete.topicId())
-                .map(topic -> OwnTopicRules.delete(image, topic, index))
+                .map(topic -> DeletionProtection.refusal(image, topic)
+                        .orElseGet(() -> OwnTopicRules.delete(image, topic, index)))
                 .orElseGet(() -> refuse(Refusal.UNKNOWN_TOPIC, "no topic has the id " + delete.topicId()));
     }
 

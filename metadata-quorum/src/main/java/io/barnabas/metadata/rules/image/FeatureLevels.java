@@ -132,7 +132,9 @@ public final class FeatureLevels {
         /** The state of a transaction that is ending may name a group with offsets in the next one. */
         OVERLAPPING_TRANSACTIONS(11, "offsets that do not wait for the markers of the previous transaction"),
         /** Earlier releases would not replay a round of the journal that is larger than 1 MiB. */
-        LARGE_ROUNDS(11, "more small batches for each fsync of a slow disk");
+        LARGE_ROUNDS(11, "more small batches for each fsync of a slow disk"),
+        /** The deletion of a topic with {@code deletion.protection} is refused. */
+        DELETION_PROTECTION(11, "protection of topics from deletion");
 
         private final int level;
         private final String words;

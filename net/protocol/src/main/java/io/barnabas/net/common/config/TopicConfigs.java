@@ -9,6 +9,7 @@ import static io.barnabas.net.common.config.ValueType.oneOf;
 import static io.barnabas.net.common.config.ValueType.text;
 
 import io.barnabas.log.rules.LogConfig;
+import io.barnabas.metadata.rules.DeletionProtection;
 import io.barnabas.metadata.rules.image.ScheduleTopics;
 import io.barnabas.metadata.rules.image.SchemasTopic;
 import io.barnabas.net.common.text.Spelling;
@@ -179,6 +180,9 @@ public final class TopicConfigs {
     public static final Setting<Boolean> DELAY_SCHEDULE = TOPIC.add(ScheduleTopics.MARK, bool(), false, """
             Whether this is the schedule topic of another topic. The cluster sets it.""");
 
+    public static final Setting<Boolean> DELETION_PROTECTION = TOPIC.add(DeletionProtection.KEY, bool(), false, """
+            Whether requests to delete the topic, or its schedule topic, are refused. Retention, compaction and trims
+            still remove records.""");
     public static final Setting<Boolean> SCHEMAS_DELETE_ENABLE =
             TOPIC.add(SchemasTopic.DELETE_ENABLE, bool(), false, """
             Whether the topic _schemas can be deleted, with all schemas. It has no effect on other topics.""");

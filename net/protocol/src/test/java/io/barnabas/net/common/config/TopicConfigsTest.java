@@ -50,6 +50,7 @@ class TopicConfigsTest {
                         "delay.enable=false",
                         "delay.max.ms=31622400000",
                         "delay.schedule=false",
+                        "deletion.protection=false",
                         "schemas.delete.enable=false",
                         "confluent.key.schema.validation=false",
                         "confluent.key.subject.name.strategy=io.confluent.kafka.serializers.subject.TopicNameStrategy",

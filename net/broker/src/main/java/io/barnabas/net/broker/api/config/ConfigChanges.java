@@ -19,6 +19,7 @@ import io.barnabas.net.broker.PartitionEnds;
 import io.barnabas.net.broker.api.Proposals;
 import io.barnabas.net.broker.api.topic.ScheduleSettings;
 import io.barnabas.net.broker.api.topic.TopicReadiness;
+import io.barnabas.net.broker.api.topic.TopicSettings;
 import io.barnabas.net.broker.connection.RequestContext;
 import io.barnabas.net.broker.objectstore.StorageLayout;
 import io.barnabas.net.broker.objectstore.StorageSetup;
@@ -171,9 +172,13 @@ final class ConfigChanges {
         return wellFormed(change.apply(topic.configs()), alter -> {
             MetadataImage image = broker.image();
             Map<String, String> after = alter.appliedTo(topic.configs());
-            return TopicConfigs.validationError(
-                            alter.set(), after, broker.nodeSettings().inForce())
-                    .or(() -> StorageLayout.validationError(image, topic.name(), topic.configs(), after))
+            return TopicSettings.validationError(
+                            image,
+                            topic.name(),
+                            alter.set(),
+                            topic.configs(),
+                            after,
+                            broker.nodeSettings().inForce())
                     .or(() -> ScheduleSettings.validationError(access, topic.name(), alter.set()))
                     .map(validationError -> done(Errors.INVALID_CONFIG, validationError))
                     .orElseGet(() -> proposeForTopic(

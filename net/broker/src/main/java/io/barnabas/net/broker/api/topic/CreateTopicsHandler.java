@@ -7,7 +7,6 @@ import io.barnabas.net.broker.api.HashFloodSafe;
 import io.barnabas.net.broker.api.Proposals;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
-import io.barnabas.net.broker.objectstore.StorageLayout;
 import io.barnabas.net.common.config.TopicConfigs;
 import io.barnabas.net.common.kafkaclient.TopicIds;
 import java.util.ArrayList;
@@ -87,9 +86,13 @@ public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest
             CreatableTopicResult result) {
         Map<String, String> configs = new HashMap<>();
         topic.configs().forEach(config -> configs.put(config.name(), config.value()));
-        Optional<String> validationError = TopicConfigs.validationError(
-                        configs, broker.nodeSettings().inForce())
-                .or(() -> StorageLayout.validationError(broker.image(), topic.name(), Map.of(), configs))
+        Optional<String> validationError = TopicSettings.validationError(
+                        broker.image(),
+                        topic.name(),
+                        configs,
+                        Map.of(),
+                        configs,
+                        broker.nodeSettings().inForce())
                 .or(() -> ScheduleSettings.validationError(context.access(), topic.name(), configs));
         if (validationError.isPresent()) {
             return fail(result, Errors.INVALID_CONFIG, validationError.get());

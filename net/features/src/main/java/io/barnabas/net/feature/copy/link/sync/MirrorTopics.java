@@ -7,7 +7,7 @@ import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.metadata.rules.image.TopicNames;
-import io.barnabas.net.broker.objectstore.StorageLayout;
+import io.barnabas.net.broker.api.topic.TopicSettings;
 import io.barnabas.net.common.config.DrainMark;
 import io.barnabas.net.common.config.Follows;
 import io.barnabas.net.common.config.LostTopic;
@@ -245,8 +245,7 @@ final class MirrorTopics implements TopicDestination {
             Map<String, String> after = new HashMap<>(overrides);
             after.keySet().removeAll(some.keySet());
             after.putAll(set);
-            Optional<String> error = TopicConfigs.validationError(set, after, node)
-                    .or(() -> StorageLayout.validationError(standby.image(), topic, overrides, after));
+            Optional<String> error = TopicSettings.validationError(standby.image(), topic, set, overrides, after, node);
             if (error.isEmpty()) {
                 overrides.clear();
                 overrides.putAll(after);
