@@ -4,17 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
+import io.barnabas.net.broker.connection.testing.AuditLines;
 import io.barnabas.net.node.data.FirstUsers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.CreateDelegationTokenOptions;
@@ -42,7 +38,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.slf4j.LoggerFactory;
 
 /** Delegation tokens on three real nodes, with the stock client. */
 @Timeout(120)
@@ -203,22 +198,12 @@ class DelegationTokensClusterTest {
 
     @Test
     void neitherTheLogNorTheSettingsShowSecrets() throws Exception {
-        Logger changes = (Logger) LoggerFactory.getLogger("io.barnabas.audit.changes");
-        Level before = changes.getLevel();
-        ListAppender<ILoggingEvent> log = new ListAppender<>();
-        log.list = new CopyOnWriteArrayList<>();
-        log.start();
-        changes.addAppender(log);
-        changes.setLevel(Level.INFO);
-        try {
+        try (AuditLines lines = new AuditLines()) {
             DelegationToken token = create("anna", new CreateDelegationTokenOptions());
             renew("anna", token);
-            await().untilAsserted(() -> assertThat(log.list.toString())
+            await().untilAsserted(() -> assertThat(lines.all().toString())
                     .contains("CREATE_DELEGATION_TOKEN", "RENEW_DELEGATION_TOKEN")
                     .doesNotContain(token.hmacAsBase64String()));
-        } finally {
-            changes.setLevel(before);
-            changes.detachAppender(log);
         }
         ConfigResource node = new ConfigResource(ConfigResource.Type.BROKER, "1");
         ConfigEntry key = USERS.get("admin")

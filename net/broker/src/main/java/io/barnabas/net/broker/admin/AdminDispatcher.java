@@ -9,6 +9,7 @@ import io.barnabas.net.admin.message.Event;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.connection.Api;
 import io.barnabas.net.broker.connection.ApiHandler;
+import io.barnabas.net.broker.connection.ChangeLog;
 import io.barnabas.net.broker.connection.PeerRequests;
 import io.barnabas.net.broker.connection.RequestContext;
 import io.barnabas.net.broker.security.access.Access;
@@ -34,7 +35,6 @@ import org.slf4j.LoggerFactory;
 public final class AdminDispatcher {
 
     private static final Logger LOG = LoggerFactory.getLogger(AdminDispatcher.class);
-    private static final Logger AUDIT = LoggerFactory.getLogger("io.barnabas.audit.changes");
 
     /** A failover may take almost this long, and its command waits a minute. */
     private static final Duration FORWARD_TIMEOUT = Duration.ofSeconds(55);
@@ -239,11 +239,6 @@ public final class AdminDispatcher {
     }
 
     private static void audit(RequestContext context, String order, String outcome) {
-        AUDIT.info(
-                "{} from {}: {}{}",
-                context.login().principal(),
-                context.remote().getAddress().getHostAddress(),
-                Controls.line(order),
-                outcome);
+        ChangeLog.write(context, Controls.line(order) + outcome);
     }
 }

@@ -5,12 +5,17 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.barnabas.net.broker.events.EventLog;
 import io.barnabas.net.common.text.PropertiesText;
 import io.barnabas.tasks.Callbacks;
-import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.DeleteTopicsResponseData;
+import org.apache.kafka.common.message.OffsetCommitRequestData;
+import org.apache.kafka.common.message.OffsetCommitResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
@@ -18,30 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Logs which client changed what in the cluster, one line for each request, without secrets. */
-final class ChangeLog {
+public final class ChangeLog {
 
     private static final Logger LOG = LoggerFactory.getLogger("io.barnabas.audit.changes");
-
-    private static final Set<ApiKeys> CHANGES = EnumSet.of(
-            ApiKeys.CREATE_TOPICS,
-            ApiKeys.DELETE_TOPICS,
-            ApiKeys.CREATE_PARTITIONS,
-            ApiKeys.DELETE_RECORDS,
-            ApiKeys.ALTER_CONFIGS,
-            ApiKeys.INCREMENTAL_ALTER_CONFIGS,
-            ApiKeys.ALTER_PARTITION_REASSIGNMENTS,
-            ApiKeys.ALTER_REPLICA_LOG_DIRS,
-            ApiKeys.ELECT_LEADERS,
-            ApiKeys.CREATE_ACLS,
-            ApiKeys.DELETE_ACLS,
-            ApiKeys.ALTER_USER_SCRAM_CREDENTIALS,
-            ApiKeys.ALTER_CLIENT_QUOTAS,
-            ApiKeys.CREATE_DELEGATION_TOKEN,
-            ApiKeys.RENEW_DELEGATION_TOKEN,
-            ApiKeys.EXPIRE_DELEGATION_TOKEN,
-            ApiKeys.DELETE_GROUPS,
-            ApiKeys.ALTER_SHARE_GROUP_OFFSETS,
-            ApiKeys.DELETE_SHARE_GROUP_OFFSETS);
 
     /** Replaces secrets. Clients can send any setting name, also one that the node refuses. */
     static final String SECRET = "(secret)";
@@ -60,12 +44,24 @@ final class ChangeLog {
             RequestContext context,
             ApiMessage request,
             CompletionStage<ApiMessage> answer,
-            EventLog history) {
+            EventLog history,
+            OffsetResets resets) {
         ApiKeys key = ApiKeys.forId(request.apiKey());
-        if (!CHANGES.contains(key) || PeerRequests.isFromPeer(context) || handler.logsChangeItself(request)) {
+        boolean mayBeReset = resets.mayBeReset(request);
+        boolean mayBeChange = switch (Audited.of(key)) {
+            case ALWAYS -> true;
+            case RESETS -> mayBeReset;
+            case NEW_TOPICS, NEVER -> false;
+        };
+        if (!mayBeChange || PeerRequests.isFromPeer(context) || handler.logsChangeItself(request)) {
             return answer;
         }
-        Callbacks.watch(answer.thenAccept(done -> tell(context, key, request, done)));
+        Callbacks.watch(answer.thenAccept(done -> {
+            if (!(request instanceof OffsetCommitRequestData commit)
+                    || resets.isReset(commit, (OffsetCommitResponseData) done)) {
+                tell(context, key, request, done);
+            }
+        }));
         Callbacks.watch(answer.thenAccept(done -> ChangeEvents.of(request, done, context.cause())
                 .forEach(event -> history.record(event.by(context.login().principal())))));
         return answer.toCompletableFuture().copy();
@@ -81,13 +77,44 @@ final class ChangeLog {
                 .forEach(code ->
                         refusals.add(Errors.forCode((short) code.asInt()).name()));
         refusals.remove(Errors.NONE.name());
+        JsonNode shown = withoutSecrets(MessageJson.write(request, context.apiVersion()));
+        Map<String, String> names = topicNames(answer);
+        for (JsonNode topic : shown.findParents("topicId")) {
+            if (names.get(topic.path("topicId").asText()) instanceof String name) {
+                ((ObjectNode) topic).put("name", name);
+            }
+        }
+        write(context, key + " " + shown + (refusals.isEmpty() ? "" : ", rejected: " + String.join(", ", refusals)));
+    }
+
+    /** Returns the names of topics by their ids, which mean nothing to a reader once the topics are deleted. */
+    private static Map<String, String> topicNames(ApiMessage answer) {
+        Map<String, String> names = new HashMap<>();
+        switch (answer) {
+            case DeleteTopicsResponseData done ->
+                done.responses().forEach(topic -> names.put(topic.topicId().toString(), topic.name()));
+            case OffsetCommitResponseData done ->
+                done.topics().forEach(topic -> names.put(topic.topicId().toString(), topic.name()));
+            default -> {}
+        }
+        names.remove(Uuid.ZERO_UUID.toString());
+        return names;
+    }
+
+    /** Logs a topic that was created because a client's request needed it. */
+    public static void createdOnDemand(RequestContext context, ApiKeys api, String topic) {
+        if (!PeerRequests.isFromPeer(context)) {
+            write(context, api + " created topic " + topic);
+        }
+    }
+
+    /** Logs a change, which must be described in one line and without secrets. */
+    public static void write(RequestContext context, String change) {
         LOG.info(
-                "{} from {}: {} {}{}",
+                "{} from {}: {}",
                 context.login().principal(),
                 context.remote().getAddress().getHostAddress(),
-                key,
-                withoutSecrets(MessageJson.write(request, context.apiVersion())),
-                refusals.isEmpty() ? "" : ", rejected: " + String.join(", ", refusals));
+                change);
     }
 
     /** Replaces salted passwords, the HMACs of tokens, and the values of settings whose names say that they are secret. */

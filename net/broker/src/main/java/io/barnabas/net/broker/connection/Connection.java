@@ -75,6 +75,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private final RequestDecoder decoder;
     private final RequestLatencies latencies;
     private final EventLog events;
+    private final OffsetResets resets = new OffsetResets();
     private final ResponseOrderer<Outgoing> orderer = new ResponseOrderer<>();
     /** The responses that handlers have not completed yet. */
     private final IdentityHashMap<CompletableFuture<?>, DecodedRequest> waiting = new IdentityHashMap<>();
@@ -286,7 +287,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         long sinceNs = System.nanoTime();
         try {
             CompletionStage<ApiMessage> answer = handler.handle(context, request.message());
-            return ChangeLog.follow(handler, context, request.message(), answer, events);
+            return ChangeLog.follow(handler, context, request.message(), answer, events, resets);
         } finally {
             throttle.worked(sinceNs);
             latencies.of(key).local().recordSince(sinceNs);

@@ -170,7 +170,7 @@ public final class PeerRequests implements Peers {
                             () -> handler.handle(context, request), loops.longWork())
                     .thenCompose(CompletionStage::toCompletableFuture);
             // The response may complete on an event loop, which must not wait for records to be read from a disk.
-            return ChangeLog.follow(handler, context, request, response, apis.events())
+            return ChangeLog.follow(handler, context, request, response, apis.events(), new OffsetResets())
                     .toCompletableFuture()
                     .thenApplyAsync(
                             done -> {

@@ -75,7 +75,7 @@ class ChangeLogTest {
                 new Departure(),
                 null);
 
-        ChangeLog.follow((_, _) -> answer, context, request, answer, history)
+        ChangeLog.follow((_, _) -> answer, context, request, answer, history, new OffsetResets())
                 .toCompletableFuture()
                 .cancel(false);
         DeleteTopicsResponseData response = new DeleteTopicsResponseData();

@@ -146,7 +146,8 @@ public final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest
                 last = one.topic();
                 response.topics()
                         .add(new OffsetCommitResponseTopic()
-                                .setName(last.name())
+                                // The audit log reads the name, also in versions that do not send it.
+                                .setName(one.known().map(OffsetToCommit::topic).orElse(last.name()))
                                 .setTopicId(last.topicId()));
             }
             response.topics()

@@ -11,6 +11,7 @@ import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.KafkaErrors;
 import io.barnabas.net.broker.api.topic.CreateTopicsHandler;
 import io.barnabas.net.broker.connection.ApiHandler;
+import io.barnabas.net.broker.connection.ChangeLog;
 import io.barnabas.net.broker.connection.RequestContext;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +26,7 @@ import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopicConfig;
+import org.apache.kafka.common.message.CreateTopicsResponseData;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData.Endpoint;
@@ -32,6 +34,7 @@ import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData.Endpoin
 import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData.Status;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData.TaskIds;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData.TopicPartition;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.StreamsGroupHeartbeatResponse;
 import org.jspecify.annotations.Nullable;
@@ -110,12 +113,20 @@ public final class StreamsGroupHeartbeatHandler
                 .forEach(topic -> request.topics().add(creatable(topic.getKey(), topic.getValue())));
         return CompletableFuture.completedFuture(request)
                 .thenComposeAsync(asked -> creation.handle(context, asked), context.eventLoop())
+                .thenApply(response -> validateOnly ? response : logged(context, response))
                 .thenApply(response -> response.topics().stream()
                         .filter(topic -> topic.errorCode() != Errors.NONE.code()
                                 && topic.errorCode() != Errors.TOPIC_ALREADY_EXISTS.code())
                         .map(topic -> String.format(
                                 Locale.ROOT, "; %s cannot be created: %.1000s", topic.name(), topic.errorMessage()))
                         .findFirst());
+    }
+
+    private static CreateTopicsResponseData logged(RequestContext context, CreateTopicsResponseData response) {
+        response.topics().stream()
+                .filter(topic -> topic.errorCode() == Errors.NONE.code())
+                .forEach(topic -> ChangeLog.createdOnDemand(context, ApiKeys.STREAMS_GROUP_HEARTBEAT, topic.name()));
+        return response;
     }
 
     private static CreatableTopic creatable(String name, Topology.InternalTopic topic) {

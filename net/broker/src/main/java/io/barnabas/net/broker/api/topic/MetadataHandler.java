@@ -17,6 +17,7 @@ import io.barnabas.net.broker.api.AuthorizedOperations;
 import io.barnabas.net.broker.api.HashFloodSafe;
 import io.barnabas.net.broker.api.Proposals;
 import io.barnabas.net.broker.connection.ApiHandler;
+import io.barnabas.net.broker.connection.ChangeLog;
 import io.barnabas.net.broker.connection.CutOffNode;
 import io.barnabas.net.broker.connection.RequestContext;
 import io.barnabas.net.broker.offsets.OffsetsView;
@@ -42,6 +43,7 @@ import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseBroker;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponsePartition;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
@@ -162,6 +164,9 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
                         answer -> {
                             Errors code =
                                     answer instanceof Proposals.Answer.Failed failed ? failed.error() : Errors.NONE;
+                            if (code == Errors.NONE) {
+                                ChangeLog.createdOnDemand(context, ApiKeys.METADATA, name);
+                            }
                             // When another client has just created the topic, it exists all the same.
                             if (code == Errors.NONE || code == Errors.TOPIC_ALREADY_EXISTS) {
                                 return readiness.await(name, context.eventLoop(), CREATION_TIMEOUT_MS);

@@ -9,6 +9,7 @@ import io.barnabas.metadata.rules.access.ResourceKind;
 import io.barnabas.metadata.rules.access.ResourcePattern;
 import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.net.broker.connection.ListenerSecurity;
+import io.barnabas.net.broker.connection.testing.AuditLines;
 import io.barnabas.net.broker.connection.testing.FakeBroker;
 import io.barnabas.net.broker.connection.testing.GroupRequests;
 import io.barnabas.net.broker.connection.testing.KafkaSocket;
@@ -92,7 +93,13 @@ class StreamsHandlersTest {
         assertThat(send().status().getFirst().statusDetail()).contains("you may not create topic 'app-log'");
         assertThat(broker.quorum().image().topic("app-log")).isEmpty();
         rule(ResourceKind.TOPIC, "app-log", Operation.CREATE, true);
-        send();
+        try (AuditLines lines = new AuditLines()) {
+            send();
+            assertThat(lines.all())
+                    .singleElement()
+                    .asString()
+                    .endsWith("STREAMS_GROUP_HEARTBEAT created topic app-log");
+        }
         var created = broker.quorum().image().topic("app-log").orElseThrow();
         assertThat(created.partitions()).hasSize(3);
         assertThat(created.configs()).containsEntry("cleanup.policy", "compact");
