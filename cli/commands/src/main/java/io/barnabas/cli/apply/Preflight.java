@@ -200,7 +200,29 @@ final class Preflight {
                             refuse(Resource.topic(name), "", "this user is not authorized to delete it");
                         }
                     });
+            checkProtection(page);
         }
+    }
+
+    /** Kafka's protocol cannot validate a deletion. A user who may not read the settings is refused only by the deletion itself. */
+    private void checkProtection(List<String> topics) {
+        String key = TopicConfigs.DELETION_PROTECTION.name();
+        admin.describeConfigs(topics.stream()
+                        .map(Resource::topic)
+                        .map(Clients::inKafka)
+                        .toList())
+                .values()
+                .forEach((topic, answer) -> {
+                    if (requests.refusal(answer).isEmpty()
+                            && cluster.get(answer).get(key) instanceof ConfigEntry entry
+                            && Boolean.parseBoolean(entry.value())) {
+                        refuse(
+                                Resource.topic(topic.name()),
+                                "",
+                                "it is protected from deletion; add it to the file, or run 'barnabas config unset topic:"
+                                        + topic.name() + " " + key + "' first");
+                    }
+                });
     }
 
     /** Checks the rights; the planner has checked all else. Other registries than that of Barnabas do not tell them. */
