@@ -99,11 +99,16 @@ class EventsIT {
         awaitEvents(
                 "Created topics: orders. By User:ANONYMOUS",
                 "Changed settings of topic:orders: retention.ms=172800000");
-        Run last = run("events --kind topic,setting");
+        // An election that was under way when node 2 stopped may give node 3 a leader for a moment.
+        Run last = Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .pollInSameThread()
+                .until(
+                        () -> run("events --kind topic,setting"),
+                        shown -> shown.err().contains("Node 3 is cut off"));
         assertThat(last.out().lines())
                 .hasSize(3)
                 .noneMatch(line -> line.contains("rejected") || line.contains("3600000"));
-        assertThat(last.err()).contains("Node 3 is cut off");
 
         // Only node 3 has seen the outage, and it has to read that from its file.
         NODES.cluster().stop(3);
