@@ -64,6 +64,7 @@ class GarbageFuzzTest extends ServedBrokerTest {
         // A connection that has said nothing makes room for others.
         produceAndRead(client, topic);
         KafkaSocket socket = served.connect();
+        produceAndRead(socket, topic);
         steady = Thread.ofPlatform().start(() -> {
             try (socket) {
                 while (!stop.get()) {
