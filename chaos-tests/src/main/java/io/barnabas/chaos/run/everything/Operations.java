@@ -28,6 +28,7 @@ import org.apache.kafka.clients.admin.Admin;
 
 /** Runs the commands of a plan's operations, and confirms the results that they report. For one thread. */
 final class Operations {
+    private static final String UNFORMATTED = "is not formatted";
 
     private static final Duration UPGRADE = Duration.ofSeconds(90);
     private static final Duration TAKE_OVER = Duration.ofSeconds(90);
@@ -136,6 +137,8 @@ final class Operations {
             return;
         }
         first.disks().replace(node);
+        // The disk stays empty if no node answers, and the node must then refuse to start.
+        machines.allowEnd(node, UNFORMATTED);
         for (int other : machines.members()) {
             String command = "quorum format --join " + first.cluster().address(other);
             if (first.cluster().node(other).serves()
@@ -143,6 +146,7 @@ final class Operations {
                                     .runOn(node, command, Terminal.Wait.USUAL)
                                     .exit()
                             == 0) {
+                machines.forbidEnd(node, UNFORMATTED);
                 machines.reinstate(node);
                 machines.start(node);
                 return;
