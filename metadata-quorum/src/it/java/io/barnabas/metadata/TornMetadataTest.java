@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
@@ -79,20 +80,28 @@ class TornMetadataTest {
 
     @Test
     void aTornWriteInTheLastEntriesIsDiscarded() throws Exception {
+        byte[] bytes = Files.readAllBytes(whole.resolve("current").resolve(segment));
         for (int from = ends.get(ends.size() - 3); from <= ends.getLast(); from++) {
-            int at = from;
-            int left = (int) ends.stream().filter(end -> end <= at).count() - 1;
+            // A checksum may end with zeros.
+            int changed = IntStream.range(from, ends.getLast())
+                    .filter(at -> bytes[at] != 0)
+                    .findFirst()
+                    .orElse(ends.getLast());
             renew();
             write(copy, from, new byte[ends.getLast() - from]);
             new RaftFiles(copy.getParent()).check(MAX_ENTRY, false);
-            assertThat(entries(copy)).as("zeros from byte %s", from).hasSize(left);
+            assertThat(entries(copy)).as("zeros from byte %s", from).hasSize(entriesBefore(changed));
             renew();
             try (FileChannel file = open(copy)) {
                 file.truncate(from);
             }
             new RaftFiles(copy.getParent()).check(MAX_ENTRY, false);
-            assertThat(entries(copy)).as("cut at byte %s", from).hasSize(left);
+            assertThat(entries(copy)).as("cut at byte %s", from).hasSize(entriesBefore(from));
         }
+    }
+
+    private static int entriesBefore(int position) {
+        return (int) ends.stream().filter(end -> end <= position).count() - 1;
     }
 
     @Test
