@@ -259,6 +259,28 @@ groups:
         annotations:
           summary: "Group {{ $labels.consumergroup }} is {{ $value }} records behind, and its lag has grown in the last ten minutes"
           description: "'barnabas group lag {{ $labels.consumergroup }}' shows the cause. See docs/operate/recover/clients.md#a-consumer-group-lags."
+      # A group that has had no members for an hour is taken for abandoned.
+      - alert: GroupIsLate
+        expr: max by (consumergroup, topic) (barnabas_group_lag_seconds) > 900 and on (consumergroup) max by (consumergroup) (max_over_time(kafka_consumergroup_members[1h])) > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "Records in {{ $labels.topic }} have waited {{ $value | humanizeDuration }} for group {{ $labels.consumergroup }}"
+          description: "'barnabas group lag {{ $labels.consumergroup }}' shows the cause. See docs/operate/recover/clients.md#a-consumer-group-lags."
+      - alert: ClientIsRejected
+        expr: sum by (user) (rate(barnabas_user_errors_total[5m])) > 0
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "Batches or requests of {{ $labels.user }} keep being rejected"
+          description: "'barnabas client list' shows the client and the reason. See docs/operate/find-a-client.md."
+      - alert: SpaceIsNearlyFull
+        expr: max by (space, total) (barnabas_space_used) / max by (space, total) (barnabas_space_limit) >= 0.9
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: "Space {{ $labels.space }} uses {{ $value | humanizePercentage }} of its {{ $labels.total }}"
+          description: "At the limit, its clients are rejected. 'barnabas space list' shows the use. See docs/operate/share-a-cluster.md."
       - alert: ProduceIsSlow
         expr: histogram_quantile(0.99, sum by (instance, le) (rate(barnabas_request_duration_seconds_bucket{request="Produce"}[5m]))) > 0.5
         for: 10m

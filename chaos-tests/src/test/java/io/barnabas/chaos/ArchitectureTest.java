@@ -70,6 +70,10 @@ class ArchitectureTest {
                       | feature.events        |
                       | feature.production    |
                       | feature.verify        |
+                      | feature.audit         |
+                      | feature.clients       |
+                      | feature.space         |
+                      | feature.undelete      |
             handlers  | broker.extension      | broker.api broker.http broker.metrics broker.health broker.admin
                       | broker.api            | broker.health broker.admin
                       | broker.http           | broker.metrics broker.health
@@ -78,7 +82,7 @@ class ArchitectureTest {
                       | broker.admin          |
                       | broker.transaction    |
                       | broker.recordio       |
-            broker    | broker.connection     | broker broker.events
+            broker    | broker.connection     | broker broker.events broker.clients
                       | broker                | broker.offsets broker.network broker.clock broker.events
                       | broker.events         | broker.gossip
                       | broker.gossip         |
@@ -86,6 +90,7 @@ class ArchitectureTest {
                       | broker.offsets        |
                       | broker.network        |
                       | broker.clock          |
+                      | broker.clients        |
             wire      | proto                 |
             security  | broker.security.access | broker.security.login
                       | broker.security.login |

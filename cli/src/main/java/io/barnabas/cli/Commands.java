@@ -7,6 +7,7 @@ import io.barnabas.cli.access.UserCommand;
 import io.barnabas.cli.apply.ApplyCommand;
 import io.barnabas.cli.apply.ExportCommand;
 import io.barnabas.cli.balance.BalanceCommand;
+import io.barnabas.cli.client.ClientCommands;
 import io.barnabas.cli.config.ConfigCommand;
 import io.barnabas.cli.delayed.DelayedCommand;
 import io.barnabas.cli.demo.DemoCommand;
@@ -26,9 +27,11 @@ import io.barnabas.cli.records.ProduceCommand;
 import io.barnabas.cli.records.TakeCommand;
 import io.barnabas.cli.restore.RestoreCommand;
 import io.barnabas.cli.schema.SchemaCommand;
+import io.barnabas.cli.space.SpaceCommand;
 import io.barnabas.cli.start.StartCommand;
 import io.barnabas.cli.storage.StorageCommand;
 import io.barnabas.cli.table.TableCommand;
+import io.barnabas.cli.top.AuditCommand;
 import io.barnabas.cli.top.EventsCommand;
 import io.barnabas.cli.top.StatusCommand;
 import io.barnabas.cli.top.TopCommand;
@@ -46,6 +49,7 @@ final class Commands {
             StartCommand.class,
             StatusCommand.class,
             EventsCommand.class,
+            AuditCommand.class,
             TopCommand.class,
             ProfileCommand.class,
             ClusterCommand.class,
@@ -73,6 +77,8 @@ final class Commands {
             UserCommand.class,
             AclCommand.class,
             QuotaCommand.class,
+            SpaceCommand.class,
+            ClientCommands.class,
             AccessCommand.class,
             LogCommand.class,
             FollowCommand.class,

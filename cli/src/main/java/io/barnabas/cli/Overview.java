@@ -21,7 +21,7 @@ final class Overview {
 
             Records:    tail, find, get, take, delayed, schema, table, transaction
             Cluster:    cluster, top, node, partition, balance, quorum, upgrade
-            Access:     user, acl, quota, access
+            Access:     user, acl, quota, access, space, client, audit
             Copies:     export, apply, link, follow, restore, storage, set-aside
             Tools:      demo, bench, chaos, bundle, log, manual, completion
 

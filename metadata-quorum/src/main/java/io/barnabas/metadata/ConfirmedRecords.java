@@ -1,5 +1,6 @@
 package io.barnabas.metadata;
 
+import io.barnabas.metadata.rules.AuditEntry;
 import io.barnabas.metadata.rules.MetadataCommand.AppendGroupRecords;
 import io.barnabas.metadata.rules.MetadataCommand.ShardRecords;
 import io.barnabas.metadata.rules.group.GroupRecord;
@@ -181,5 +182,15 @@ final class ConfirmedRecords implements GroupRecords {
     @Override
     public GroupLog log() {
         return store.log();
+    }
+
+    @Override
+    public long count(int shard, String prefix, boolean ofTransactions) {
+        return store.count(shard, prefix, ofTransactions);
+    }
+
+    @Override
+    public AuditRows.Dropped scanAudit(long sinceMs, Optional<String> user, Consumer<AuditEntry> reader) {
+        return store.scanAudit(sinceMs, user, reader);
     }
 }

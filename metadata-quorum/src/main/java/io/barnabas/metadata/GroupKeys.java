@@ -64,6 +64,20 @@ final class GroupKeys {
                 .array();
     }
 
+    /** Returns the start of the keys of a shard's ids that have this many bytes, and begin with these. */
+    static byte[] ids(int shard, int length, byte[] start) {
+        return ByteBuffer.allocate(GROUP_AT + start.length)
+                .putShort((short) shard)
+                .putInt(length)
+                .put(start)
+                .array();
+    }
+
+    /** Returns the number of bytes in the group of a key. */
+    static int lengthOfGroup(byte[] key) {
+        return prefixLength(key) - GROUP_AT;
+    }
+
     /** Returns the group of a key. */
     static String groupOf(byte[] key) {
         return new String(key, GROUP_AT, ByteBuffer.wrap(key).getInt(Short.BYTES), StandardCharsets.UTF_8);
@@ -91,6 +105,10 @@ final class GroupKeys {
 
     static byte[] consumerGroup(String group) {
         return membership(group, CONSUMER_GROUP, "");
+    }
+
+    static byte[] shareGroup(String group) {
+        return membership(group, SHARE_GROUP, "");
     }
 
     static byte[] consumerMember(String group, String memberId) {
@@ -239,7 +257,7 @@ final class GroupKeys {
             case GroupRecord.StreamsTopology r -> membership(r.group(), STREAMS_TOPOLOGY, "");
             case GroupRecord.StreamsMemberState r -> membership(r.group(), STREAMS_MEMBER, r.memberId());
             case GroupRecord.StreamsMemberRemoved r -> membership(r.group(), STREAMS_MEMBER, r.memberId());
-            case GroupRecord.ShareGroupState r -> membership(r.group(), SHARE_GROUP, "");
+            case GroupRecord.ShareGroupState r -> shareGroup(r.group());
             case GroupRecord.ShareMemberState r -> membership(r.group(), SHARE_MEMBER, r.memberId());
             case GroupRecord.ShareMemberRemoved r -> membership(r.group(), SHARE_MEMBER, r.memberId());
             case GroupRecord.ShareHolder r -> shareHolder(r.group(), r.topic(), r.partition());

@@ -1,8 +1,10 @@
 package io.barnabas.metadata;
 
+import io.barnabas.metadata.rules.AuditEntry;
 import io.barnabas.metadata.rules.group.CommittedOffsets;
 import io.barnabas.metadata.rules.group.GroupRecord;
 import io.barnabas.metadata.rules.transaction.TransactionRecord;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -26,4 +28,10 @@ public interface GroupRecords extends CommittedOffsets {
 
     /** Returns the records as the log that clients read as {@code __consumer_offsets}. */
     GroupLog log();
+
+    /** Counts the groups of a shard, or its transactional ids, that begin with a prefix. */
+    long count(int shard, String prefix, boolean ofTransactions);
+
+    /** Passes on the entries of the audit trail from a time on, in no order. With a user, only its entries and the gaps. */
+    AuditRows.Dropped scanAudit(long sinceMs, Optional<String> user, Consumer<AuditEntry> reader);
 }

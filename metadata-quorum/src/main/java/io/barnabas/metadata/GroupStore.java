@@ -3,19 +3,25 @@ package io.barnabas.metadata;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.barnabas.metadata.StoredForms.OffsetValue;
 import io.barnabas.metadata.StoredForms.ProgressValue;
+import io.barnabas.metadata.rules.AuditEntry;
 import io.barnabas.metadata.rules.CommandReply;
+import io.barnabas.metadata.rules.KeptTopicCommand;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.MetadataCommand.ShardRecords;
 import io.barnabas.metadata.rules.Outcome;
 import io.barnabas.metadata.rules.codec.RecordCodec;
 import io.barnabas.metadata.rules.group.GroupRecord;
 import io.barnabas.metadata.rules.group.GroupResponse.TopicPartition;
+import io.barnabas.metadata.rules.image.KeptTopics;
+import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.OffsetsTopic;
 import io.barnabas.metadata.rules.transaction.TransactionRecord;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +44,7 @@ import org.rocksdb.WriteBatch;
  */
 final class GroupStore implements GroupRecords, AutoCloseable {
 
-    private static final RecordCodec<GroupRecord> RECORDS = new RecordCodec<>(GroupRecord.class, StoredForms.ALL);
+    static final RecordCodec<GroupRecord> RECORDS = new RecordCodec<>(GroupRecord.class, StoredForms.ALL);
     private static final RecordCodec<OffsetValue> OFFSETS = new RecordCodec<>(OffsetValue.class, List.of());
     private static final RecordCodec<ProgressValue> PROGRESS = new RecordCodec<>(ProgressValue.class, List.of());
 
@@ -48,6 +54,9 @@ final class GroupStore implements GroupRecords, AutoCloseable {
     private final StoredGroupLog log;
     private @Nullable GroupDatabase database;
     private volatile Consumer<String> onDamage = _ -> {};
+
+    /** For the thread that applies commands. */
+    private KeptPositions kept = new KeptPositions(this, KeptTopics.NONE);
 
     GroupStore() {
         this(System::currentTimeMillis);
@@ -84,13 +93,40 @@ final class GroupStore implements GroupRecords, AutoCloseable {
 
     /** Writes what an accepted command changes in the store. The records of shards that the rules have refused are left out. */
     void apply(MetadataCommand command, Outcome.Changed outcome) throws IOException {
+        MetadataImage image = outcome.image();
+        boolean hasOtherTopics = !kept.isFor(image.keptTopics());
+        if (hasOtherTopics) {
+            kept = new KeptPositions(this, image.keptTopics());
+        }
+        // After a restore, the topics that were kept before this command are not known.
+        if (hasOtherTopics || command instanceof KeptTopicCommand || command instanceof MetadataCommand.BeginHistory) {
+            write((batch, writer) -> kept.settle(image, open(), batch, record -> write(batch, writer, record)));
+        }
         if (command instanceof MetadataCommand.AppendGroupRecords append
                 && outcome.reply() instanceof CommandReply.GroupRecordsAppended reply) {
             apply(append.shards().stream()
                     .filter(records -> !reply.refusedShards().contains(records.shard()))
                     .toList());
+        } else if (command instanceof MetadataCommand.AppendAudit(List<AuditEntry> entries)) {
+            audit(entries, AuditRows.MAX_CHANGE_BYTES);
         } else if (command instanceof MetadataCommand.PrepareOffsetsTopic) {
             number(OffsetsTopic.of(outcome.image()).orElseThrow().partitions());
+        }
+    }
+
+    void audit(List<AuditEntry> entries, long maxChangeBytes) throws IOException {
+        write((batch, _) -> new AuditRows(open(), maxChangeBytes).add(entries, batch));
+    }
+
+    @Override
+    public AuditRows.Dropped scanAudit(long sinceMs, Optional<String> user, Consumer<AuditEntry> reader) {
+        lock.readLock().lock();
+        try {
+            return new AuditRows(open(), AuditRows.MAX_CHANGE_BYTES).scan(sinceMs, user, reader);
+        } catch (RocksDBException | InvalidProtocolBufferException e) {
+            throw failed(e);
+        } finally {
+            lock.readLock().unlock();
         }
     }
 
@@ -106,16 +142,16 @@ final class GroupStore implements GroupRecords, AutoCloseable {
                     write(batch, writer, record);
                 }
                 for (TransactionRecord record : shard.transactions()) {
-                    new TransactionStore(open()).write(batch, writer, record);
+                    new TransactionStore(open()).write(batch, writer, record, kept);
                 }
             }
         });
     }
 
-    private static boolean hasOnlyPositions(Collection<ShardRecords> shards) {
+    private boolean hasOnlyPositions(Collection<ShardRecords> shards) {
         for (ShardRecords shard : shards) {
             for (GroupRecord record : shard.records()) {
-                if (!record.replacesPosition()) {
+                if (!record.replacesPosition() || kept.isAffectedBy(record)) {
                     return false;
                 }
             }
@@ -170,8 +206,10 @@ final class GroupStore implements GroupRecords, AutoCloseable {
         }
     }
 
-    private void write(WriteBatch batch, GroupLogWriter writer, GroupRecord record) throws RocksDBException {
+    private void write(WriteBatch batch, GroupLogWriter writer, GroupRecord record)
+            throws RocksDBException, InvalidProtocolBufferException {
         GroupDatabase db = open();
+        kept.before(record, db, batch);
         byte[] key = GroupKeys.of(record);
         switch (record) {
             case GroupRecord.CommittedOffset offset -> writer.put(batch, key, offset, encoded(offset));
@@ -300,6 +338,37 @@ final class GroupStore implements GroupRecords, AutoCloseable {
                 }
             }
             return groups;
+        } catch (RocksDBException e) {
+            throw failed(e);
+        } finally {
+            lock.readLock().unlock();
+        }
+    }
+
+    @Override
+    public long count(int shard, String prefix, boolean ofTransactions) {
+        byte[] start = prefix.getBytes(StandardCharsets.UTF_8);
+        lock.readLock().lock();
+        try (GroupDatabase.Range range = open().range(
+                        ofTransactions ? open().transactions() : open().membership(),
+                        GroupKeys.after(GroupKeys.shard(shard)))) {
+            RocksIterator entries = range.entries();
+            long count = 0;
+            // The ids are sorted by their length first, so those with the prefix form one range for each length.
+            entries.seek(GroupKeys.ids(shard, start.length, start));
+            while (entries.isValid()) {
+                byte[] key = entries.key();
+                int length = GroupKeys.lengthOfGroup(key);
+                byte[] first = GroupKeys.ids(shard, length, start);
+                int order = Arrays.compareUnsigned(key, 0, first.length, first, 0, first.length);
+                count += order == 0 ? 1 : 0;
+                entries.seek(
+                        order == 0
+                                ? GroupKeys.afterGroupOf(key)
+                                : order < 0 ? first : GroupKeys.ids(shard, length + 1, start));
+            }
+            entries.status();
+            return count;
         } catch (RocksDBException e) {
             throw failed(e);
         } finally {

@@ -20,12 +20,15 @@ import io.barnabas.metadata.rules.image.DiskMarks;
 import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.GroupShards;
 import io.barnabas.metadata.rules.image.HistoryIds;
+import io.barnabas.metadata.rules.image.KeptTopics;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.Links;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.Move;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.SafetyState;
+import io.barnabas.metadata.rules.image.Space;
+import io.barnabas.metadata.rules.image.Spaces;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -77,7 +80,10 @@ final class ImageCodec {
             @Tag(120) Optional<HistoryIds> history,
             @Tag(140) Optional<ClusterDefaults> defaults,
             @Tag(141) Optional<DiskMarks> diskMarks,
-            @Tag(150) Optional<SafetyState> safety) {}
+            @Tag(150) Optional<SafetyState> safety,
+            @Tag(180) List<KeptTopics.Kept> keptTopics,
+            @Tag(181) Map<UUID, List<KeptTopics.Marker>> keptMarkers,
+            @Tag(190) List<Space> spaces) {}
 
     /** The stored form of a {@link BalanceState}. */
     record Balance(
@@ -151,7 +157,10 @@ final class ImageCodec {
                 Optional.of(image.diskMarks()).filter(marks -> !marks.equals(DiskMarks.NONE)),
                 Optional.of(image.safety())
                         .filter(state ->
-                                image.has(FeatureLevels.Feature.TYPED_STATE) && !state.equals(SafetyState.NONE))));
+                                image.has(FeatureLevels.Feature.TYPED_STATE) && !state.equals(SafetyState.NONE)),
+                List.copyOf(image.keptTopics().byId().values()),
+                image.keptTopics().markers(),
+                List.copyOf(image.spaces().all())));
     }
 
     static byte[] encode(Snapshot snapshot) {
@@ -187,6 +196,10 @@ final class ImageCodec {
                 .withDefaults(snapshot.defaults().orElse(ClusterDefaults.NONE))
                 .withDiskMarks(snapshot.diskMarks().orElse(DiskMarks.NONE))
                 .withLinks(Links.of(snapshot.links()))
+                .withKeptTopics(new KeptTopics(
+                        TreePMap.from(by(kept -> kept.topic().id(), snapshot.keptTopics())),
+                        HashTreePMap.from(snapshot.keptMarkers())))
+                .withSpaces(new Spaces(TreePMap.from(by(Space::prefix, snapshot.spaces()))))
                 .withBalance(snapshot.balance().map(Balance::state).orElse(BalanceState.NONE));
         return image.withSafety(snapshot.safety().orElse(image.safety()));
     }

@@ -2,6 +2,7 @@ package io.barnabas.metadata;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.barnabas.metadata.rules.codec.RecordCodec;
+import io.barnabas.metadata.rules.group.GroupRecord;
 import io.barnabas.metadata.rules.group.GroupResponse.TopicPartition;
 import io.barnabas.metadata.rules.transaction.TransactionPartition;
 import io.barnabas.metadata.rules.transaction.TransactionPhase;
@@ -29,7 +30,7 @@ final class TransactionStore {
      * Adds a record to a batch. Before {@link TransactionRecord.OffsetsDecided}, the batch is written, since pending
      * offsets in it must be found.
      */
-    void write(WriteBatch batch, GroupLogWriter writer, TransactionRecord record)
+    void write(WriteBatch batch, GroupLogWriter writer, TransactionRecord record, KeptPositions kept)
             throws RocksDBException, InvalidProtocolBufferException {
         String id = record.transactionalId();
         switch (record) {
@@ -58,7 +59,7 @@ final class TransactionStore {
             case TransactionRecord.OffsetsDecided decided -> {
                 db.write(batch);
                 batch.clear();
-                decide(batch, writer, decided);
+                decide(batch, writer, decided, kept);
             }
             case TransactionRecord.Forgotten forgotten -> {
                 byte[] all = GroupKeys.group(id);
@@ -67,8 +68,9 @@ final class TransactionStore {
         }
     }
 
-    private void decide(WriteBatch batch, GroupLogWriter writer, TransactionRecord.OffsetsDecided decided)
-            throws RocksDBException {
+    private void decide(
+            WriteBatch batch, GroupLogWriter writer, TransactionRecord.OffsetsDecided decided, KeptPositions kept)
+            throws RocksDBException, InvalidProtocolBufferException {
         byte[] group = GroupKeys.group(decided.group());
         try (GroupDatabase.Range range = db.range(db.pendingOffsets(), GroupKeys.after(group))) {
             RocksIterator entries = range.entries();
@@ -79,7 +81,9 @@ final class TransactionStore {
                     if (decided.committed()) {
                         byte[] committed = GroupKeys.withoutProducer(key);
                         byte[] value = entries.value();
-                        writer.put(batch, committed, StoredEntry.record(true, committed, value), value);
+                        GroupRecord offset = StoredEntry.record(true, committed, value);
+                        kept.before(offset, db, batch);
+                        writer.put(batch, committed, offset, value);
                     }
                 }
             }

@@ -20,6 +20,7 @@ import io.barnabas.seeds.Seeds;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -105,7 +106,10 @@ class CodecTest {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                Optional.empty()));
+                Optional.empty(),
+                List.of(),
+                Map.of(),
+                List.of()));
         MetadataImage decoded = ImageCodec.decode(old);
         assertThat(decoded.nodes()).isEqualTo(image.nodes());
         assertThat(decoded.coordinators())

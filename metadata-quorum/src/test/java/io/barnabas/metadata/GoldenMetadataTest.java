@@ -3,10 +3,12 @@ package io.barnabas.metadata;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.barnabas.metadata.rules.AuditEntry;
 import io.barnabas.metadata.rules.CommandReply;
 import io.barnabas.metadata.rules.CommandResult;
 import io.barnabas.metadata.rules.Continuation;
 import io.barnabas.metadata.rules.HistoryCause;
+import io.barnabas.metadata.rules.KeptTopicCommand;
 import io.barnabas.metadata.rules.LinkCommand;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.MetadataCommand.MembersChange;
@@ -38,6 +40,7 @@ import io.barnabas.metadata.rules.image.CoordinatorPlacement;
 import io.barnabas.metadata.rules.image.DiskMarks;
 import io.barnabas.metadata.rules.image.Endpoint;
 import io.barnabas.metadata.rules.image.HistoryIds;
+import io.barnabas.metadata.rules.image.KeptTopics;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.LinkCheckpoint;
 import io.barnabas.metadata.rules.image.LinkSource;
@@ -53,6 +56,8 @@ import io.barnabas.metadata.rules.image.RedriveIntent;
 import io.barnabas.metadata.rules.image.RemovedRecords;
 import io.barnabas.metadata.rules.image.ReplicaName;
 import io.barnabas.metadata.rules.image.SafetyState;
+import io.barnabas.metadata.rules.image.Space;
+import io.barnabas.metadata.rules.image.Spaces;
 import io.barnabas.metadata.rules.image.StoredDefault;
 import io.barnabas.metadata.rules.image.StoredProblem;
 import io.barnabas.metadata.rules.image.StuckLetters;
@@ -117,6 +122,7 @@ class GoldenMetadataTest {
                     List.of(new Renewals.Run("q", 6))),
             new StorageClaim.Owner(List.of()),
             Optional.of(new StorageClaim.TakenOver(9, true)));
+    private static final KeptTopics.Marker MARKER = new KeptTopics.Marker(3, (short) 4, true, 5, true);
     private static final QuotaEntity PAYER = new QuotaEntity(Map.of("user", Optional.of("anna")));
 
     private static final GroupRecord.CommittedOffset OFFSET =
@@ -375,6 +381,22 @@ class GoldenMetadataTest {
         commands.put("ReportDefaults", new MetadataCommand.ReportDefaults(1, 7, nodeFile(), List.of(1, 2)));
         commands.put("ReportDiskMarks", new MetadataCommand.ReportDiskMarks(1, 7, Map.of(ID, 9L)));
         commands.put("MoveShards", new MetadataCommand.MoveShards(List.of(new MetadataCommand.ShardMove(5, 7, 2))));
+        commands.put("DeleteAndKeep", new KeptTopicCommand.DeleteAndKeep(ID, 1_234));
+        commands.put("Undelete", new KeptTopicCommand.Undelete(ID));
+        commands.put("Erase", new KeptTopicCommand.Erase(List.of(ID)));
+        commands.put("GiveUpReplicas", new KeptTopicCommand.GiveUpReplicas(1, List.of(ID)));
+        commands.put("KeepMarker", new KeptTopicCommand.KeepMarker(MARKER, List.of(ID)));
+        commands.put("MarkersWritten", new KeptTopicCommand.MarkersWritten(Map.of(ID, List.of(MARKER))));
+        for (Space.Total total : Space.Total.values()) {
+            commands.put(
+                    "ReplaceSpace." + total,
+                    new MetadataCommand.ReplaceSpace("a.", Optional.of(space(total)), Optional.of(space(total))));
+        }
+        commands.put(
+                "AppendAudit",
+                new MetadataCommand.AppendAudit(Stream.of(AuditEntry.Kind.values())
+                        .map(kind -> new AuditEntry(1_234, -5, 6, 1, kind, "User:anna", "10.0.0.7", "text", 2))
+                        .toList()));
         Producer producer = new Producer(3, (short) 4);
         TransactionRecord overlapping = new TransactionRecord.State(
                 "t",
@@ -535,6 +557,15 @@ class GoldenMetadataTest {
         GoldenBytes.hold(getClass(), "commands.txt", samples);
     }
 
+    private static Space space(Space.Total total) {
+        return new Space(
+                "a.",
+                List.of("User:anna"),
+                Map.of("retention.ms", "5"),
+                Map.of("retention.ms", new Space.Range(Optional.of(1.5), Optional.of(9.0))),
+                Map.of(total, 7L));
+    }
+
     static Stream<Class<?>> leaves(Class<?> type) {
         return type.isSealed()
                 ? Arrays.stream(type.getPermittedSubclasses()).flatMap(GoldenMetadataTest::leaves)
@@ -598,6 +629,13 @@ class GoldenMetadataTest {
                                 Optional.of("h"),
                                 true)));
         samples.add(new GoldenBytes.Sample("Image.Safety", guarded, ImageCodec.encode(guarded), ImageCodec::decode));
+        MetadataImage shared = image().withFeatureLevel(11)
+                .withSpaces(Spaces.NONE.with(space(Space.Total.BYTES)))
+                .withKeptTopics(KeptTopics.NONE
+                        .with(new KeptTopics.Kept(image().topic(ID).orElseThrow(), 1_234, 9, "file:///s"))
+                        .withMarkers(HashTreePMap.singleton(ID, List.of(MARKER))));
+        samples.add(new GoldenBytes.Sample(
+                "Image.SpacesAndKeptTopics", shared, ImageCodec.encode(shared), ImageCodec::decode));
         MetadataImage linked = image().withFeatureLevel(8).withLink(LINK);
         samples.add(new GoldenBytes.Sample("Image.Link", linked, ImageCodec.encode(linked), ImageCodec::decode));
         MetadataImage truncated = image().withFeatureLevel(8)

@@ -94,6 +94,7 @@ class UniformRunsTest {
         schema register orders-value DIR/long.avsc
         acl add ANONYMOUS all topic:*
         user add anna --read reports
+        space create team. --max-partitions 10
         """.lines().forEach(UniformRunsTest::succeed);
         member = new KafkaConsumer<>(
                 Map.of("bootstrap.servers", machines.bootstrap(), "group.id", "busy", "enable.auto.commit", "false"),

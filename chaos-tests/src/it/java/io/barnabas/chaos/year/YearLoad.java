@@ -3,6 +3,8 @@ package io.barnabas.chaos.year;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.chaos.cluster.ChaosCluster;
+import io.barnabas.cli.bench.load.BenchTopic;
+import io.barnabas.cli.shared.ClusterClient;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -206,7 +208,8 @@ final class YearLoad implements AutoCloseable {
         try {
             writeOnce(topic);
         } finally {
-            admin.deleteTopics(List.of(topic)).all().get();
+            // The day for which a deleted topic is kept cannot be scaled.
+            BenchTopic.erase(new ClusterClient(cluster.bootstrap()), admin, topic);
         }
     }
 

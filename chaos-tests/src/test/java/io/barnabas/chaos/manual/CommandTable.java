@@ -42,6 +42,10 @@ final class CommandTable {
             SHOWS    | status                 |                                          | "status"
             STREAMS  | top                    | --once                                   | "recordsPerSecond"
             SHOWS    | events                 |                                          | Created topics
+            SHOWS    | audit                  | --topic archive                          | "kind":"change"
+            SHOWS    | client list            | --topic paid                             | "paid:0"
+            SHOWS    | space list             |                                          | "prefix":"team."
+            SHOWS    | topic list             | --deleted                                | [
             SHOWS    | cluster info           |                                          | "leader":1
             SHOWS    | profile list           |                                          | []
             STREAMS  | consume                | orders -p 0 -n 1                         | "offset":0
@@ -97,6 +101,9 @@ final class CommandTable {
 
             DESTROYS | topic delete           | __consumer_offsets                       | !read-only
             DESTROYS | topic delete           | orders                                   | 2 partitions and up to 3 records
+            DESTROYS | topic delete           | orders --erase                           | 2 partitions and up to 3 records
+            DESTROYS | space delete           | team.                                    | This deletes space team.
+            DESTROYS | space delete           | missing.                                 | !no space 'missing.'
             DESTROYS | topic delete           | missing                                  | !no topic 'missing'
             DESTROYS | topic alter            | orders --config cleanup.policy=compact   | turns on compaction
             DESTROYS | topic alter            | orders --partitions 3 --replication-factor 1 | Nothing would be lost
@@ -155,6 +162,7 @@ final class CommandTable {
 
             OTHER    | demo, start, bundle, manual, completion, produce, topic produce, topic create, topic add-partitions
             OTHER    | schema register, schema import, user add, user passwd, acl add, quota set, quota unset
+            OTHER    | space create, space alter, topic undelete
             OTHER    | profile add, profile use, profile remove
             OTHER    | link pause, link resume, link clear-gaps
             OTHER    | quorum stop, quorum format, quorum renew-certificate, quorum replace-ca

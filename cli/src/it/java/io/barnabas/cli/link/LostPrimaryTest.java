@@ -85,7 +85,7 @@ class LostPrimaryTest {
 
         // Neither new records at the same offsets nor the deletion of the emptied topics releases the old ones.
         write(100, 110);
-        OLD.succeed("topic delete stock clicks");
+        OLD.succeed("topic delete stock clicks --erase");
         // After the restart, nothing is purged for an hour.
         awaitSweep();
         OLD.nodes().stopAll();
@@ -143,7 +143,7 @@ class LostPrimaryTest {
         createTiered("witness");
         OLD.write(new TopicPartition("witness", 0), 0, 1);
         soon().until(LostPrimaryTest::hasWitness);
-        OLD.succeed("topic delete witness");
+        OLD.succeed("topic delete witness --erase");
         soon().until(() -> !hasWitness());
     }
 

@@ -344,6 +344,7 @@ class TopicRestoreTest {
         Path partition = objects("purged", "manifest").getFirst().getParent();
         long deletedNs = System.nanoTime();
         delete(purged, 1);
+        assertThat(cluster.run("topic", "delete", "purged", "--erase").exit()).isZero();
 
         cluster.set(TargetCluster.ALL_NODES, "storage.backup.retention.ms", "1500");
         await().atMost(Duration.ofMinutes(1)).until(() -> objects("purged", "").isEmpty());

@@ -111,7 +111,7 @@ class LossPreviewsTest {
             }
         }
 
-        assertThat(predictAndRun("topic delete large")).contains("up to 2 records", "1.1 MB on node 1");
+        assertThat(predictAndRun("topic delete large --erase")).contains("up to 2 records", "1.1 MB on node 1");
         await().ignoreExceptions().until(() -> bytes(1, "large") == 0);
     }
 

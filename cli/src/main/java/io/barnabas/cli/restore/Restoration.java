@@ -72,6 +72,7 @@ final class Restoration {
             cluster.ifPresent(RestoredSettings::users);
             topics.open(unfinished);
             cluster.ifPresent(RestoredSettings::quotas);
+            cluster.ifPresent(RestoredSettings::spaces);
             boolean hasAcls = cluster.isPresent() && cluster.get().acls();
             if (hasAcls) {
                 topics.forgetMarks();

@@ -5,7 +5,9 @@ import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Failures;
 import io.barnabas.cli.shared.Program;
 import io.barnabas.cli.shared.ProgressWait;
+import io.barnabas.cli.space.SpaceClient;
 import io.barnabas.net.admin.AdminApis;
+import io.barnabas.net.admin.message.SpaceMessages;
 import io.barnabas.net.admin.message.link.LinkRequest;
 import io.barnabas.net.admin.report.NodeRelease;
 import io.barnabas.net.admin.report.StoredScramKeys;
@@ -303,6 +305,26 @@ final class RestoredSettings {
                                 .all()))
                         .ifPresent(why -> notes.failed("the quota of " + quota.entity() + " was not restored: " + why));
             }
+        }
+    }
+
+    /** Adds the spaces that the target lacks. They come after the topics and groups, which may exceed their limits. */
+    void spaces() {
+        Map<String, SpaceMessages.Definition> old = backup.all(BackupEntry.Space.class).stream()
+                .collect(Collectors.toMap(
+                        BackupEntry.Space::prefix,
+                        space -> new SpaceMessages.Definition(
+                                space.prefix(), space.owners(), space.defaults(), space.ranges(), space.totals())));
+        if (old.isEmpty()) {
+            return;
+        }
+        SpaceClient client = new SpaceClient(new AdminApiClient(target.cluster(), target.admin()));
+        Map<String, SpaceMessages.Definition> present = client.find().stream()
+                .flatMap(all -> all.definitions().stream())
+                .collect(Collectors.toMap(SpaceMessages.Definition::prefix, space -> space));
+        for (String prefix : lacking(old, present, "these spaces already exist and keep their current limits")) {
+            client.refusal(null, Objects.requireNonNull(old.get(prefix)), validateOnly)
+                    .ifPresent(why -> notes.failed("space " + prefix + " was not restored: " + why));
         }
     }
 

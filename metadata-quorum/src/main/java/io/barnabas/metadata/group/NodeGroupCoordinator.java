@@ -13,6 +13,7 @@ import io.barnabas.metadata.rules.image.Coordinator;
 import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.GroupShards;
 import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.metadata.rules.image.Space;
 import io.barnabas.metadata.rules.transaction.TransactionRequest;
 import io.barnabas.metadata.rules.transaction.TransactionResponse;
 import io.barnabas.metadata.rules.transaction.TransactionSummary;
@@ -63,6 +64,7 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
     private final TransactionMarkers markers;
     private final ShardReader reader;
     private final ShardBudget budget;
+    private final SpaceTotals spaces;
     private final ScheduledExecutorService thread = TaskRunner.newThreads("group-coordinator", 1);
     private final AtomicInteger queued = new AtomicInteger();
     private final MetadataQuorum.Subscription subscription;
@@ -93,6 +95,7 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
         this.barrier = new MetadataBarrier(quorum);
         this.clockOffsetMs = config.clockMs().getAsLong() - elapsedMs();
         this.budget = new ShardBudget(config.budget());
+        this.spaces = new SpaceTotals(shards, records);
         this.reader = new ShardReader(quorum, records, config);
         this.subscription = quorum.subscribe(image -> execute(() -> applyImage(image)));
         config.tasks()
@@ -156,6 +159,11 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
     @Override
     public MetadataImage image() {
         return quorum.image();
+    }
+
+    @Override
+    public Optional<String> spaceRefusal(Space.Total total, String id) {
+        return spaces.refusal(total, id, image(), nowMs());
     }
 
     @Override

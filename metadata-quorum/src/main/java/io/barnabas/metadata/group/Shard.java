@@ -11,6 +11,7 @@ import io.barnabas.metadata.rules.group.GroupStep;
 import io.barnabas.metadata.rules.group.GroupSummary;
 import io.barnabas.metadata.rules.image.GroupShards;
 import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.metadata.rules.image.Space;
 import io.barnabas.metadata.rules.limit.StateLimit;
 import io.barnabas.metadata.rules.transaction.TransactionEnding;
 import io.barnabas.metadata.rules.transaction.TransactionMachine;
@@ -28,6 +29,7 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -156,7 +158,8 @@ final class Shard {
         long ticket = tickets++;
         askedOfTransactions.put(ticket, answer);
         boolean isEssential = !(request instanceof TransactionRequest.Begin);
-        onceLoaded(loaded -> budget.admit(number, loaded.transactions().growth(request), isEssential)
+        onceLoaded(loaded -> admit(
+                        request.transactionalId(), loaded.transactions().growth(request), isEssential, moment)
                 .ifPresentOrElse(
                         refusal -> answer(
                                 askedOfTransactions.remove(ticket),
@@ -166,6 +169,25 @@ final class Shard {
                                 loaded.transactions(),
                                 moment)));
         return ticket;
+    }
+
+    /** Returns why the request of a group or a transactional id may not add this much. */
+    private Optional<String> admit(String id, Map<StateLimit, Long> growth, boolean isEssential, Moment moment) {
+        Optional<String> refusal = Optional.empty();
+        if (growth.getOrDefault(StateLimit.GROUPS, 0L) > 0) {
+            refusal = moment.spaceRefusal(Space.Total.GROUPS, id);
+        } else if (growth.containsKey(StateLimit.TRANSACTIONAL_IDS)) {
+            refusal = moment.spaceRefusal(Space.Total.TRANSACTIONAL_IDS, id);
+        }
+        return refusal.or(() -> budget.admit(number, growth, isEssential));
+    }
+
+    /** Counts the groups of a loaded shard, or its transactional ids, that begin with a prefix. */
+    int count(String prefix, boolean ofTransactions) {
+        Machines loaded = Objects.requireNonNull(machines);
+        return ofTransactions
+                ? loaded.transactions().count(prefix)
+                : loaded.groups().count(prefix);
     }
 
     private void onceLoaded(Consumer<Machines> action) {
@@ -185,6 +207,11 @@ final class Shard {
 
         MetadataImage image();
 
+        /** Returns why the space of a new group or transactional id has no room for it. */
+        default Optional<String> spaceRefusal(Space.Total total, String id) {
+            return Optional.empty();
+        }
+
         /** Runs a step on the coordinator's thread, unless the shard is lost by then. */
         void later(Shard shard, Runnable step);
     }
@@ -193,7 +220,7 @@ final class Shard {
         Map<StateLimit, Long> growth = groups.growth(request);
         // A consumer that restarts is a new member of an existing group.
         boolean isEssential = growth.containsKey(StateLimit.MEMBERS) && growth.getOrDefault(StateLimit.GROUPS, 0L) == 0;
-        Optional<String> refusal = budget.admit(number, growth, isEssential);
+        Optional<String> refusal = admit(request.group(), growth, isEssential, moment);
         if (refusal.isPresent()) {
             answer(askedOfGroups.remove(ticket), new GroupResponse.Failed(GroupError.POLICY_VIOLATION, refusal.get()));
             return;

@@ -2,10 +2,12 @@ package io.barnabas.metadata.rules;
 
 import io.barnabas.metadata.rules.access.AccessRule;
 import io.barnabas.metadata.rules.codec.Tag;
+import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.LinkCheckpoint;
 import io.barnabas.metadata.rules.image.MirrorGap;
 import io.barnabas.metadata.rules.image.MirrorTopic;
+import io.barnabas.metadata.rules.image.Space;
 import io.barnabas.metadata.rules.image.StoredProblem;
 import java.util.List;
 import java.util.Map;
@@ -106,7 +108,7 @@ public sealed interface LinkCommand extends MetadataCommand.Linking {
     }
 
     /**
-     * Changes users, ACLs, quotas and settings of groups for an active link, and in the same step its {@link Link#items}.
+     * Changes users, ACLs, quotas, spaces and settings of groups for an active link, and in the same step its {@link Link#items}.
      *
      * @param claimed the keys of the items that belong to the link from now on
      * @param released the keys of those that no longer do
@@ -125,7 +127,24 @@ public sealed interface LinkCommand extends MetadataCommand.Linking {
             @Tag(2) List<AccessRule> addedAcls,
             @Tag(3) List<AccessRule> removedAcls,
             @Tag(4) List<MetadataCommand.QuotaChange> quotas,
-            @Tag(5) List<MetadataCommand.AlterConfigs> groupSettings) {
+            @Tag(5) List<MetadataCommand.AlterConfigs> groupSettings,
+            @Tag(6) List<Space> spaces,
+            @Tag(7) List<String> removedSpaces) {
+
+        /** Changes without spaces, which need {@link FeatureLevels.Feature#SPACES}. */
+        public ItemChanges(
+                List<MetadataCommand.UserChange> users,
+                List<AccessRule> addedAcls,
+                List<AccessRule> removedAcls,
+                List<MetadataCommand.QuotaChange> quotas,
+                List<MetadataCommand.AlterConfigs> groupSettings) {
+            this(users, addedAcls, removedAcls, quotas, groupSettings, List.of(), List.of());
+        }
+
+        /** The ACLs of the owners are items of their own. */
+        public static ItemChanges ofSpaces(List<Space> spaces, List<String> removed) {
+            return new ItemChanges(List.of(), List.of(), List.of(), List.of(), List.of(), spaces, removed);
+        }
 
         public static final ItemChanges NONE = ofUsers(List.of());
 

@@ -10,6 +10,7 @@ import io.barnabas.metadata.rules.image.RecoveryState;
 import io.barnabas.metadata.rules.image.ReplicaName;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -138,7 +139,8 @@ final class MembershipRules {
     /** Renames the replicas that a node with new storage has lost, which are all but those that it kept on other disks. */
     static MetadataImage renewLost(MetadataImage image, MetadataCommand.RegisterNode register, long index) {
         int node = register.nodeId();
-        MetadataImage next = image;
+        MetadataImage next = KeptTopicRules.renew(
+                image, node, (id, name) -> !Objects.equals(register.kept().get(id), name.incarnation()), index);
         for (TopicInfo topic : image.topics().values()) {
             UUID id = topic.id();
             for (PartitionInfo partition : topic.partitions()) {
@@ -175,7 +177,7 @@ final class MembershipRules {
     }
 
     /** Whether so many of the current members are a majority, or one of two, which may continue alone. */
-    private static boolean canContinue(PartitionMembers members, long live) {
+    static boolean canContinue(PartitionMembers members, long live) {
         int size = members.current().size();
         return 2 * live > size || size == 2 && live == 1;
     }

@@ -16,6 +16,7 @@ import io.barnabas.metadata.rules.image.Move;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.PartitionIds;
 import io.barnabas.metadata.rules.image.PartitionMembers;
+import io.barnabas.metadata.rules.image.Space;
 import io.barnabas.metadata.rules.transaction.TransactionRecord;
 import java.util.List;
 import java.util.Map;
@@ -201,7 +202,7 @@ public sealed interface MetadataCommand {
             @Tag(1) String topic, @Tag(2) int total, @Tag(3) List<List<Integer>> assignments)
             implements MetadataCommand {}
 
-    /** Deletes a topic; its nodes then drop their replicas. */
+    /** Deletes a topic; its nodes then erase their replicas. */
     @Tag(9)
     record DeleteTopic(@Tag(1) UUID topicId) implements MetadataCommand {}
 
@@ -493,6 +494,19 @@ public sealed interface MetadataCommand {
     /** A command that needs {@link FeatureLevels.Feature#TYPED_STATE}; they have a file of their own. */
     sealed interface Guarding extends MetadataCommand permits SafetyCommand {}
 
+    /** A command that needs {@link FeatureLevels.Feature#UNDELETE}; they have a file of their own. */
+    sealed interface Keeping extends MetadataCommand permits KeptTopicCommand {}
+
+    /**
+     * Creates, changes or deletes a space together with its owners' ACLs. Refused unless the space is as expected, or as wanted
+     * already. Needs {@link FeatureLevels.Feature#SPACES}.
+     */
+    @Tag(190)
+    record ReplaceSpace(
+            @Tag(1) String prefix,
+            @Tag(2) Optional<Space> expected,
+            @Tag(3) Optional<Space> wanted) implements MetadataCommand {}
+
     /** Adds and removes access rules in one step; a rule that is there already, or not there, stays so. */
     @Tag(16)
     record ChangeAccessRules(
@@ -533,6 +547,10 @@ public sealed interface MetadataCommand {
     /** Removes the delegation tokens that have expired by the proposer's time. */
     @Tag(42)
     record RemoveExpiredDelegationTokens(@Tag(1) long nowMs) implements MetadataCommand {}
+
+    /** Adds to the audit trail, which the group store has. Needs {@link FeatureLevels.Feature#AUDIT_TRAIL}. */
+    @Tag(200)
+    record AppendAudit(@Tag(1) List<AuditEntry> entries) implements MetadataCommand {}
 
     /** Sets and removes quotas. */
     @Tag(18)

@@ -4,7 +4,9 @@ import io.barnabas.metadata.rules.access.AccessRule;
 import io.barnabas.metadata.rules.access.QuotaEntity;
 import io.barnabas.metadata.rules.access.Security;
 import io.barnabas.metadata.rules.image.ConfigResource;
+import io.barnabas.metadata.rules.image.KeptTopics;
 import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.metadata.rules.image.Space;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.metadata.rules.image.TopicNames;
 import io.barnabas.metadata.rules.limit.StateLimit;
@@ -12,6 +14,7 @@ import io.barnabas.metadata.rules.limit.StateSizes;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 
 /** Estimates the heap that a node needs for the entries of the metadata. Replicas are assumed to be spread evenly. */
 public final class MetadataFootprint {
@@ -78,6 +81,19 @@ public final class MetadataFootprint {
                                         image,
                                         (long) grow.total() - topic.partitions().size(),
                                         replicas(topic))));
+            case KeptTopicCommand.Undelete(UUID id) ->
+                image.keptTopics()
+                        .topic(id)
+                        .map(KeptTopics.Kept::topic)
+                        .flatMap(topic -> growth(
+                                StateLimit.TOPICS,
+                                topic(topic.name(), topic.configs())
+                                        + partitions(image, topic.partitions().size(), replicas(topic))));
+            case MetadataCommand.ReplaceSpace replace ->
+                growth(
+                        image,
+                        new MetadataCommand.ChangeAccessRules(
+                                replace.wanted().map(Space::rules).orElse(List.of()), List.of()));
             case MetadataCommand.ChangeAccessRules change ->
                 growth(
                         StateLimit.ACCESS,

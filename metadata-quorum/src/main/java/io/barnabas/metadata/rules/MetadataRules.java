@@ -56,10 +56,14 @@ public final class MetadataRules {
             case MetadataCommand.ReserveNodeId reserve -> NodeIdRules.reserve(image, reserve);
             case MetadataCommand.PrepareOffsetsTopic prepare -> prepareOffsetsTopic(image, prepare);
             case MetadataCommand.CreateTopic create ->
-                OwnTopicRules.afterChange(image, create.name(), createTopic(image, create, index), index);
+                afterChange(
+                        image, create.name(), createTopic(image, SpaceRules.withDefaults(image, create), index), index);
             case MetadataCommand.CreatePartitions create ->
                 changeTopic(image, create.topic(), createPartitions(image, create, index), index);
-            case MetadataCommand.DeleteTopic delete -> deleteTopic(image, delete, index);
+            case MetadataCommand.DeleteTopic delete -> deleteTopic(image, delete.topicId(), index);
+            case KeptTopicCommand keeping -> KeptTopicRules.apply(image, keeping, index);
+            case MetadataCommand.AppendAudit _ -> done(image);
+            case MetadataCommand.ReplaceSpace replace -> SpaceRules.replace(image, replace);
             case MetadataCommand.AlterConfigs alter -> alterConfigs(image, alter, index);
             case MetadataCommand.LeadersElected elected -> leadersElected(image, elected);
             case MetadataCommand.AllocateProducerIds allocate -> allocateProducerIds(image, allocate);
@@ -89,7 +93,9 @@ public final class MetadataRules {
         };
         return switch (outcome) {
             // Group records come by the hundred a second, and must not wake the subscribers to the image.
-            case Outcome.Changed changed when changed.reply() instanceof CommandReply.GroupRecordsAppended -> changed;
+            case Outcome.Changed changed
+            when changed.reply() instanceof CommandReply.GroupRecordsAppended
+                    || command instanceof MetadataCommand.AppendAudit -> changed;
             case Outcome.Changed changed ->
                 new Outcome.Changed(
                         RelaxedPairs.afterCommand(image, changed.image(), index).withIndex(index), changed.reply());
@@ -220,6 +226,7 @@ public final class MetadataRules {
         }
         MetadataImage without =
                 DefaultsRules.unregistered(NodeIdRules.retire(image, id).withoutNode(id), id);
+        without = KeptTopicRules.renew(without, id, (_, _) -> true, index);
         return done(CoordinatorRules.place(DecommissionRules.unregistered(without, node.get()), index));
     }
 
@@ -406,9 +413,13 @@ public final class MetadataRules {
         };
     }
 
-    /** Returns the outcome of a client's change to a topic, by the rules of mirror topics and of the cluster's own. */
+    /** Returns the outcome of a client's change to a topic, by the rules of mirror topics, of the cluster's own, and of spaces. */
     private static Outcome changeTopic(MetadataImage image, String topic, Outcome outcome, long index) {
-        return OwnTopicRules.afterChange(image, topic, unlessMirrored(image, topic, outcome), index);
+        return afterChange(image, topic, unlessMirrored(image, topic, outcome), index);
+    }
+
+    private static Outcome afterChange(MetadataImage image, String topic, Outcome outcome, long index) {
+        return SpaceRules.afterChange(image, topic, OwnTopicRules.afterChange(image, topic, outcome, index));
     }
 
     /** Returns the outcome of a client's change to a topic, unless only the topic's link may make that change. */
@@ -422,11 +433,11 @@ public final class MetadataRules {
                 : outcome;
     }
 
-    private static Outcome deleteTopic(MetadataImage image, MetadataCommand.DeleteTopic delete, long index) {
-        return image.topic(delete.topicId())
+    static Outcome deleteTopic(MetadataImage image, UUID topicId, long index) {
+        return image.topic(topicId)
                 .map(topic -> DeletionProtection.refusal(image, topic)
                         .orElseGet(() -> OwnTopicRules.delete(image, topic, index)))
-                .orElseGet(() -> refuse(Refusal.UNKNOWN_TOPIC, "no topic has the id " + delete.topicId()));
+                .orElseGet(() -> refuse(Refusal.UNKNOWN_TOPIC, "no topic has the id " + topicId));
     }
 
     private static Outcome alterConfigs(MetadataImage image, MetadataCommand.AlterConfigs alter, long index) {
@@ -437,7 +448,8 @@ public final class MetadataRules {
                                 image,
                                 name,
                                 done(RelaxedPairs.altered(image, topic, alter)
-                                        .withTopic(topic.withConfigs(alter.set(), alter.unset()))),
+                                        .withTopic(topic.withConfigs(
+                                                alter.set(), SpaceRules.keysToUnset(image, topic, alter)))),
                                 index))
                         .orElseGet(() -> refuse(Refusal.UNKNOWN_TOPIC, "topic '" + name + "' does not exist"));
             case ConfigResource.Group group -> done(alterOtherConfigs(image, alter));

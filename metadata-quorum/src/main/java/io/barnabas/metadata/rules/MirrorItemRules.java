@@ -2,10 +2,13 @@ package io.barnabas.metadata.rules;
 
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.metadata.rules.image.Space;
+import io.barnabas.metadata.rules.image.Spaces;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
-/** Applies the users, ACLs, quotas and group settings that a link brings. */
+/** Applies the users, ACLs, quotas, spaces and group settings that a link brings. */
 final class MirrorItemRules {
 
     private MirrorItemRules() {}
@@ -23,6 +26,18 @@ final class MirrorItemRules {
             steps.add(new MetadataCommand.ChangeAccessRules(changes.addedAcls(), changes.removedAcls()));
         }
         MetadataImage next = image.withLink(link.withItems(command.claimed(), command.released()));
+        Spaces spaces = next.spaces();
+        for (String prefix : changes.removedSpaces()) {
+            spaces = spaces.without(prefix);
+        }
+        for (Space space : changes.spaces()) {
+            Optional<String> error = SpaceRules.validationError(spaces.without(space.prefix()), space.prefix(), space);
+            if (error.isPresent()) {
+                return LinkRules.invalid(error.get());
+            }
+            spaces = spaces.with(space);
+        }
+        next = next.withSpaces(spaces);
         for (MetadataCommand step : steps) {
             Outcome outcome = MetadataRules.apply(next, step, index);
             if (!(outcome instanceof Outcome.Changed changed)) {

@@ -55,9 +55,21 @@ public enum StateKind {
             "The files of a topic that is neither known nor listed are set aside.",
             "The cluster keeps its own."),
 
+    KEPT_TOPICS(
+            "Deleted topics that can be undeleted",
+            "keptTopics",
+            "They can no longer be undeleted. Their files are set aside.",
+            "They are not copied.") {
+        @Override
+        MetadataImage protect(MetadataImage image, Beginning beginning) {
+            return beginning.cause() instanceof HistoryCause.QuorumRecovery
+                    ? KeptTopicRules.afterRecovery(image)
+                    : image;
+        }
+    },
     SETTINGS(
-            "Settings and quotas",
-            "configs defaults quotas",
+            "Settings, quotas and spaces",
+            "configs defaults quotas spaces",
             "Earlier values are back. Nothing is deleted automatically until you confirm them.",
             "The last copied values apply.") {
         @Override

@@ -11,6 +11,7 @@ import io.barnabas.metadata.rules.image.ConfigResource;
 import io.barnabas.metadata.rules.image.Endpoint;
 import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.GroupShards;
+import io.barnabas.metadata.rules.image.KeptTopics;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.Move;
 import io.barnabas.metadata.rules.image.NodeInfo;
@@ -18,6 +19,7 @@ import io.barnabas.metadata.rules.image.PartitionIds;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.ReplicaName;
 import io.barnabas.metadata.rules.image.SafetySettings;
+import io.barnabas.metadata.rules.image.Space;
 import io.barnabas.metadata.rules.image.StoredDefault;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import java.util.ArrayList;
@@ -45,7 +47,20 @@ public final class RandomCommands {
 
     /** The next command; {@code image} lends it ids, names and epochs that exist. */
     public MetadataCommand next(MetadataImage image) {
-        return switch (random.nextInt(47)) {
+        return switch (random.nextInt(53)) {
+            case 47, 48, 49, 50 -> keeping(image);
+            case 51 -> space(image);
+            case 52 ->
+                new MetadataCommand.AppendAudit(List.of(new AuditEntry(
+                        random.nextInt(100),
+                        random.nextLong(),
+                        node(),
+                        node(),
+                        AuditEntry.Kind.values()[random.nextInt(3)],
+                        text(),
+                        text(),
+                        text(),
+                        1)));
             case 0 ->
                 new MetadataCommand.InitClusterAtLevel(
                         random.nextInt(4) == 0 ? text() : CLUSTER, random.nextInt(1, FeatureLevels.NEWEST + 1));
@@ -166,6 +181,34 @@ public final class RandomCommands {
                     default -> new MetadataCommand.AllocateProducerIds(node(), random.nextInt(1000));
                 };
         };
+    }
+
+    private MetadataCommand keeping(MetadataImage image) {
+        List<UUID> kept = List.copyOf(image.keptTopics().byId().keySet());
+        UUID topic = kept.isEmpty() ? topicId(image) : kept.get(random.nextInt(kept.size()));
+        UUID partition = PartitionIds.of(topic, random.nextInt(3));
+        KeptTopics.Marker marker = new KeptTopics.Marker(node(), (short) 1, true, 0, random.nextBoolean());
+        return switch (random.nextInt(8)) {
+            case 0 -> new KeptTopicCommand.Undelete(topic);
+            case 1 -> new KeptTopicCommand.Erase(List.of(topic));
+            case 2 -> new KeptTopicCommand.GiveUpReplicas(node(), List.of(partition));
+            case 3 -> new KeptTopicCommand.KeepMarker(marker, List.of(partition));
+            case 4 -> new KeptTopicCommand.MarkersWritten(Map.of(partition, List.of(marker)));
+            default -> new KeptTopicCommand.DeleteAndKeep(topicId(image), random.nextInt(100));
+        };
+    }
+
+    private MetadataCommand space(MetadataImage image) {
+        String prefix = "topic-" + random.nextInt(3);
+        return new MetadataCommand.ReplaceSpace(
+                prefix,
+                image.spaces().withPrefix(prefix),
+                maybe(new Space(
+                        prefix,
+                        List.of("User:anna"),
+                        Map.of("retention.ms", "5"),
+                        Map.of("retention.ms", new Space.Range(maybe(1.0), Optional.of(9.0))),
+                        Map.of(Space.Total.values()[random.nextInt(4)], random.nextLong(20)))));
     }
 
     private MetadataCommand startMove(MetadataImage image) {

@@ -390,6 +390,16 @@ public final class LogDirectories implements Closeable {
         return home.map(directory -> directory.replica(partitionId)).filter(Files::isDirectory);
     }
 
+    /** Returns the size of the segments of a replica that does not run; 0 if they cannot be found. */
+    public long sizeOf(UUID partitionId) {
+        return of(partitionId)
+                .filter(LogDirectory::isOnline)
+                .map(home -> home.replica(partitionId))
+                .filter(Files::isDirectory)
+                .flatMap(SetAsideStore::recordBytes)
+                .orElse(0L);
+    }
+
     /** Waits for a change of the record of places. */
     void record(CompletableFuture<Void> change) throws IOException {
         try {

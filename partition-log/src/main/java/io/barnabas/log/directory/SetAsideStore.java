@@ -156,7 +156,7 @@ public final class SetAsideStore {
     }
 
     /** Returns the size of the segments, including those of an interrupted compaction; empty if they cannot be listed. */
-    private static Optional<Long> recordBytes(Path files) {
+    static Optional<Long> recordBytes(Path files) {
         try (Stream<Path> all = Files.walk(files, FileVisitOption.FOLLOW_LINKS)) {
             long bytes = 0;
             for (Path file : all.toList()) {

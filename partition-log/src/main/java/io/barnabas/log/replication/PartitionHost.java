@@ -8,6 +8,7 @@ import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.PartitionSpec;
 import io.barnabas.log.ReplicaBacklog;
 import io.barnabas.log.ScrubConfig;
+import io.barnabas.log.StoppedReplica;
 import io.barnabas.log.compact.CompactionBacklog;
 import io.barnabas.log.directory.LogDirectoryStatus;
 import io.barnabas.log.directory.ReplicaMoveStatus;
@@ -55,6 +56,21 @@ public interface PartitionHost extends AutoCloseable {
      */
     default CompletableFuture<Void> removeWithTopic(UUID partitionId, boolean isDeleted) {
         return remove(partitionId);
+    }
+
+    /** As {@link #removeWithTopic}, but the replica is only stopped. It stays as it is until it is added again or removed. */
+    default CompletableFuture<Void> keep(UUID partitionId) {
+        return remove(partitionId);
+    }
+
+    /** The replicas that were {@linkplain #keep kept} since this node's start, by partition. A start opens them again. */
+    default Map<UUID, StoppedReplica> kept() {
+        return Map.of();
+    }
+
+    /** Whether a kept replica is intact, and its files are still there. Reads its disk. */
+    default boolean isIntact(UUID partitionId) {
+        return false;
     }
 
     /**

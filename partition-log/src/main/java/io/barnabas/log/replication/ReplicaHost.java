@@ -9,6 +9,7 @@ import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.PartitionSpec;
 import io.barnabas.log.ReplicaBacklog;
 import io.barnabas.log.ScrubConfig;
+import io.barnabas.log.StoppedReplica;
 import io.barnabas.log.compact.CleanerStatus;
 import io.barnabas.log.compact.CompactionBacklog;
 import io.barnabas.log.directory.LogDirectories;
@@ -303,6 +304,29 @@ public final class ReplicaHost implements PartitionHost {
         return replica == null
                 ? lifecycle.remove(id, isDeleted)
                 : replica.remote().finish().thenCompose(uploaded -> lifecycle.remove(id, isDeleted));
+    }
+
+    @Override
+    public CompletableFuture<Void> keep(UUID id) {
+        LocalReplica replica = replicas.get(id);
+        return replica == null
+                ? lifecycle.keep(id)
+                : replica.remote().finish().thenCompose(uploaded -> lifecycle.keep(id));
+    }
+
+    @Override
+    public Map<UUID, StoppedReplica> kept() {
+        return lifecycle.kept();
+    }
+
+    @Override
+    public boolean isIntact(UUID id) {
+        StoppedReplica stopped = kept().get(id);
+        return stopped != null
+                && stopped.failure().isEmpty()
+                && !directories.isHung(id)
+                && directories.of(id).filter(home -> home.offline().isEmpty()).isPresent()
+                && directories.sizeOf(id) >= stopped.sizeInBytes();
     }
 
     private void directoryFailed(LogDirectory directory) {

@@ -2,10 +2,13 @@ package io.barnabas.log.replication;
 
 import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.PartitionSpec;
+import io.barnabas.log.StoppedReplica;
 import io.barnabas.log.directory.ReplicaMoves;
 import io.barnabas.log.replication.rules.ReplicaId;
 import java.io.IOException;
+import java.util.Collections;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -22,6 +25,8 @@ final class ReplicaLifecycle {
 
     /** The last step of each replica that runs or waits. */
     private final Map<UUID, CompletableFuture<Void>> turns = new ConcurrentHashMap<>();
+
+    private final Map<UUID, StoppedReplica> kept = new ConcurrentHashMap<>();
 
     private final ReplicaEnvironment environment;
     private final ReplicaOpener opener;
@@ -76,6 +81,10 @@ final class ReplicaLifecycle {
         UUID id = spec.partitionId();
         LocalReplica present = replicas.get(id);
         try {
+            if (present == null && kept.containsKey(id) && livesHere(self, id)) {
+                return CompletableFuture.supplyAsync(
+                        () -> resume(spec), environment.blocking().of(id));
+            }
             if (present != null && livesHere(self, id)) {
                 if (present.failure().isEmpty() && opener.isTruncationDue(spec)) {
                     return truncate(spec);
@@ -100,6 +109,51 @@ final class ReplicaLifecycle {
                                 stopped -> opener.salvage(spec, self),
                                 environment.blocking().of(id))
                 : settled.thenCompose(done -> discard(id, false)).thenCompose(gone -> opener.create(spec, self));
+    }
+
+    private PartitionReplica resume(PartitionSpec spec) {
+        UUID id = spec.partitionId();
+        Objects.requireNonNull(kept.remove(id))
+                .failure()
+                .ifPresentOrElse(reason -> opener.standIn(id, reason), () -> opener.openFromDisk(id));
+        LocalReplica replica = Objects.requireNonNull(replicas.get(id));
+        replica.configure(spec);
+        return replica;
+    }
+
+    /** Stops a replica, and leaves its files and its state as a shutdown of the node does. */
+    CompletableFuture<Void> keep(UUID id) {
+        specs.remove(id);
+        return runInOrder(
+                id,
+                () -> moves.cancel(id).thenCompose(settled -> {
+                    LocalReplica replica = replicas.get(id);
+                    if (replica == null) {
+                        return CompletableFuture.<Void>completedFuture(null);
+                    }
+                    return replica.stop()
+                            .thenRunAsync(
+                                    () -> {
+                                        Optional<String> failure = replica.failure()
+                                                .or(() -> Optional.of("its files could not be closed")
+                                                        .filter(_ -> !replica.hasIntactFiles()));
+                                        kept.put(
+                                                id,
+                                                new StoppedReplica(
+                                                        id,
+                                                        incarnationOf(id),
+                                                        environment
+                                                                .directories()
+                                                                .sizeOf(id),
+                                                        failure));
+                                        replicas.remove(id);
+                                    },
+                                    environment.blocking().of(id));
+                }));
+    }
+
+    Map<UUID, StoppedReplica> kept() {
+        return Collections.unmodifiableMap(kept);
     }
 
     /** Stops a replica and opens it again, which carries out the truncation. */
@@ -152,7 +206,12 @@ final class ReplicaLifecycle {
                 id,
                 () -> stop(replicas.get(id))
                         .thenComposeAsync(_ -> RecoveryPoint.lose(environment.directories(), id, reason), blocking)
-                        .thenRunAsync(() -> opener.openFromDisk(id), blocking));
+                        .thenRunAsync(
+                                () -> {
+                                    kept.remove(id);
+                                    opener.openFromDisk(id);
+                                },
+                                blocking));
     }
 
     CompletableFuture<Void> remove(UUID id, boolean erases) {
@@ -180,6 +239,7 @@ final class ReplicaLifecycle {
                                             .retire(id, environment.disks().unreplayed(id));
                                 }
                                 replicas.remove(id);
+                                kept.remove(id);
                                 environment.disks().removed(id);
                             } catch (IOException e) {
                                 throw new CompletionException(e);

@@ -37,6 +37,10 @@ class BackupPagesIT {
         backUp.next("storage.url").on("node1");
         backUp.next("--backup-only").repeated().on("node1");
 
+        node.run("barnabas topic delete orders --yes");
+        backUp.next("undelete").on("node1");
+        assertThat(NumberedOrders.readAll(node, "orders")).hasSize(1000).isSorted();
+
         restoreTopic(site, backUp, earlier);
         restoreCluster(site, backUp);
     }

@@ -13,15 +13,22 @@ import org.jspecify.annotations.Nullable;
 public final class Limits {
 
     static final String HELP = "The limits are produce and consume (bytes per second), request (percent of one thread's"
-            + " time), mutations (partitions created or deleted per second) and connections (new connections"
-            + " per second from an address). Kafka's quota names are also accepted.";
+            + " time), mutations (partitions created or deleted per second), connections (new connections"
+            + " per second from an address) and max-connections (open connections of a user). Kafka's quota names are also accepted.";
 
     private static final Map<String, String> NAMES = new TreeMap<>(Map.of(
-            "produce", "producer_byte_rate",
-            "consume", "consumer_byte_rate",
-            "request", "request_percentage",
-            "mutations", "controller_mutation_rate",
-            "connections", "connection_creation_rate"));
+            "produce",
+            "producer_byte_rate",
+            "consume",
+            "consumer_byte_rate",
+            "request",
+            "request_percentage",
+            "mutations",
+            "controller_mutation_rate",
+            "connections",
+            "connection_creation_rate",
+            "max-connections",
+            "max_connections"));
 
     private Limits() {}
 

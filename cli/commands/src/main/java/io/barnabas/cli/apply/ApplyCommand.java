@@ -192,7 +192,7 @@ public final class ApplyCommand extends ClientCommand implements Callable<Intege
         if (!topics.isEmpty()) {
             try (Admin admin = cluster.admin()) {
                 LossPreviews previews = new LossPreviews(cluster, admin);
-                topics.forEach(topic -> output.messages().println(previews.describeDeletion(topic)));
+                topics.forEach(topic -> output.messages().println(previews.describeDeletion(topic, false)));
             }
         }
     }

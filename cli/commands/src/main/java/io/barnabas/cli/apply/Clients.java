@@ -6,7 +6,9 @@ import io.barnabas.cli.apply.rules.Resource;
 import io.barnabas.cli.apply.rules.Section;
 import io.barnabas.cli.registry.RegistryClient;
 import io.barnabas.cli.registry.RegistryOptions;
+import io.barnabas.cli.shared.AdminApiClient;
 import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.space.SpaceClient;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -30,6 +32,10 @@ record Clients(ClusterClient cluster, Admin admin, RegistryClient registry) impl
     static Clients open(ClusterClient cluster, RegistryOptions options) {
         RegistryClient registry = options.open(cluster);
         return new Clients(cluster, cluster.admin(), registry);
+    }
+
+    SpaceClient spaces() {
+        return new SpaceClient(new AdminApiClient(cluster, admin));
     }
 
     static ConfigResource inKafka(Resource resource) {

@@ -58,6 +58,7 @@ final class Execution {
                 case Action.DeleteTopic _ -> deleteTopics(changes);
                 case Action.AddAcl _, Action.RemoveAcl _ -> changeAcls(changes);
                 case Action.Request _ -> changeRegistry(changes);
+                case Action.ReplaceSpace _ -> replaceSpaces(clients, changes, false);
             };
             if (!refusals.isEmpty()) {
                 return refusals;
@@ -91,6 +92,18 @@ final class Execution {
             }
         });
         return Map.of();
+    }
+
+    static Map<Resource, String> replaceSpaces(Clients clients, List<Change> changes, boolean dryRun) {
+        Map<Resource, String> refusals = new TreeMap<>();
+        for (Change change : changes) {
+            if (change.action() instanceof Action.ReplaceSpace replace) {
+                clients.spaces()
+                        .refusal(replace.expected(), replace.wanted(), dryRun)
+                        .ifPresent(reason -> refusals.put(change.resource(), reason));
+            }
+        }
+        return refusals;
     }
 
     private Map<Resource, String> deleteTopics(List<Change> changes) {

@@ -112,6 +112,9 @@ public final class ExportCommand extends ClientCommand implements Runnable {
                 .println("Wrote " + path + ": " + Counts.of(content.topics().size(), "topic") + ", "
                         + Counts.of(content.acls().size(), "ACL") + ", "
                         + Counts.of(content.configured(Section.QUOTAS).size(), "quota") + ", "
-                        + Counts.of(content.schemas().size(), "subject"));
+                        + Counts.of(content.schemas().size(), "subject")
+                        + (content.spaces().isEmpty()
+                                ? ""
+                                : ", " + Counts.of(content.spaces().size(), "space")));
     }
 }

@@ -76,6 +76,10 @@ final class Preflight {
         checkReplicas(plan.changes());
         checkDeletions(plan.stages().getOrDefault(Stage.DELETED_TOPICS, List.of()));
         checkRegistry(plan.changes());
+        for (Stage stage : List.of(Stage.DELETED_SPACES, Stage.SPACES)) {
+            Execution.replaceSpaces(clients, plan.stages().getOrDefault(stage, List.of()), true)
+                    .forEach((space, reason) -> refuse(space, "", reason));
+        }
         if (plan.changes().stream().anyMatch(change -> change.resource().section() == Section.ACLS)) {
             checkAcls(plan.changes(), acls);
             checkGroups(plan.changes());

@@ -17,7 +17,7 @@ final class SectionOption {
             paramLabel = "SECTION",
             split = ",",
             converter = Converter.class,
-            description = "Process only these sections: nodes, topics, groups, client-metrics, acls, quotas,"
+            description = "Process only these sections: nodes, topics, groups, client-metrics, acls, quotas, spaces,"
                     + " schema-registry, schemas.")
     private List<Section> only = new ArrayList<>();
 

@@ -18,6 +18,7 @@ import io.barnabas.cli.schema.RegistryContent;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Schedules;
+import io.barnabas.net.admin.message.SpaceMessages;
 import io.barnabas.net.common.text.Causes;
 import java.util.Collection;
 import java.util.IntSummaryStatistics;
@@ -115,9 +116,12 @@ final class StateReader {
                     case GROUPS, CLIENT_METRICS -> readSettings(list(section));
                     case ACLS -> into.acls().addAll(acls());
                     case QUOTAS -> readQuotas();
-                    case TOPICS, REGISTRY, SCHEMAS -> {}
+                    case TOPICS, SPACES, REGISTRY, SCHEMAS -> {}
                 }
             });
+        }
+        if (Stream.of(Section.SPACES, Section.TOPICS, Section.ACLS).anyMatch(sections::contains)) {
+            readSpaces();
         }
         List<Section> ofRegistry =
                 sections.stream().filter(Section::isOfRegistry).toList();
@@ -279,6 +283,19 @@ final class StateReader {
 
     private Collection<AclBinding> acls() {
         return cluster.get(admin.describeAcls(AclBindingFilter.ANY).values());
+    }
+
+    /** Topics have the defaults of their spaces, and some ACLs belong to spaces. */
+    private void readSpaces() {
+        Optional<SpaceMessages.All> found = clients.spaces().find();
+        found.ifPresent(all -> all.definitions().forEach(space -> into.spaces().put(space.prefix(), space)));
+        if (found.isEmpty() && into.sections().remove(Section.SPACES)) {
+            state.absent().put(Section.SPACES, "the cluster has no spaces");
+        } else if (found.filter(all -> !all.isComplete()).isPresent()
+                && needsLists
+                && into.sections().remove(Section.SPACES)) {
+            state.unreadable().put(Resource.whole(Section.SPACES), "this user may not describe the cluster");
+        }
     }
 
     private void readQuotas() {

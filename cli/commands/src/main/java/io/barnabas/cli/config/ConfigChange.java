@@ -1,8 +1,11 @@
 package io.barnabas.cli.config;
 
+import io.barnabas.cli.shared.AdminApiClient;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Confirmation;
+import io.barnabas.net.admin.AdminApis;
+import io.barnabas.net.admin.message.SpaceMessages;
 import io.barnabas.net.common.config.DynamicKeys;
 import io.barnabas.net.common.config.StoredDefaults;
 import java.util.ArrayList;
@@ -28,6 +31,36 @@ public record ConfigChange(Map<String, String> set, List<String> unset) {
 
     public void apply(ClusterClient cluster, Admin admin, ConfigTarget target) {
         send(cluster, admin, target, false);
+    }
+
+    /** Describes the result of unsetting a key. A topic keeps a setting that has a range in its space. */
+    public static String afterUnset(ClusterClient cluster, Admin admin, ConfigTarget target, String key) {
+        return key
+                + (target.resource().type() == ConfigResource.Type.TOPIC
+                                && isSet(cluster, admin, target.resource(), key)
+                        ? " keeps its space's default, because the space has a range for it"
+                        : " is no longer set");
+    }
+
+    /** False also when this user may change the topic's settings but not describe them, or the cluster has no spaces. */
+    private static boolean isSet(ClusterClient cluster, Admin admin, ConfigResource topic, String key) {
+        try {
+            ConfigEntry entry = cluster.get(
+                            admin.describeConfigs(List.of(topic)).all())
+                    .values()
+                    .iterator()
+                    .next()
+                    .get(key);
+            // Apache Kafka may still show the old value.
+            return entry != null
+                    && entry.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG
+                    && new AdminApiClient(cluster, admin)
+                            .ask(AdminApis.SPACE_LIST, new SpaceMessages.Query(false)).definitions().stream()
+                                    .anyMatch(space -> space.hasTopic(topic.name())
+                                            && space.ranges().containsKey(key));
+        } catch (CommandFailedException e) {
+            return false;
+        }
     }
 
     /** Asks about the losses, or shows them in a dry run; returns whether to make the change. */

@@ -49,7 +49,8 @@ final class ConfigUnsetCommand implements Runnable {
                 return;
             }
             change.apply(cluster, admin, target);
-            keys.forEach(key -> report.messages().println(target + ": " + key + " is no longer set"));
+            keys.forEach(key ->
+                    report.messages().println(target + ": " + ConfigChange.afterUnset(cluster, admin, target, key)));
         }
     }
 }

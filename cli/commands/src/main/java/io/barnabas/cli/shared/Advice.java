@@ -30,9 +30,9 @@ public final class Advice {
 
     /** The commands that work on a running cluster. A test compares them with those that have the options. */
     private static final Pattern CONNECTS = Pattern.compile(
-            " (apply|balance|bundle|consume|events|export|find|follow|get|produce|restore|status|tail|take|top"
-                    + "|(access|acl|cluster|config|delayed|group|link|partition|quota|schema|set-aside|storage|table|topic"
-                    + "|transaction|upgrade|user) \\S+|node (?!start)\\S+"
+            " (apply|audit|balance|bundle|consume|events|export|find|follow|get|produce|restore|status|tail|take|top"
+                    + "|(access|acl|client|cluster|config|delayed|group|link|partition|quota|schema|set-aside|space|storage"
+                    + "|table|topic|transaction|upgrade|user) \\S+|node (?!start)\\S+"
                     + "|quorum (add-voter|confirm-settings|remove-voter|status|transfer))( |$)");
 
     private Advice() {}

@@ -18,8 +18,8 @@ public final class AdviceWriter extends PrintWriter {
 
     /** The commands whose standard output is records, or other text that users wrote. */
     private static final Pattern PRINTS_DATA =
-            Pattern.compile(".* (consume|tail|take|find|get|events|export|dead-letters|schema diff"
-                    + "|(acl|config|delayed|group|quota|schema|transaction|user) (list|describe))");
+            Pattern.compile(".* (consume|tail|take|find|get|audit|events|export|dead-letters|schema diff"
+                    + "|(acl|client|config|delayed|group|quota|schema|space|transaction|user) (list|describe))");
 
     /** The commands that repair a stopped node. The profile in use may be for another cluster, as in a rehearsal. */
     private static final Pattern REPAIRS_NODE = Pattern.compile(".* quorum (recover|rejoin)");

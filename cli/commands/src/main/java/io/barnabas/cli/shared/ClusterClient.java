@@ -57,6 +57,8 @@ import picocli.CommandLine.Model.CommandSpec;
 /** The Kafka clients for a command's cluster. As a mixin, it gives the command the {@link ConnectionOptions}. */
 public final class ClusterClient implements ClusterAccess {
 
+    public static final String CLIENT_ID = "barnabas-cli";
+
     private static final int TIMEOUT_MS = 15_000;
 
     /** How long the leaders of partitions have for an answer; a new one is elected in a fraction of that. */
@@ -240,7 +242,7 @@ public final class ClusterClient implements ClusterAccess {
     private Map<String, Object> common() {
         Map<String, Object> config = new HashMap<>(options.login());
         config.put(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, bootstrap());
-        config.put(CommonClientConfigs.CLIENT_ID_CONFIG, "barnabas-cli");
+        config.put(CommonClientConfigs.CLIENT_ID_CONFIG, CLIENT_ID);
         config.put(CommonClientConfigs.RECONNECT_BACKOFF_MS_CONFIG, 20);
         config.put(CommonClientConfigs.RECONNECT_BACKOFF_MAX_MS_CONFIG, 500);
         config.put(CommonClientConfigs.RETRY_BACKOFF_MS_CONFIG, 20);

@@ -61,9 +61,13 @@ public record LossPreviews(ClusterClient cluster, Admin admin) {
                 List.of());
     }
 
-    public String describeDeletion(String topic) {
+    /** @param erases whether the replicas are erased at once */
+    public String describeDeletion(String topic, boolean erases) {
         return describe(
-                new Query(Action.DELETE_TOPIC, null, List.of(new Selection(topic, null, null))),
+                new Query(
+                        erases ? Action.ERASE_TOPIC : Action.DELETE_TOPIC,
+                        null,
+                        List.of(new Selection(topic, null, null))),
                 "This deletes topic " + topic + " with all its records.");
     }
 

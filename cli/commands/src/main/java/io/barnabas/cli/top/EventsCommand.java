@@ -4,14 +4,12 @@ import io.barnabas.cli.shared.AdminApiClient;
 import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Failures;
-import io.barnabas.cli.shared.From;
 import io.barnabas.cli.shared.Output;
 import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.admin.field.ReportJson;
 import io.barnabas.net.admin.message.Event;
 import io.barnabas.net.common.text.Controls;
-import io.barnabas.net.common.text.DurationText;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -24,8 +22,6 @@ import org.apache.kafka.common.Node;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.TypeConversionException;
 
 /** Prints the history of the cluster, as one node knows it. */
 @Command(
@@ -80,24 +76,7 @@ public final class EventsCommand extends ClientCommand implements Runnable {
     }
 
     private long sinceMs() {
-        try {
-            return isDuration(since)
-                    ? System.currentTimeMillis()
-                            - DurationText.parse(since.substring(isNegative(since) ? 1 : 0))
-                                    .toMillis()
-                    : new From.TimeConverter().convert(since).epochMs();
-        } catch (IllegalArgumentException | TypeConversionException e) {
-            throw new ParameterException(spec.commandLine(), "--since: " + e.getMessage(), e);
-        }
-    }
-
-    private static boolean isDuration(String text) {
-        return text.matches("(?i)-?(\\d[\\d_.]* ?[a-z]+ ?)+|P.*") && !text.matches("\\d{8}T.*");
-    }
-
-    /** As in the option {@code --from} of other commands. */
-    private static boolean isNegative(String text) {
-        return text.startsWith("-");
+        return PastTime.ms(spec.commandLine(), "--since", since);
     }
 
     /** Needs no metadata, which a node without a quorum may refuse to give. A node that is cut off answers only if no other does. */
@@ -136,7 +115,7 @@ public final class EventsCommand extends ClientCommand implements Runnable {
                         + (event.cause().isEmpty() ? "" : ". Cause: " + event.cause())));
     }
 
-    private static String time(long ms) {
+    static String time(long ms) {
         return DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.ROOT)
                 .withZone(ZoneOffset.UTC)
                 .format(Instant.ofEpochMilli(ms));

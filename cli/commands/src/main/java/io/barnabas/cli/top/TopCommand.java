@@ -80,6 +80,12 @@ public final class TopCommand extends ClientCommand implements Runnable {
                 .sorted(Map.Entry.<String, Double>comparingByValue().reversed())
                 .limit(SHOWN)
                 .forEach(topic -> out.printf(Locale.ROOT, "%-35s %8.0f%n", topic.getKey(), topic.getValue()));
+        rates.entrySet().stream()
+                .filter(topic -> topic.getValue() > 0)
+                .max(Map.Entry.comparingByValue())
+                .ifPresent(topic ->
+                        out.println("The producers and their busiest partitions: 'barnabas client list --topic "
+                                + topic.getKey() + "'"));
         out.printf("%n%-35s %8s%n", "GROUP", "TO READ");
         now.lags().entrySet().stream()
                 .sorted(Map.Entry.<String, Long>comparingByValue().reversed())

@@ -224,7 +224,8 @@ final class TopicAlterCommand extends ClientCommand implements Runnable {
             ConfigChange settings = changes.settings();
             settings.apply(cluster, admin, ConfigTarget.parse("topic:" + topic));
             settings.set().forEach((key, value) -> say(topic, key + "=" + value));
-            changes.unset.forEach(key -> say(topic, key + " is no longer set"));
+            changes.unset.forEach(key ->
+                    say(topic, ConfigChange.afterUnset(cluster, admin, ConfigTarget.parse("topic:" + topic), key)));
         }
         if (changes.partitions != null) {
             addPartitions(admin, topic, changes.partitions, false);

@@ -17,6 +17,7 @@ import picocli.CommandLine.Command;
             TopicAlterCommand.class,
             TopicAddPartitionsCommand.class,
             TopicDeleteCommand.class,
+            TopicUndeleteCommand.class,
             ProduceCommand.class,
             ConsumeCommand.class
         })

@@ -1,5 +1,6 @@
 package io.barnabas.cli.topic;
 
+import io.barnabas.cli.shared.AdminApiClient;
 import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.Output;
 import io.barnabas.cli.shared.Verdicts;
@@ -19,6 +20,7 @@ import org.apache.kafka.common.TopicPartitionInfo;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 
 /** Lists all topics. */
 @Command(
@@ -36,9 +38,23 @@ final class TopicListCommand extends ClientCommand implements Runnable {
             description = "List only topics with under-replicated or offline partitions, and show those partitions.")
     private boolean underReplicated;
 
+    @Option(
+            names = "--deleted",
+            description = "List the deleted topics that are still kept, and why one cannot be undeleted now.")
+    private boolean deleted;
+
     @Override
     public void run() {
+        if (deleted && underReplicated) {
+            throw new ParameterException(spec.commandLine(), "--deleted and --under-replicated exclude each other");
+        }
         try (Admin admin = cluster.admin()) {
+            if (deleted) {
+                output.rows(
+                        spec.commandLine().getOut(),
+                        DeletedTopics.of(new AdminApiClient(cluster, admin)).rows(output.isJson()));
+                return;
+            }
             Map<String, TopicDescription> topics = cluster.allTopics(admin);
             Set<String> affected = underReplicated ? affected(Verdicts.ask(cluster, admin)) : Set.of();
             List<Map<String, Object>> rows = new ArrayList<>();

@@ -166,6 +166,11 @@ public final class GroupMachine {
         return GroupFootprint.growth(request, groups.find(request.group()));
     }
 
+    /** Counts the groups that begin with a prefix. */
+    public int count(String prefix) {
+        return groups.count(prefix);
+    }
+
     public boolean isEmpty() {
         return groups.all().isEmpty();
     }

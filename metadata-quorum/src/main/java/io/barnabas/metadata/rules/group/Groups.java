@@ -1,5 +1,6 @@
 package io.barnabas.metadata.rules.group;
 
+import io.barnabas.metadata.rules.image.Space;
 import java.util.Collection;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -41,6 +42,10 @@ final class Groups {
         group.close();
         remove(group.id());
         turn.write(new GroupRecord.GroupRemoved(group.id()));
+    }
+
+    int count(String prefix) {
+        return byId.subMap(prefix, Space.after(prefix)).size();
     }
 
     Collection<Group> all() {

@@ -1,5 +1,6 @@
 package io.barnabas.metadata.rules.image;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -24,6 +25,11 @@ public record DeletedTopics(List<UUID> ids) {
     /** Whether a topic, given by its own id or by that of one of its {@linkplain PartitionIds partitions}, is listed. */
     public boolean contains(UUID id) {
         return ids.stream().anyMatch(topicId -> PartitionIds.belongs(id, topicId));
+    }
+
+    public DeletedTopics without(Collection<UUID> topicIds) {
+        return new DeletedTopics(
+                ids.stream().filter(id -> !topicIds.contains(id)).toList());
     }
 
     public DeletedTopics with(UUID topicId) {

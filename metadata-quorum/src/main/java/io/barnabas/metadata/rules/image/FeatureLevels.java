@@ -134,7 +134,13 @@ public final class FeatureLevels {
         /** Earlier releases would not replay a round of the journal that is larger than 1 MiB. */
         LARGE_ROUNDS(11, "more small batches for each fsync of a slow disk"),
         /** The deletion of a topic with {@code deletion.protection} is refused. */
-        DELETION_PROTECTION(11, "protection of topics from deletion");
+        DELETION_PROTECTION(11, "protection of topics from deletion"),
+        /** The metadata has the {@link KeptTopics}, and the group store their groups' positions. */
+        UNDELETE(11, "deletions of topics that can be undone"),
+        /** The metadata has the {@link Spaces}. */
+        SPACES(11, "spaces, which limit teams"),
+        /** The group store has the audit trail, and a node a file with the entries that it has yet to add. */
+        AUDIT_TRAIL(11, "the audit trail");
 
         private final int level;
         private final String words;

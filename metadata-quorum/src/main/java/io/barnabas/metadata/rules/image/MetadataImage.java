@@ -41,6 +41,8 @@ import org.pcollections.TreePVector;
  * @param defaults the defaults that delete or weaken, on which the nodes have agreed
  * @param diskMarks the evidence by which a node recognizes an old copy of its disk
  * @param safety what keeps the nodes from deleting, repeating or overwriting records
+ * @param keptTopics the deleted topics that can be undeleted
+ * @param spaces the limits of the teams that share the cluster
  */
 public record MetadataImage(
         long index,
@@ -61,7 +63,9 @@ public record MetadataImage(
         HistoryIds history,
         ClusterDefaults defaults,
         DiskMarks diskMarks,
-        SafetyState safety) {
+        SafetyState safety,
+        KeptTopics keptTopics,
+        Spaces spaces) {
 
     /** Creates an image without users, access rules and quotas, and with the metric names that follow from its topics. */
     public MetadataImage(
@@ -93,7 +97,9 @@ public record MetadataImage(
                 HistoryIds.FIRST,
                 ClusterDefaults.NONE,
                 DiskMarks.NONE,
-                SafetySettings.in(configs));
+                SafetySettings.in(configs),
+                KeptTopics.NONE,
+                Spaces.NONE);
     }
 
     private static PSortedMap<String, String> inMetrics(Collection<String> topics) {
@@ -343,6 +349,14 @@ public record MetadataImage(
         return with(copy -> copy.diskMarks = next);
     }
 
+    public MetadataImage withKeptTopics(KeptTopics next) {
+        return with(copy -> copy.keptTopics = next);
+    }
+
+    public MetadataImage withSpaces(Spaces next) {
+        return with(copy -> copy.spaces = next);
+    }
+
     public MetadataImage withLinks(Links next) {
         return with(copy -> copy.links = next);
     }
@@ -378,6 +392,8 @@ public record MetadataImage(
         ClusterDefaults defaults = defaults();
         DiskMarks diskMarks = diskMarks();
         SafetyState safety = safety();
+        KeptTopics keptTopics = keptTopics();
+        Spaces spaces = spaces();
 
         MetadataImage toImage() {
             return new MetadataImage(
@@ -399,7 +415,9 @@ public record MetadataImage(
                     history,
                     defaults,
                     diskMarks,
-                    safety);
+                    safety,
+                    keptTopics,
+                    spaces);
         }
     }
 }

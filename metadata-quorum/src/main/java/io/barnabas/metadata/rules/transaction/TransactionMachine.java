@@ -2,11 +2,11 @@ package io.barnabas.metadata.rules.transaction;
 
 import io.barnabas.metadata.rules.group.GroupError;
 import io.barnabas.metadata.rules.group.GroupRecord;
+import io.barnabas.metadata.rules.image.Space;
 import io.barnabas.metadata.rules.limit.StateLimit;
 import io.barnabas.metadata.rules.limit.StateSizes;
 import io.barnabas.metadata.rules.transaction.TransactionRecord.State;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +14,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
@@ -46,7 +48,7 @@ public final class TransactionMachine {
     private final Supplier<OptionalLong> producerIds;
     private final LongPredicate isCurrent;
     private final BooleanSupplier mayOverlap;
-    private final Map<String, Transaction> byId = new HashMap<>();
+    private final SortedMap<String, Transaction> byId = new TreeMap<>();
     private final TransactionDeadlines deadlines = new TransactionDeadlines();
 
     private long footprint;
@@ -623,6 +625,11 @@ public final class TransactionMachine {
         List<TransactionSummary> all = new ArrayList<>(byId.size());
         byId.values().forEach(transaction -> all.add(transaction.summary()));
         return all;
+    }
+
+    /** Counts the transactional ids that begin with a prefix. */
+    public int count(String prefix) {
+        return byId.subMap(prefix, Space.after(prefix)).size();
     }
 
     public boolean isEmpty() {

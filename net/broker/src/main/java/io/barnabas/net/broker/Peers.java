@@ -1,5 +1,6 @@
 package io.barnabas.net.broker;
 
+import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.net.admin.AdminApi;
 import io.barnabas.net.admin.AdminException;
@@ -9,7 +10,10 @@ import io.barnabas.net.proto.PageAnswer;
 import io.barnabas.net.proto.PageQuestion;
 import java.net.InetAddress;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.protocol.ApiMessage;
 
 /** Sends requests to other nodes that only they can answer. */
@@ -43,6 +47,20 @@ public interface Peers {
     default <Q, A> CompletableFuture<A> ask(
             NodeInfo node, ForwardedUser user, AdminApi<Q, A> api, Q request, Duration timeout) {
         return answerOf(node, api, ask(node, user, api.carrier().version(), api.request(request), timeout));
+    }
+
+    /** Sends an admin request to all live nodes, including this one. Completes with the answers that come in time, by node id. */
+    default <Q, A> CompletableFuture<Map<Integer, A>> askAll(
+            MetadataImage image, AdminApi<Q, A> api, Q request, Duration timeout) {
+        Map<Integer, A> answers = new ConcurrentHashMap<>();
+        return CompletableFuture.allOf(image.nodes().values().stream()
+                        .filter(node -> !node.fenced())
+                        .map(node -> ask(node, api, request, timeout)
+                                .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
+                                .thenAccept(answer -> answers.put(node.id(), answer))
+                                .exceptionally(_ -> null))
+                        .toArray(CompletableFuture[]::new))
+                .thenApply(_ -> Map.copyOf(answers));
     }
 
     /** Answers may be large, and are not parsed on the event loop that receives them. */

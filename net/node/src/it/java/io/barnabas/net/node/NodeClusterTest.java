@@ -90,7 +90,7 @@ class NodeClusterTest {
     }
 
     @Test
-    void aDeletedTopicLeavesNoFilesAndItsNameCanBeUsedAgain() throws Exception {
+    void aDeletedTopicKeepsItsFilesAndItsNameCanBeUsedAgain() throws Exception {
         try (TestCluster nodes = new TestCluster(directory, 3)) {
             nodes.startAll();
             try (Admin admin = admin(nodes);
@@ -104,9 +104,7 @@ class NodeClusterTest {
                         .untilAsserted(
                                 () -> assertThat(replicaDirectories(nodes)).isEqualTo(3 * PARTITIONS));
                 admin.deleteTopics(List.of(TOPIC)).all().get();
-                await().atMost(TIMEOUT)
-                        .untilAsserted(
-                                () -> assertThat(replicaDirectories(nodes)).isZero());
+
                 await().atMost(TIMEOUT)
                         .untilAsserted(() -> assertThat(failure(
                                         admin.describeTopics(List.of(TOPIC)).allTopicNames()))
@@ -120,6 +118,8 @@ class NodeClusterTest {
                 produce(producer, sent);
             }
             assertThat(readAll(nodes)).containsExactlyInAnyOrderElementsOf(sent);
+            await().atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(replicaDirectories(nodes)).isEqualTo(2 * 3 * PARTITIONS));
         }
     }
 

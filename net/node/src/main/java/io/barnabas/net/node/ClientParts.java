@@ -14,6 +14,7 @@ import io.barnabas.net.OpenFiles;
 import io.barnabas.net.PeerRpc;
 import io.barnabas.net.Sockets;
 import io.barnabas.net.broker.TopicTraffic;
+import io.barnabas.net.broker.clients.ClientRegistry;
 import io.barnabas.net.broker.connection.ApiTable;
 import io.barnabas.net.broker.connection.KafkaEventLoops;
 import io.barnabas.net.broker.connection.KafkaListener;
@@ -257,6 +258,7 @@ final class ClientParts {
         ApiTable apis = new ApiTable(
                 new UpgradeApis(config, quorum, probe).all(context.clock(), loops.logins()),
                 new RequestLatencies(),
+                new ClientRegistry(),
                 new EventLog(config.nodeId(), context.clock()::nowMs));
         Function<ProtectedListener, ListenerSecurity> security = security(
                 quorum,

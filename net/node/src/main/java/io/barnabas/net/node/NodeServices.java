@@ -7,6 +7,7 @@ import io.barnabas.net.broker.admin.AdminHandler;
 import io.barnabas.net.broker.api.config.NodeChecks;
 import io.barnabas.net.broker.api.record.AppendPolicy;
 import io.barnabas.net.broker.api.topic.SetAsideRequests;
+import io.barnabas.net.broker.clients.ClientRegistry;
 import io.barnabas.net.broker.connection.ApiTable;
 import io.barnabas.net.broker.connection.RequestLatencies;
 import io.barnabas.net.broker.extension.Extensions;
@@ -29,9 +30,11 @@ import io.barnabas.net.broker.security.login.HttpSignIn;
 import io.barnabas.net.broker.security.login.Mechanisms;
 import io.barnabas.net.broker.security.quota.ClientQuotas;
 import io.barnabas.net.common.text.CatchUp;
+import io.barnabas.net.feature.audit.AuditFeature;
 import io.barnabas.net.feature.backup.BackupFeature;
 import io.barnabas.net.feature.balance.BalanceFeature;
 import io.barnabas.net.feature.balance.ReplicaBacklogs;
+import io.barnabas.net.feature.clients.ClientsFeature;
 import io.barnabas.net.feature.console.ConsoleFeature;
 import io.barnabas.net.feature.console.RecordAccess;
 import io.barnabas.net.feature.copy.CopyAppendPolicy;
@@ -46,9 +49,11 @@ import io.barnabas.net.feature.schema.SchemaFeature;
 import io.barnabas.net.feature.schema.SchemaRegistry;
 import io.barnabas.net.feature.schema.SchemaValidation;
 import io.barnabas.net.feature.share.ShareFeature;
+import io.barnabas.net.feature.space.SpaceFeature;
 import io.barnabas.net.feature.table.TableFeature;
 import io.barnabas.net.feature.telemetry.TelemetryFeature;
 import io.barnabas.net.feature.tier.TierFeature;
+import io.barnabas.net.feature.undelete.UndeleteFeature;
 import io.barnabas.net.feature.verify.VerifyFeature;
 import io.barnabas.net.tls.Certificates;
 import io.barnabas.tasks.TaskProblem;
@@ -74,6 +79,7 @@ public final class NodeServices {
     private final List<Feature> features;
     private final ConsoleSessions sessions;
     private final EventsFeature events;
+    private final ClientRegistry clients = new ClientRegistry();
 
     /**
      * The parts of the node that some features need, beside the broker.
@@ -157,10 +163,13 @@ public final class NodeServices {
         BalanceFeature balance = new BalanceFeature(broker);
         BackupFeature backup = new BackupFeature(broker, options.storage(), options.directory());
         TableFeature tables = new TableFeature(broker, options.storage(), schemas, access, monitoring.http());
+        SpaceFeature spaces = new SpaceFeature(broker, access);
+        UndeleteFeature undelete = new UndeleteFeature(broker);
         this.sessions = new ConsoleSessions(broker);
         this.events = new EventsFeature(broker, access, options.directory().resolve("events.jsonl"));
         this.features = List.of(
                 events,
+                new AuditFeature(broker, options.directory().resolve("audit-unsent.json")),
                 new ReplicaBacklogs(broker),
                 new ProductionFeature(broker, access, health, monitoring.certificates(), monitoring.site()),
                 balance,
@@ -175,10 +184,15 @@ public final class NodeServices {
                 new SchemaFeature(broker, schemas, access),
                 new FindFeature(broker, schemas, access, options.quotas()),
                 new TelemetryFeature(broker, access),
+                new ClientsFeature(broker, access, clients),
+                spaces,
+                undelete,
                 new ConsoleFeature(broker, records, metrics, options.logins(), sessions));
         features.forEach(feature -> feature.register(extensions));
         this.hooks = new KafkaApis.Hooks(
-                appendPolicy(schemas), backup::beforeDeleting, new NodeChecks(balance.decommissioner(), options.tls()));
+                undelete.before(spaces.before(appendPolicy(schemas))),
+                backup::beforeDeleting,
+                new NodeChecks(balance.decommissioner(), options.tls()));
     }
 
     /** Copies take batches as they are. Other topics check them against their schedule's rules and their schemas. */
@@ -187,7 +201,7 @@ public final class NodeServices {
                 new SchemaValidation(schemas, () -> broker.image().clusterId());
         return new CopyAppendPolicy(
                 broker.quorum(),
-                (topic, _, _) -> new AppendPolicy.Append(ScheduleValidator.validator(broker, validation, topic)));
+                (_, topic, _, _) -> new AppendPolicy.Append(ScheduleValidator.validator(broker, validation, topic)));
     }
 
     void addFindings(FindingSource source) {
@@ -211,6 +225,7 @@ public final class NodeServices {
         return new ApiTable(
                 KafkaApis.all(broker, extensions, hooks, logins),
                 options.monitoring().latencies(),
+                clients,
                 broker.events());
     }
 

@@ -113,7 +113,8 @@ final class Reconciler implements AutoCloseable {
                 || last.nodes() != next.nodes()
                 || last.configs() != next.configs()
                 || last.safety() != next.safety()
-                || last.links() != next.links()) {
+                || last.links() != next.links()
+                || last.keptTopics() != next.keptTopics()) {
             planSoon();
         }
     }
@@ -132,6 +133,7 @@ final class Reconciler implements AutoCloseable {
         planAll |= ReconcilePlan.concernsAll(image, latest, nodeId);
         if (!planAll) {
             due.addAll(ImageDiff.partitions(image, latest, PartitionInfo::hasSameReplicas));
+            due.addAll(latest.keptTopics().changedSince(image.keptTopics()));
         }
         image = latest;
         DynamicConfig config = configs.apply(image);
@@ -151,7 +153,8 @@ final class Reconciler implements AutoCloseable {
         outdated.addAll(busy);
         Set<UUID> running =
                 host.replicas().stream().map(PartitionReplica::partitionId).collect(Collectors.toSet());
-        return ReconcilePlan.of(image, nodeId, incarnation, new ReconcilePlan.Local(running, told), config::log);
+        return ReconcilePlan.of(
+                image, nodeId, incarnation, new ReconcilePlan.Local(running, told, host.kept()), config::log);
     }
 
     private ReconcilePlan planForDue(DynamicConfig config) {
@@ -165,7 +168,8 @@ final class Reconciler implements AutoCloseable {
                 running.add(id);
             }
         }
-        return ReconcilePlan.of(due, image, nodeId, incarnation, new ReconcilePlan.Local(running, told), config::log);
+        return ReconcilePlan.of(
+                due, image, nodeId, incarnation, new ReconcilePlan.Local(running, told, host.kept()), config::log);
     }
 
     private void advance() {
@@ -183,6 +187,7 @@ final class Reconciler implements AutoCloseable {
             return switch (action) {
                 case Action.Add add -> host.add(add.spec());
                 case Action.Remove remove -> remove(remove.partitionId());
+                case Action.Keep keep -> host.keep(keep.partitionId());
             };
         } catch (RuntimeException e) {
             return CompletableFuture.failedFuture(e);
@@ -199,7 +204,8 @@ final class Reconciler implements AutoCloseable {
     private void taken(Action action, Throwable error) {
         UUID id = action.partitionId();
         busy.remove(id);
-        if (outdated.remove(id)) {
+        // A replica may have been given up before it was stopped.
+        if (outdated.remove(id) || action instanceof Action.Keep && error == null) {
             due.add(id);
             planSoon();
         }
@@ -213,7 +219,7 @@ final class Reconciler implements AutoCloseable {
         } else {
             switch (action) {
                 case Action.Add add -> told.put(add.partitionId(), add.spec());
-                case Action.Remove remove -> told.remove(remove.partitionId());
+                case Action.Remove _, Action.Keep _ -> told.remove(id);
             }
             LOG.atDebug().log(() -> describe(action) + " done");
         }
@@ -230,6 +236,7 @@ final class Reconciler implements AutoCloseable {
         return switch (action) {
             case Action.Add add -> "updating replica " + name(add.spec());
             case Action.Remove remove -> "removing the replica of partition " + remove.partitionId();
+            case Action.Keep keep -> "stopping the replica of partition " + keep.partitionId();
         };
     }
 

@@ -16,10 +16,14 @@ import static org.apache.kafka.common.protocol.ApiKeys.METADATA;
 import io.barnabas.log.rules.DigestPage;
 import io.barnabas.net.admin.AdminApi.Permission;
 import io.barnabas.net.admin.AdminApi.Routing;
+import io.barnabas.net.admin.field.ReportJson;
 import io.barnabas.net.admin.field.Tag;
 import io.barnabas.net.admin.health.rules.ClusterCertificates;
 import io.barnabas.net.admin.health.rules.NodeCertificates;
 import io.barnabas.net.admin.health.rules.Verdict;
+import io.barnabas.net.admin.message.AuditMessages;
+import io.barnabas.net.admin.message.ClientMessages;
+import io.barnabas.net.admin.message.DeletedTopicMessages;
 import io.barnabas.net.admin.message.Event;
 import io.barnabas.net.admin.message.LossMessages;
 import io.barnabas.net.admin.message.MetadataBacklogs;
@@ -33,6 +37,7 @@ import io.barnabas.net.admin.message.SetAsideMessages.Batches;
 import io.barnabas.net.admin.message.SetAsideMessages.Contents;
 import io.barnabas.net.admin.message.SetAsideMessages.Listing;
 import io.barnabas.net.admin.message.SetAsideMessages.Query;
+import io.barnabas.net.admin.message.SpaceMessages;
 import io.barnabas.net.admin.message.StoreToken;
 import io.barnabas.net.admin.message.TableMessages;
 import io.barnabas.net.admin.message.VerifyMessages;
@@ -56,6 +61,7 @@ import io.barnabas.net.admin.message.link.ReverseMessages;
 import io.barnabas.net.admin.message.link.SourceProbe;
 import io.barnabas.net.admin.message.link.SourceState;
 import io.barnabas.net.admin.message.share.RedriveBatch;
+import io.barnabas.net.common.kafkaclient.TopicIds;
 import io.barnabas.tasks.TaskProblem;
 import java.util.ArrayList;
 import java.util.List;
@@ -258,6 +264,87 @@ public final class AdminApis {
             OTHER_NODE,
             CHOSEN_NODE,
             new JsonEnvelope<>(LossMessages.SpaceQuery.class, LossMessages.Space.class));
+
+    // Deleted topics
+
+    public static final AdminApi<Nothing, DeletedTopicMessages.All> DELETED_TOPICS = row(
+            "deleted topics",
+            carrier(DESCRIBE_PRODUCERS, 0, 10_410, "undeleting topics"),
+            PER_TOPIC,
+            ANY_NODE,
+            new JsonEnvelope<>(Nothing.class, DeletedTopicMessages.All.class));
+
+    /** Takes one id. Returns the number of partitions that have no leader yet. */
+    public static final AdminApi<DeletedTopicMessages.Order, Integer> TOPIC_UNDELETE =
+            deletedTopicOrder("undelete", 10_411, Integer.class);
+
+    public static final AdminApi<DeletedTopicMessages.Order, DeletedTopicMessages.Erased> TOPIC_ERASE =
+            deletedTopicOrder("erase", 10_412, DeletedTopicMessages.Erased.class);
+
+    public static final AdminApi<DeletedTopicMessages.Question, DeletedTopicMessages.Replicas> KEPT_REPLICAS = row(
+            "kept replicas",
+            carrier(DESCRIBE_LOG_DIRS, 4, 10_413, "undeleting topics"),
+            OTHER_NODE,
+            CHOSEN_NODE,
+            new JsonEnvelope<>(DeletedTopicMessages.Question.class, DeletedTopicMessages.Replicas.class));
+
+    // The audit trail
+
+    /** Needs the permission to describe the cluster's settings. */
+    public static final AdminApi<AuditMessages.Query, AuditMessages.Trail> AUDIT_TRAIL = row(
+            "audit trail",
+            carrier(DESCRIBE_PRODUCERS, 0, 10_440, "an audit trail"),
+            PER_TOPIC,
+            ANY_NODE,
+            new JsonEnvelope<>(AuditMessages.Query.class, AuditMessages.Trail.class));
+
+    // Spaces and clients
+
+    public static final AdminApi<SpaceMessages.Query, SpaceMessages.All> SPACE_LIST = row(
+            "space list",
+            carrier(DESCRIBE_PRODUCERS, 0, 10_420, "spaces"),
+            PER_TOPIC,
+            ANY_NODE,
+            new JsonEnvelope<>(SpaceMessages.Query.class, SpaceMessages.All.class));
+
+    public static final AdminApi<SpaceMessages.Replace, SpaceMessages.Replace> SPACE_REPLACE = row(
+            "space replace",
+            carrier(DESCRIBE_LOG_DIRS, 4, 10_421, "spaces"),
+            ALTER_CLUSTER,
+            ANY_NODE,
+            new JsonEnvelope<>(SpaceMessages.Replace.class, SpaceMessages.Replace.class) {
+                @Override
+                public String arguments(SpaceMessages.Replace order) {
+                    return order.prefix() + " from " + ReportJson.write(order.expected()) + " to "
+                            + ReportJson.write(order.wanted());
+                }
+
+                @Override
+                public boolean isDryRun(SpaceMessages.Replace order) {
+                    return order.dryRun();
+                }
+            });
+
+    public static final AdminApi<Nothing, SpaceMessages.Sizes> SPACE_SIZES = row(
+            "space sizes",
+            carrier(DESCRIBE_LOG_DIRS, 4, 10_422, "spaces"),
+            OTHER_NODE,
+            CHOSEN_NODE,
+            new JsonEnvelope<>(Nothing.class, SpaceMessages.Sizes.class));
+
+    public static final AdminApi<ClientMessages.Query, ClientMessages.All> CLIENT_LIST = row(
+            "client list",
+            carrier(DESCRIBE_PRODUCERS, 0, 10_430, "lists of clients"),
+            PER_TOPIC,
+            ANY_NODE,
+            new JsonEnvelope<>(ClientMessages.Query.class, ClientMessages.All.class));
+
+    public static final AdminApi<ClientMessages.Query, ClientMessages.All> NODE_CLIENTS = row(
+            "node clients",
+            carrier(DESCRIBE_LOG_DIRS, 4, 10_431, "lists of clients"),
+            OTHER_NODE,
+            CHOSEN_NODE,
+            new JsonEnvelope<>(ClientMessages.Query.class, ClientMessages.All.class));
 
     // Tables
 
@@ -463,6 +550,27 @@ public final class AdminApis {
 
                     @Override
                     public boolean isDryRun(TableMessages.Order order) {
+                        return order.dryRun();
+                    }
+                });
+    }
+
+    private static <A> AdminApi<DeletedTopicMessages.Order, A> deletedTopicOrder(
+            String action, int tag, Class<A> answer) {
+        return row(
+                "topic " + action,
+                carrier(DESCRIBE_LOG_DIRS, 4, tag, "undeleting topics"),
+                ALTER_CLUSTER,
+                ANY_NODE,
+                new JsonEnvelope<>(DeletedTopicMessages.Order.class, answer) {
+                    @Override
+                    public String arguments(DeletedTopicMessages.Order order) {
+                        return order.name() + " "
+                                + order.ids().stream().map(TopicIds::toKafka).toList();
+                    }
+
+                    @Override
+                    public boolean isDryRun(DeletedTopicMessages.Order order) {
                         return order.dryRun();
                     }
                 });

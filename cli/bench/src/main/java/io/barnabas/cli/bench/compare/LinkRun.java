@@ -229,7 +229,7 @@ public final class LinkRun {
     private void delete(ClusterClient client, String topic) {
         DataDirectory data = new DataDirectory(settings.directory().resolve("standby"));
         try (Admin admin = client.admin()) {
-            client.get(admin.deleteTopics(List.of(topic)).all());
+            BenchTopic.erase(client, admin, topic);
         }
         data.awaitDeletion(new DataDirectory.Size(0, 0));
     }

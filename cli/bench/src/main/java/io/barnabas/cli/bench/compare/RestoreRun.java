@@ -1,6 +1,7 @@
 package io.barnabas.cli.bench.compare;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.barnabas.cli.bench.load.BenchTopic;
 import io.barnabas.cli.bench.load.Workloads;
 import io.barnabas.cli.bench.rules.Figure;
 import io.barnabas.cli.bench.rules.Measurement;
@@ -64,7 +65,7 @@ record RestoreRun(KeptCluster cluster, List<String> program, Workload workload, 
         }
         double seconds = (System.nanoTime() - begun) / NANOS;
         try (Admin admin = client.admin()) {
-            client.get(admin.deleteTopics(List.of(copy)).all());
+            BenchTopic.erase(client, admin, copy);
         }
         double megabytes = workload.number("records") * workload.integer("size") / MEGA;
         return new Measurement(

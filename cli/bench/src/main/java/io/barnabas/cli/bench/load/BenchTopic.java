@@ -1,6 +1,12 @@
 package io.barnabas.cli.bench.load;
 
+import io.barnabas.cli.shared.AdminApiClient;
 import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.CommandFailedException;
+import io.barnabas.net.admin.AdminApis;
+import io.barnabas.net.admin.AdminException;
+import io.barnabas.net.admin.message.DeletedTopicMessages;
+import io.barnabas.net.common.kafkaclient.TopicIds;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +18,7 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
 
 /**
  * A topic for one measurement. All its leaders serve when it is returned. It is deleted when closed, unless it existed before
@@ -122,7 +129,26 @@ public final class BenchTopic implements AutoCloseable {
             return;
         }
         try (Admin admin = cluster.adminWithTimeout(TIMEOUT)) {
-            cluster.get(admin.deleteTopics(List.of(name)).all(), TIMEOUT);
+            erase(cluster, admin, name);
+        }
+    }
+
+    /** Deletes a topic of a benchmark. Barnabas would keep its files for a day, so they are erased if the user may do that. */
+    public static void erase(ClusterClient cluster, Admin admin, String topic) {
+        UUID id = TopicIds.toJava(cluster.topic(admin, topic).topicId());
+        cluster.get(admin.deleteTopics(List.of(topic)).all(), TIMEOUT);
+        // The floor has no topic ids, and keeps nothing.
+        if (id.equals(new UUID(0, 0))) {
+            return;
+        }
+        try {
+            new AdminApiClient(cluster, admin)
+                    .ask(AdminApis.TOPIC_ERASE, new DeletedTopicMessages.Order(topic, List.of(id), false));
+        } catch (CommandFailedException e) {
+            if (!(e.getCause() instanceof AdminException refusal && (refusal.isUnsupported() || refusal.isDenied()))
+                    && !e.isCausedBy(UnsupportedVersionException.class)) {
+                throw e;
+            }
         }
     }
 }

@@ -2,11 +2,13 @@ package io.barnabas.cli.apply.rules;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.barnabas.net.admin.message.SpaceMessages;
 import io.barnabas.net.schema.rules.Rights;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.apache.kafka.common.acl.AclBinding;
+import org.jspecify.annotations.Nullable;
 
 /** The request that a change makes for its resource. */
 public sealed interface Action {
@@ -22,6 +24,10 @@ public sealed interface Action {
 
     /** Sets a setting or a quota; removes it when the value is empty. */
     record Setting(String key, Optional<String> value) implements Action {}
+
+    /** Creates, changes or deletes a space; null stands for none. */
+    record ReplaceSpace(SpaceMessages.@Nullable Definition expected, SpaceMessages.@Nullable Definition wanted)
+            implements Action {}
 
     record AddAcl(AclBinding acl) implements Action {}
 

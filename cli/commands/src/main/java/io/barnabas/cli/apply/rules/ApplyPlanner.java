@@ -67,6 +67,9 @@ public final class ApplyPlanner {
         Stream.of(Section.GROUPS, Section.CLIENT_METRICS, Section.QUOTAS)
                 .filter(sections::contains)
                 .forEach(this::planSettings);
+        if (sections.contains(Section.SPACES)) {
+            new SpacePlanner(wanted, present, draft).plan();
+        }
         if (sections.contains(Section.ACLS)) {
             planAcls();
         }
@@ -78,6 +81,7 @@ public final class ApplyPlanner {
 
     private boolean hasEntries(Section section) {
         return !wanted.configured(section).isEmpty()
+                || (section == Section.SPACES && !wanted.spaces().isEmpty())
                 || (section == Section.ACLS && !wanted.acls().isEmpty())
                 || (section == Section.SCHEMAS && !wanted.schemas().isEmpty());
     }
@@ -103,7 +107,10 @@ public final class ApplyPlanner {
                     List.of(),
                     new Action.AddAcl(acl)));
         }
-        for (AclBinding acl : missing(present.acls(), wanted.acls())) {
+        Set<AclBinding> staying = new HashSet<>(wanted.acls());
+        staying.addAll(present.aclsOfSpaces());
+        staying.addAll(wanted.aclsOfSpaces());
+        for (AclBinding acl : missing(present.acls(), staying)) {
             draft.add(new Change(
                     Stage.REMOVED_ACLS,
                     AclEntries.resource(acl),

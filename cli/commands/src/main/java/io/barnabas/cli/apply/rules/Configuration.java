@@ -1,5 +1,6 @@
 package io.barnabas.cli.apply.rules;
 
+import io.barnabas.net.admin.message.SpaceMessages;
 import io.barnabas.net.common.config.ScheduleNames;
 import io.barnabas.net.common.config.TopicConfigs;
 import java.util.Collections;
@@ -10,6 +11,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.acl.AclBinding;
 
 /**
@@ -24,7 +26,8 @@ public record Configuration(
         SortedMap<String, Layout> topics,
         SortedMap<Resource, SortedMap<String, String>> settings,
         Set<AclBinding> acls,
-        SortedMap<String, SortedMap<Integer, SchemaVersion>> schemas) {
+        SortedMap<String, SortedMap<Integer, SchemaVersion>> schemas,
+        SortedMap<String, SpaceMessages.Definition> spaces) {
 
     /** The numbers of a topic; each is empty when the file leaves it to the cluster, or when it was not read. */
     public record Layout(OptionalInt partitions, OptionalInt replicationFactor) {
@@ -37,7 +40,12 @@ public record Configuration(
 
     public static Configuration empty() {
         return new Configuration(
-                EnumSet.noneOf(Section.class), new TreeMap<>(), new TreeMap<>(), new HashSet<>(), new TreeMap<>());
+                EnumSet.noneOf(Section.class),
+                new TreeMap<>(),
+                new TreeMap<>(),
+                new HashSet<>(),
+                new TreeMap<>(),
+                new TreeMap<>());
     }
 
     public void set(Resource resource, String key, String value) {
@@ -71,7 +79,12 @@ public record Configuration(
                 .isPresent();
     }
 
+    /** Returns the ACLs that come and go with the spaces. */
+    Set<AclBinding> aclsOfSpaces() {
+        return spaces.values().stream().flatMap(space -> space.acls().stream()).collect(Collectors.toSet());
+    }
+
     boolean isEmpty() {
-        return topics.isEmpty() && settings.isEmpty() && acls.isEmpty() && schemas.isEmpty();
+        return topics.isEmpty() && settings.isEmpty() && acls.isEmpty() && schemas.isEmpty() && spaces.isEmpty();
     }
 }

@@ -37,7 +37,8 @@ public final class ConfigurationParser {
     private static final List<String> VERSION_KEYS =
             List.of("type", "schema", "references", "metadata", "ruleSet", "force");
     private static final List<String> REFERENCE_KEYS = List.of("name", "subject", "version");
-    private static final List<String> QUOTA_KEYS = List.of("produce", "consume", "request", "mutations", "connections");
+    private static final List<String> QUOTA_KEYS =
+            List.of("produce", "consume", "request", "mutations", "connections", "max-connections");
 
     private final Configuration configuration = Configuration.empty();
     private final Map<Place, Integer> lines = new HashMap<>();
@@ -152,6 +153,7 @@ public final class ConfigurationParser {
     private void readResource(Resource resource, YamlValue value) {
         switch (resource.section()) {
             case TOPICS -> readTopic(resource, value);
+            case SPACES -> configuration.spaces().put(resource.name(), SpaceEntries.read(resource.name(), value));
             case SCHEMAS -> readSubject(resource, value);
             case ACLS ->
                 value.items()

@@ -80,6 +80,8 @@ public final class ConfigurationWriter {
         switch (section) {
             case NODES, REGISTRY -> entries.putAll(settings(configuration, Resource.whole(section)));
             case ACLS -> entries.putAll(AclEntries.write(configuration.acls()));
+            case SPACES ->
+                configuration.spaces().forEach((prefix, space) -> entries.put(prefix, SpaceEntries.write(space)));
             case TOPICS ->
                 configuration.topics().forEach((name, layout) -> entries.put(name, topic(configuration, name, layout)));
             default ->

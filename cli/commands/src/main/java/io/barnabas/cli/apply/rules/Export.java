@@ -65,6 +65,10 @@ public record Export(Configuration configuration, String yaml, List<String> warn
         Configuration copy = Configuration.empty();
         copy.sections().addAll(cluster.sections());
         copy.acls().addAll(cluster.acls());
+        if (cluster.sections().contains(Section.SPACES)) {
+            copy.spaces().putAll(cluster.spaces());
+            copy.acls().removeAll(cluster.aclsOfSpaces());
+        }
         copy.settings().putAll(cluster.settings());
         copy.settings().keySet().removeIf(resource -> !cluster.sections().contains(resource.section()));
         if (cluster.sections().contains(Section.TOPICS)) {
@@ -120,7 +124,11 @@ public record Export(Configuration configuration, String yaml, List<String> warn
         Stream<String> subjects = exported.schemas().keySet().stream()
                 .filter(subject -> !read.versionsOf(subject).equals(exported.versionsOf(subject)))
                 .map(subject -> Resource.subject(subject).toString());
-        List<String> changed = Stream.of(file.mistakes().stream().map(Mistake::message), settings, acls, subjects)
+        Stream<String> spaces = exported.spaces().values().stream()
+                .filter(space -> !space.equals(read.spaces().get(space.prefix())))
+                .map(space -> "space " + space.prefix());
+        List<String> changed = Stream.of(
+                        file.mistakes().stream().map(Mistake::message), settings, acls, subjects, spaces)
                 .flatMap(Function.identity())
                 .toList();
         if (!changed.isEmpty()) {

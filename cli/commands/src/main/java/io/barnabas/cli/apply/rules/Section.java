@@ -12,6 +12,7 @@ public enum Section {
     CLIENT_METRICS("client-metrics", "client metrics"),
     ACLS("acls", "ACL of"),
     QUOTAS("quotas", "quota of"),
+    SPACES("spaces", "space"),
     REGISTRY("schema-registry", "schema registry"),
     SCHEMAS("schemas", "subject");
 

@@ -23,6 +23,11 @@ public enum Stage {
     DELETED_TOPICS,
     /** Deletes versions, and then sets read-only modes. */
     SCHEMA_CLEANUP,
+    /** After the topics, which a space leaves as they are. Deleted spaces go first, since they may overlap new ones. */
+    DELETED_SPACES,
+    SPACES,
+    /** Takes owners, defaults and limits from spaces that stay. */
+    REDUCED_SPACES,
     /** The remaining stages may restrict the user who applies the file. */
     QUOTAS,
     ALLOWING_ACLS,

@@ -190,7 +190,9 @@ final class TopicPlanner {
             draft.add(number(Stage.PARTITIONS, topic, PARTITIONS, partitions, total, new Action.AddPartitions(total)));
         }
 
-        List<Change> changes = PlanDraft.settingChanges(Stage.SETTINGS, topic, wanted, present);
+        List<Change> changes = PlanDraft.settingChanges(Stage.SETTINGS, topic, wanted, present).stream()
+                .flatMap(change -> inSpace(change).stream())
+                .toList();
         List<Change> made = changes.stream().filter(draft::makes).toList();
         Map<String, String> own = present.settingsOf(topic);
         Map<String, String> ownAfter = changed(own, made, TopicConfigs.all());
@@ -217,6 +219,29 @@ final class TopicPlanner {
                 draft.add(number(Stage.MORE_REPLICAS, topic, REPLICATION_FACTOR, replicas, factor, action));
             }
         });
+    }
+
+    /** A setting that the file lacks returns to the default of the topic's space, which a new topic has got as its own. */
+    private Optional<Change> inSpace(Change change) {
+        String key = change.property();
+        Optional<String> standard = present.spaces().values().stream()
+                .filter(space ->
+                        change.isRemoval() && space.hasTopic(change.resource().name()))
+                .flatMap(space -> Stream.ofNullable(space.defaults().get(key)))
+                .findFirst();
+        if (standard.isEmpty()) {
+            return Optional.of(change);
+        }
+        return standard.filter(value ->
+                        !value.equals(present.settingsOf(change.resource()).get(key)))
+                .map(_ -> new Change(
+                        change.stage(),
+                        change.resource(),
+                        key,
+                        change.before(),
+                        change.after(),
+                        change.losses(),
+                        new Action.Setting(key, standard)));
     }
 
     /** Chooses the order of a topic's settings and the lower defaults, so that the state between the two loses nothing. */

@@ -77,6 +77,10 @@ final class FakeCluster {
                         () -> stored.settingsOf(change.resource()).remove(key));
                 stored.settings().values().removeIf(Map::isEmpty);
             }
+            case Action.ReplaceSpace(var expected, var wanted) -> {
+                assertThat(stored.spaces().get(name)).isEqualTo(expected);
+                stored.spaces().compute(name, (_, _) -> wanted);
+            }
             case Action.AddAcl(AclBinding acl) -> stored.acls().add(acl);
             case Action.RemoveAcl(AclBinding acl) -> stored.acls().remove(acl);
             case Action.Request request -> {
@@ -105,6 +109,7 @@ final class FakeCluster {
         into.topics().putAll(stored.topics());
         stored.settings().forEach((resource, own) -> into.settings().put(resource, new TreeMap<>(own)));
         into.acls().addAll(stored.acls());
+        into.spaces().putAll(stored.spaces());
         state.defaults().dynamic().putAll(stored.settingsOf(Resource.NODES));
         readRegistry(state.registry());
         state.registry().describe(into);

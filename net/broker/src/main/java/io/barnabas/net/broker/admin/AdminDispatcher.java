@@ -114,13 +114,10 @@ public final class AdminDispatcher {
                 return (CompletionStage<A>) dispatch(row, call);
             } catch (AdminException e) {
                 if (isAudited(row == null ? similar : row.api(), context)) {
-                    audit(
-                            context,
-                            row == null
-                                    ? "an unknown request about "
-                                            + similar.carrier().feature()
-                                    : row.api().toString(),
-                            ", rejected");
+                    String order = row == null
+                            ? "an unknown request about " + similar.carrier().feature()
+                            : row.api().toString();
+                    ChangeLog.rejected(context, order, order, e, broker.events());
                 }
                 return (CompletionStage<A>) refuse(similar, e, call);
             }
@@ -224,21 +221,19 @@ public final class AdminDispatcher {
     }
 
     private <Q, A> void audit(AdminApi<Q, A> api, Q request, RequestContext context, ApiMessage response) {
-        String outcome;
+        String order = Controls.line(api.describe(request));
         try {
-            outcome = api.changed(request, api.answerIn(response)) ? "" : ", dry run";
-        } catch (AdminException _) {
-            outcome = ", rejected";
+            if (!api.changed(request, api.answerIn(response))) {
+                ChangeLog.log(context, order + ", dry run");
+                return;
+            }
+        } catch (AdminException e) {
+            ChangeLog.rejected(context, api.toString(), order, e, broker.events());
+            return;
         }
-        audit(context, api.describe(request), outcome);
-        if (outcome.isEmpty()) {
-            broker.events()
-                    .record(Event.of(Event.Kind.OPERATION, "Ran " + api.describe(request), List.of(), context.cause())
-                            .by(context.login().principal()));
-        }
-    }
-
-    private static void audit(RequestContext context, String order, String outcome) {
-        ChangeLog.write(context, Controls.line(order) + outcome);
+        ChangeLog.changed(context.login().principal(), context.remote(), order, broker.events());
+        broker.events()
+                .record(Event.of(Event.Kind.OPERATION, "Ran " + api.describe(request), List.of(), context.cause())
+                        .by(context.login().principal()));
     }
 }

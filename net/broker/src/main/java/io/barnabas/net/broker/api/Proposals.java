@@ -12,6 +12,7 @@ import io.barnabas.metadata.rules.MetadataRules;
 import io.barnabas.metadata.rules.Outcome;
 import io.barnabas.metadata.rules.Refusal;
 import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.BrokerView;
 import io.barnabas.net.broker.KafkaErrors;
@@ -41,6 +42,15 @@ public final class Proposals {
 
         /** The command changed nothing, or it is not known yet whether it will (REQUEST_TIMED_OUT). */
         record Failed(Errors error, String message) implements Answer {}
+
+        /** Throws the {@link AdminException} for a failure. */
+        default void require() {
+            if (this instanceof Failed(Errors error, String message)) {
+                throw error == Errors.REQUEST_TIMED_OUT
+                        ? AdminException.unavailable(message)
+                        : AdminException.refused(message);
+            }
+        }
     }
 
     /** Proposes a command, if the node's budget has room for what it adds; never completes exceptionally. */

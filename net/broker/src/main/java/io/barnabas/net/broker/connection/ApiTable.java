@@ -1,5 +1,6 @@
 package io.barnabas.net.broker.connection;
 
+import io.barnabas.net.broker.clients.ClientRegistry;
 import io.barnabas.net.broker.events.EventLog;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -17,9 +18,11 @@ public final class ApiTable {
     private final Map<ApiKeys, Api<?, ?>> apis = new EnumMap<>(ApiKeys.class);
     private final RequestLatencies latencies;
     private final EventLog events;
+    private final ClientRegistry clients;
 
-    /** Creates a table whose listeners record their latencies and changes in given places. */
-    public ApiTable(List<Api<?, ?>> served, RequestLatencies latencies, EventLog events) {
+    /** Creates a table whose listeners record their latencies, clients and changes in given places. */
+    public ApiTable(List<Api<?, ?>> served, RequestLatencies latencies, ClientRegistry clients, EventLog events) {
+        this.clients = clients;
         this.events = events;
         this.latencies = latencies;
         served.forEach(api -> apis.put(api.key(), api));
@@ -33,6 +36,10 @@ public final class ApiTable {
     /** Returns the latencies of the requests that listeners have served with this table. */
     public RequestLatencies latencies() {
         return latencies;
+    }
+
+    ClientRegistry clients() {
+        return clients;
     }
 
     EventLog events() {

@@ -1,6 +1,7 @@
 package io.barnabas.net.broker.connection;
 
 import io.barnabas.metadata.rules.access.ResourceKind;
+import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.net.admin.message.Event;
 import io.barnabas.net.admin.message.Event.Kind;
 import io.barnabas.net.common.security.AclBindings;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -50,17 +52,29 @@ final class ChangeEvents {
     private final String cause;
     private final List<Event> events = new ArrayList<>();
 
-    private ChangeEvents(String cause) {
+    /** A line for each thing that was changed. */
+    private final List<String> lines = new ArrayList<>();
+
+    private final OldValues old;
+    private boolean isKnown;
+
+    private ChangeEvents(ApiMessage request, ApiMessage response, String cause, OldValues old) {
         this.cause = cause;
+        this.old = old;
+        ofTopics(request, response);
+        ofSettings(request, response);
+        ofAccess(request, response);
+        ofOperations(response);
     }
 
     static List<Event> of(ApiMessage request, ApiMessage response, String cause) {
-        ChangeEvents changes = new ChangeEvents(cause);
-        changes.ofTopics(request, response);
-        changes.ofSettings(request, response);
-        changes.ofAccess(request, response);
-        changes.ofOperations(response);
-        return changes.events;
+        return new ChangeEvents(request, response, cause, OldValues.NONE).events;
+    }
+
+    /** Returns a line for each thing that a request has changed; empty for a request that this class does not describe. */
+    static Optional<List<String>> withOldValues(ApiMessage request, ApiMessage response, MetadataImage before) {
+        ChangeEvents changes = new ChangeEvents(request, response, "", new OldValues(Optional.of(before), request));
+        return Optional.of(changes.lines).filter(_ -> changes.isKnown);
     }
 
     private void add(Kind kind, String text, Stream<String> names) {
@@ -69,6 +83,8 @@ final class ChangeEvents {
 
     private void add(Kind kind, String text, List<Event.Resource> resources, Stream<String> names) {
         List<String> all = names.toList();
+        isKnown = true;
+        all.forEach(name -> lines.add(text + ": " + name));
         if (!all.isEmpty()) {
             events.add(Event.of(kind, text, all, cause).about(resources));
         }
@@ -83,7 +99,7 @@ final class ChangeEvents {
                     "Created topics",
                     done.topics().stream()
                             .filter(topic -> topic.errorCode() == 0)
-                            .map(topic -> topic.name()));
+                            .map(topic -> topic.name() + old.ofNewTopic(topic)));
         } else if (response instanceof DeleteTopicsResponseData done) {
             add(
                     Kind.TOPIC,
@@ -91,7 +107,8 @@ final class ChangeEvents {
                     done.responses().stream()
                             .filter(topic -> topic.errorCode() == 0)
                             .map(topic -> Objects.requireNonNullElse(
-                                    topic.name(), topic.topicId().toString())));
+                                    topic.name(), topic.topicId().toString()))
+                            .map(name -> name + old.ofTopic(name)));
         } else if (request instanceof CreatePartitionsRequestData asked
                 && !asked.validateOnly()
                 && response instanceof CreatePartitionsResponseData done) {
@@ -100,7 +117,7 @@ final class ChangeEvents {
                     "Added partitions to topics",
                     done.results().stream()
                             .filter(topic -> topic.errorCode() == 0)
-                            .map(topic -> topic.name()));
+                            .map(topic -> topic.name() + old.ofPartitions(topic.name())));
         } else if (request instanceof DeleteRecordsRequestData asked
                 && response instanceof DeleteRecordsResponseData done) {
             // Kafka Streams trims its repartition topics twice a minute, and a dry run trims before offset 0.
@@ -141,7 +158,9 @@ final class ChangeEvents {
                         resources(resource.resourceType(), resource.resourceName()),
                         resource.configs().stream()
                                 .filter(_ -> changed.contains(target))
-                                .map(config -> setting(config.name(), config.configOperation(), config.value())));
+                                .map(config -> setting(config.name(), config.configOperation(), config.value())
+                                        + old.ofSetting(
+                                                resource.resourceType(), resource.resourceName(), config.name())));
             }
         } else if (request instanceof AlterConfigsRequestData asked
                 && !asked.validateOnly()
@@ -160,7 +179,8 @@ final class ChangeEvents {
                         Kind.SETTING,
                         "Replaced all settings of " + target,
                         resources(resource.resourceType(), resource.resourceName()),
-                        values.filter(_ -> changed.contains(target)));
+                        Stream.concat(values, old.ofSettings(resource.resourceType(), resource.resourceName()))
+                                .filter(_ -> changed.contains(target)));
             }
         } else if (request instanceof AlterClientQuotasRequestData asked
                 && !asked.validateOnly()
@@ -183,7 +203,8 @@ final class ChangeEvents {
                                                 : "="
                                                         + BigDecimal.valueOf(quota.value())
                                                                 .stripTrailingZeros()
-                                                                .toPlainString())));
+                                                                .toPlainString())
+                                        + old.ofQuota(entry, quota.key())));
             }
         }
     }
@@ -279,7 +300,8 @@ final class ChangeEvents {
                         done.responses().stream()
                                 .flatMap(topic -> topic.partitions().stream()
                                         .filter(one -> done.errorCode() == 0 && one.errorCode() == 0)
-                                        .map(one -> topic.name() + ":" + one.partitionIndex())));
+                                        .map(one -> topic.name() + ":" + one.partitionIndex()
+                                                + old.ofReplicas(topic.name(), one.partitionIndex()))));
             case AlterReplicaLogDirsResponseData done ->
                 add(
                         Kind.MOVE,

@@ -2,9 +2,13 @@ package io.barnabas.net.broker.connection;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.net.admin.AdminException;
+import io.barnabas.net.broker.events.AuditQueue;
 import io.barnabas.net.broker.events.EventLog;
 import io.barnabas.net.common.text.PropertiesText;
 import io.barnabas.tasks.Callbacks;
+import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -12,6 +16,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.DeleteTopicsResponseData;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
@@ -22,7 +28,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs which client changed what in the cluster, one line for each request, without secrets. */
+/** Logs which client changed what in the cluster, one line for each request, and adds it to the audit trail. Neither has secrets. */
 public final class ChangeLog {
 
     private static final Logger LOG = LoggerFactory.getLogger("io.barnabas.audit.changes");
@@ -32,11 +38,15 @@ public final class ChangeLog {
 
     private static final List<String> PROOFS = List.of("salt", "saltedPassword", "hmac");
 
+    /** A change that the quorum has not confirmed in time may still be committed. */
+    private static final String UNKNOWN_OUTCOME = " was not confirmed, and may have taken effect: ";
+
     private ChangeLog() {}
 
     /**
      * Logs a request once it is answered, if it changes the cluster, and adds its changes to the history.
      *
+     * @param before the metadata before the request was handled
      * @return the answer; cancelling it, as when the client leaves, does not keep a change from being logged
      */
     static CompletionStage<ApiMessage> follow(
@@ -44,6 +54,7 @@ public final class ChangeLog {
             RequestContext context,
             ApiMessage request,
             CompletionStage<ApiMessage> answer,
+            MetadataImage before,
             EventLog history,
             OffsetResets resets) {
         ApiKeys key = ApiKeys.forId(request.apiKey());
@@ -59,7 +70,7 @@ public final class ChangeLog {
         Callbacks.watch(answer.thenAccept(done -> {
             if (!(request instanceof OffsetCommitRequestData commit)
                     || resets.isReset(commit, (OffsetCommitResponseData) done)) {
-                tell(context, key, request, done);
+                tell(context, key, request, done, before, history.audit());
             }
         }));
         Callbacks.watch(answer.thenAccept(done -> ChangeEvents.of(request, done, context.cause())
@@ -67,13 +78,16 @@ public final class ChangeLog {
         return answer.toCompletableFuture().copy();
     }
 
-    private static void tell(RequestContext context, ApiKeys key, ApiMessage request, ApiMessage answer) {
-        if (!LOG.isInfoEnabled()) {
-            return;
-        }
+    private static void tell(
+            RequestContext context,
+            ApiKeys key,
+            ApiMessage request,
+            ApiMessage answer,
+            MetadataImage before,
+            AuditQueue trail) {
         Set<String> refusals = new TreeSet<>();
-        MessageJson.write(answer, context.apiVersion())
-                .findValues("errorCode")
+        JsonNode results = MessageJson.write(answer, context.apiVersion());
+        results.findValues("errorCode")
                 .forEach(code ->
                         refusals.add(Errors.forCode((short) code.asInt()).name()));
         refusals.remove(Errors.NONE.name());
@@ -84,7 +98,45 @@ public final class ChangeLog {
                 ((ObjectNode) topic).put("name", name);
             }
         }
-        write(context, key + " " + shown + (refusals.isEmpty() ? "" : ", rejected: " + String.join(", ", refusals)));
+        String rejected = refusals.isEmpty() ? "" : ", rejected: " + String.join(", ", refusals);
+        log(context, key + " " + shown + rejected);
+        if (shown.path("validateOnly").asBoolean() || !trail.isOpen()) {
+            return;
+        }
+        // A long request is cut, and has to be found by its topics all the same.
+        String subjects = Stream.of("name", "topicName", "topicNames", "resourceName")
+                .flatMap(field -> shown.findValues(field).stream())
+                .flatMap(value -> value.isArray() ? value.valueStream() : Stream.of(value))
+                .map(JsonNode::asText)
+                .distinct()
+                .collect(Collectors.joining(" "));
+        boolean hasEffect = refusals.isEmpty()
+                || results.valueStream()
+                        .flatMap(part -> part.findValues("errorCode").stream())
+                        .anyMatch(code -> code.asInt() == 0);
+        ChangeEvents.withOldValues(request, answer, before)
+                .orElse(hasEffect ? List.of((key + " " + subjects).strip() + ": " + shown + rejected) : List.of())
+                .forEach(change -> trail.changed(context.login().principal(), address(context), change));
+        if (refusals.contains(Errors.REQUEST_TIMED_OUT.name())) {
+            trail.changed(
+                    context.login().principal(),
+                    address(context),
+                    (key + " " + subjects).strip() + UNKNOWN_OUTCOME + shown);
+        } else if (!refusals.isEmpty()) {
+            trail.rejected(
+                    context.login().principal(),
+                    address(context),
+                    key + rejected,
+                    subjects.isEmpty() ? "" : "for " + subjects);
+        }
+    }
+
+    /** Adds a request to the trail that its API's permission has refused. The log has that as a denial. */
+    static void denied(RequestContext context, ApiKeys key, Errors error, EventLog history) {
+        if (Audited.of(key) == Audited.ALWAYS) {
+            history.audit()
+                    .rejected(context.login().principal(), address(context), key + ", rejected: " + error.name(), "");
+        }
     }
 
     /** Returns the names of topics by their ids, which mean nothing to a reader once the topics are deleted. */
@@ -102,19 +154,46 @@ public final class ChangeLog {
     }
 
     /** Logs a topic that was created because a client's request needed it. */
-    public static void createdOnDemand(RequestContext context, ApiKeys api, String topic) {
+    public static void createdOnDemand(RequestContext context, ApiKeys api, String topic, EventLog history) {
         if (!PeerRequests.isFromPeer(context)) {
-            write(context, api + " created topic " + topic);
+            changed(context.login().principal(), context.remote(), api + " created topic " + topic, history);
         }
     }
 
     /** Logs a change, which must be described in one line and without secrets. */
-    public static void write(RequestContext context, String change) {
-        LOG.info(
-                "{} from {}: {}",
-                context.login().principal(),
-                context.remote().getAddress().getHostAddress(),
-                change);
+    public static void changed(String user, InetSocketAddress remote, String change, EventLog history) {
+        log(user, remote, change);
+        history.audit().changed(user, remote.getAddress().getHostAddress(), change);
+    }
+
+    /** Logs an order that has failed. */
+    public static void rejected(
+            RequestContext context, String order, String description, AdminException failure, EventLog history) {
+        log(context, description + ", rejected");
+        if (failure.isRetriable()) {
+            history.audit()
+                    .changed(context.login().principal(), address(context), order + UNKNOWN_OUTCOME + description);
+            return;
+        }
+        history.audit()
+                .rejected(
+                        context.login().principal(),
+                        address(context),
+                        order + ", rejected",
+                        description.equals(order) ? "" : "for " + description);
+    }
+
+    /** Logs a request without adding it to the trail. */
+    public static void log(RequestContext context, String line) {
+        log(context.login().principal(), context.remote(), line);
+    }
+
+    private static void log(String user, InetSocketAddress remote, String line) {
+        LOG.info("{} from {}: {}", user, remote.getAddress().getHostAddress(), line);
+    }
+
+    private static String address(RequestContext context) {
+        return context.remote().getAddress().getHostAddress();
     }
 
     /** Replaces salted passwords, the HMACs of tokens, and the values of settings whose names say that they are secret. */

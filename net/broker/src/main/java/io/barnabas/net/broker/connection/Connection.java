@@ -1,13 +1,16 @@
 package io.barnabas.net.broker.connection;
 
 import io.barnabas.metadata.rules.access.AccessRules;
+import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.net.ConnectionLimit;
 import io.barnabas.net.RefusalLog;
+import io.barnabas.net.broker.clients.ClientActivity;
 import io.barnabas.net.broker.events.EventLog;
 import io.barnabas.net.broker.security.access.Access;
 import io.barnabas.net.broker.security.access.AccessControl;
 import io.barnabas.net.broker.security.login.Login;
 import io.barnabas.net.broker.security.login.RevocationWatch;
+import io.barnabas.net.broker.security.quota.ClientQuotas;
 import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.frame.ArrivedFrame;
 import io.barnabas.net.frame.FrameMemory;
@@ -83,6 +86,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private @Nullable RevocationWatch watch;
 
     private final Throttle throttle;
+    private final ClientMeter meter;
+    private final ClientQuotas quotas;
     private final RequestSequencer turns;
     private final Set<ApiKeys> asked = EnumSet.noneOf(ApiKeys.class);
 
@@ -127,7 +132,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
         this.latencies = apis.latencies();
         this.events = apis.events();
         this.throttle = new Throttle(config.security().quotas(), login);
-        this.turns = new RequestSequencer(longWork, throttle::answered);
+        this.meter = new ClientMeter(apis.clients(), listener, login);
+        this.quotas = config.security().quotas();
+        this.turns = new RequestSequencer(longWork, this::count);
     }
 
     /** Returns the longest request that an authenticated client may send. */
@@ -216,7 +223,12 @@ final class Connection extends ChannelInboundHandlerAdapter {
                 throttle.mutations(),
                 channel.channel().eventLoop(),
                 departure,
-                request.memory());
+                request.memory(),
+                meter.of(
+                        request.clientId(),
+                        software,
+                        (InetSocketAddress) channel.channel().remoteAddress(),
+                        arrivedNs));
         CompletionStage<? extends ApiMessage> answer;
         try {
             if (refusal.isPresent() && !isDenied) {
@@ -227,6 +239,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
                 departure.leaving();
             }
             if (!isUsed && login.isKnown()) {
+                admitUser(channel, context.client());
                 isUsed = true;
                 limit.use(channel.channel());
             }
@@ -261,6 +274,14 @@ final class Connection extends ChannelInboundHandlerAdapter {
         });
     }
 
+    private void admitUser(ChannelHandlerContext channel, ClientActivity client) {
+        Optional<String> refusal = quotas.admitConnection(login.principal(), channel.channel());
+        if (refusal.isPresent()) {
+            client.rejected("a connection", Optional.empty(), Errors.POLICY_VIOLATION, refusal.get());
+            throw new DropConnectionException(refusal.get());
+        }
+    }
+
     private static void onEventLoop(ChannelHandlerContext channel, ApiMessage body, Runnable task) {
         if (channel.executor().inEventLoop()) {
             task.run();
@@ -279,6 +300,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         ApiKeys key = request.api().key();
         Errors refusal = request.api().refusal(context.access(), request.message());
         if (refusal != Errors.NONE) {
+            ChangeLog.denied(context, key, refusal, events);
             return CompletableFuture.completedFuture(
                     ErrorResponses.of(key, request.version(), request.message(), refusal));
         }
@@ -286,8 +308,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
                 (ApiHandler<ApiMessage, ApiMessage>) request.api().handler();
         long sinceNs = System.nanoTime();
         try {
+            MetadataImage before = events.audit().image();
             CompletionStage<ApiMessage> answer = handler.handle(context, request.message());
-            return ChangeLog.follow(handler, context, request.message(), answer, events, resets);
+            return ChangeLog.follow(handler, context, request.message(), answer, before, events, resets);
         } finally {
             throttle.worked(sinceNs);
             latencies.of(key).local().recordSince(sinceNs);
@@ -307,7 +330,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
             return;
         }
         pendingBytes -= request.sizeInBytes();
-        int silentMs = body instanceof WrittenMessage written ? written.throttleMs() : throttle.answered(request, body);
+        int silentMs = body instanceof WrittenMessage written ? written.throttleMs() : count(request, body);
         if (silentMs > 0) {
             silence(channel, silentMs);
         }
@@ -328,6 +351,13 @@ final class Connection extends ChannelInboundHandlerAdapter {
             channel.flush();
         }
         regulate(channel);
+    }
+
+    /** Counts a request that is answered, and returns for how many milliseconds its client is throttled. */
+    private int count(DecodedRequest request, @Nullable ApiMessage body) {
+        int throttleMs = throttle.answered(request, body);
+        meter.answered(request.api().key(), body, throttleMs);
+        return throttleMs;
     }
 
     private void recordLatency(DecodedRequest request, long arrivedNs) {
@@ -431,6 +461,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
             return;
         }
         ended = true;
+        meter.end(System.nanoTime());
         orderer.drop().forEach(outgoing -> SliceRecords.releaseAll(outgoing.body()));
         List<CompletableFuture<?>> unanswered = List.copyOf(waiting.keySet());
         waiting.clear();

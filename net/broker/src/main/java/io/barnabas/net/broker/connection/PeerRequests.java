@@ -2,10 +2,12 @@ package io.barnabas.net.broker.connection;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.net.PeerRpc;
 import io.barnabas.net.broker.NodeEndpoints;
 import io.barnabas.net.broker.Peers;
+import io.barnabas.net.broker.clients.ClientActivity;
 import io.barnabas.net.broker.security.access.Access;
 import io.barnabas.net.broker.security.access.AccessControl;
 import io.barnabas.net.broker.security.login.Identity;
@@ -146,11 +148,6 @@ public final class PeerRequests implements Peers {
             InetSocketAddress remote = new InetSocketAddress(address(question.getAddress()), 0);
             Access access = user.isEmpty() ? Access.OPEN : control.of(identity, remote);
             Errors refusal = api.refusal(access, request);
-            if (refusal != Errors.NONE) {
-                return CompletableFuture.completedFuture(MessageUtil.toByteBufferAccessor(
-                                ErrorResponses.of(api.key(), version, request, refusal), version)
-                        .buffer());
-            }
             RequestContext context = new RequestContext(
                     version,
                     0,
@@ -164,13 +161,21 @@ public final class PeerRequests implements Peers {
                     new MutationQuota(user.isEmpty() ? ClientQuotas.NONE : quotas),
                     loops.group().next(),
                     new Departure(),
-                    new HeldMemory(memory.lanes().getFirst(), 0));
+                    new HeldMemory(memory.lanes().getFirst(), 0),
+                    ClientActivity.NONE);
+            if (refusal != Errors.NONE) {
+                ChangeLog.denied(context, api.key(), refusal, apis.events());
+                return CompletableFuture.completedFuture(MessageUtil.toByteBufferAccessor(
+                                ErrorResponses.of(api.key(), version, request, refusal), version)
+                        .buffer());
+            }
             ApiHandler<ApiMessage, ApiMessage> handler = (ApiHandler<ApiMessage, ApiMessage>) api.handler();
+            MetadataImage before = apis.events().audit().image();
             CompletableFuture<ApiMessage> response = CompletableFuture.supplyAsync(
                             () -> handler.handle(context, request), loops.longWork())
                     .thenCompose(CompletionStage::toCompletableFuture);
             // The response may complete on an event loop, which must not wait for records to be read from a disk.
-            return ChangeLog.follow(handler, context, request, response, apis.events(), new OffsetResets())
+            return ChangeLog.follow(handler, context, request, response, before, apis.events(), new OffsetResets())
                     .toCompletableFuture()
                     .thenApplyAsync(
                             done -> {

@@ -1,5 +1,6 @@
 package io.barnabas.net.broker.connection;
 
+import io.barnabas.net.broker.clients.ClientActivity;
 import io.barnabas.net.broker.security.access.Access;
 import io.barnabas.net.broker.security.login.Login;
 import io.barnabas.net.broker.security.quota.MutationQuota;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param departure tells requests that wait that the client leaves
  * @param memory the memory that the request holds; code that keeps its record batches after the response needs a reference
  *     of its own
+ * @param client counts what the client does
  */
 public record RequestContext(
         short apiVersion,
@@ -40,7 +42,8 @@ public record RequestContext(
         MutationQuota mutations,
         EventLoop eventLoop,
         Departure departure,
-        HeldMemory memory) {
+        HeldMemory memory,
+        ClientActivity client) {
 
     /** Returns the cause of the events that this request brings about. */
     public String cause() {

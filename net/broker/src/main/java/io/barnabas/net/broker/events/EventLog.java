@@ -19,6 +19,7 @@ public final class EventLog {
     private final SharedEntries<Event> entries = new SharedEntries<>(MOST_OF_A_KIND);
     private final String idPrefix;
     private final LongSupplier clockMs;
+    private final AuditQueue audit;
     private long recorded;
 
     /** The events of the last moment, which are joined before they take room in the history. */
@@ -28,6 +29,7 @@ public final class EventLog {
         this.idPrefix =
                 nodeId + "-" + Long.toHexString(ThreadLocalRandom.current().nextLong()) + "-";
         this.clockMs = clockMs;
+        this.audit = new AuditQueue(nodeId, clockMs);
     }
 
     public synchronized void record(Event event) {
@@ -53,6 +55,11 @@ public final class EventLog {
                 .filter(kept -> kept.size() >= MOST_OF_A_KIND && kept.getFirst().timeMs() > timeMs)
                 .map(kept -> kept.getFirst().kind())
                 .toList();
+    }
+
+    /** The changes of users, for the audit trail. */
+    public AuditQueue audit() {
+        return audit;
     }
 
     public SharedEntries<Event> entries() {

@@ -11,7 +11,9 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
@@ -21,9 +23,11 @@ import java.util.stream.Stream;
 public final class GroupMetrics {
 
     private final Lags lags;
+    private final ToLongFunction<Position> ageSeconds;
     private final boolean byPartition;
 
-    GroupMetrics(Lags lags, boolean byPartition) {
+    GroupMetrics(Lags lags, ToLongFunction<Position> ageSeconds, boolean byPartition) {
+        this.ageSeconds = ageSeconds;
         this.lags = lags;
         this.byPartition = byPartition;
     }
@@ -47,15 +51,23 @@ public final class GroupMetrics {
             value(out.append(start(Metric.GROUP_MEMBERS, group)), group.members());
         }
         Function<Position, OptionalLong> committed = position -> OptionalLong.of(position.committed());
-        sums(out, Metric.GROUP_LAG_SUM, lags::lag);
-        sums(out, Metric.GROUP_OFFSET_SUM, committed);
+        byTopic(out, Metric.GROUP_LAG_SUM, lags::lag, Long::sum);
+        byTopic(out, Metric.GROUP_OFFSET_SUM, committed, Long::sum);
+        byTopic(
+                out,
+                Metric.GROUP_LAG_SECONDS,
+                position -> lags.lag(position).stream()
+                        .map(lag -> lag == 0 ? 0 : ageSeconds.applyAsLong(position))
+                        .findFirst(),
+                Math::max);
         if (byPartition) {
             each(out, Metric.GROUP_LAG, lags::lag);
             each(out, Metric.GROUP_OFFSET, committed);
         }
     }
 
-    private void sums(Writer out, Metric metric, Function<Position, OptionalLong> value) throws IOException {
+    private void byTopic(Writer out, Metric metric, Function<Position, OptionalLong> value, BinaryOperator<Long> merge)
+            throws IOException {
         header(out, metric);
         for (Group group : lags.groups()) {
             Map<String, Long> sums = new TreeMap<>();
@@ -63,7 +75,7 @@ public final class GroupMetrics {
             for (Position position : group.positions()) {
                 String topic = position.partition().topic();
                 value.apply(position)
-                        .ifPresentOrElse(known -> sums.merge(topic, known, Long::sum), () -> unknown.add(topic));
+                        .ifPresentOrElse(known -> sums.merge(topic, known, merge), () -> unknown.add(topic));
             }
             // A partial sum would understate the lag.
             sums.keySet().removeAll(unknown);

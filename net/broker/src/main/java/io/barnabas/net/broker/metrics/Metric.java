@@ -345,6 +345,13 @@ public enum Metric {
             "consumergroup",
             "topic",
             "partition"),
+    GROUP_LAG_SECONDS(
+            Subject.GROUPS,
+            Type.GAUGE,
+            "barnabas_group_lag_seconds",
+            "The least time for which the group's oldest unread record in the topic has waited. It is measured between scrapes, and begins at 0 on a new coordinator.",
+            "consumergroup",
+            "topic"),
     GROUP_LAG_SUM(
             Subject.GROUPS,
             Type.GAUGE,
@@ -684,7 +691,52 @@ public enum Metric {
             "barnabas_storage_partition_size_bytes",
             "Bytes of the partition in remote storage.",
             "topic",
-            "partition");
+            "partition"),
+
+    SPACE_USED(
+            Subject.CLIENTS,
+            Type.GAUGE,
+            "barnabas_space_used",
+            "Use of each total that a space has a limit for: partitions, bytes, groups or transactional-ids. Reported by the quorum's leader.",
+            "space",
+            "total"),
+    SPACE_LIMIT(
+            Subject.CLIENTS,
+            Type.GAUGE,
+            "barnabas_space_limit",
+            "The limit for barnabas_space_used.",
+            "space",
+            "total"),
+    USER_CONNECTIONS(
+            Subject.CLIENTS,
+            Type.GAUGE,
+            "barnabas_user_connections",
+            "Number of the user's connections to this node.",
+            "user"),
+    USER_BYTES_IN(
+            Subject.CLIENTS,
+            Type.COUNTER,
+            "barnabas_user_bytes_in",
+            "Bytes of the user's batches that this node has stored as a leader.",
+            "user"),
+    USER_BYTES_OUT(
+            Subject.CLIENTS,
+            Type.COUNTER,
+            "barnabas_user_bytes_out",
+            "Bytes of records that the user has fetched from this node.",
+            "user"),
+    USER_ERRORS(
+            Subject.CLIENTS,
+            Type.COUNTER,
+            "barnabas_user_errors",
+            "Number of the user's rejected batches and requests, without errors that clients recover from by themselves.",
+            "user"),
+    USER_THROTTLED(
+            Subject.CLIENTS,
+            Type.COUNTER,
+            "barnabas_user_throttled_seconds",
+            "Time for which quotas have throttled the user's connections.",
+            "user");
 
     /** The section of the manual that lists a metric. */
     public enum Subject {
@@ -694,6 +746,7 @@ public enum Metric {
         TOPICS,
         PARTITIONS,
         GROUPS,
+        CLIENTS,
         LATENCY,
         KAFKA_LATENCY,
         BATCHING,

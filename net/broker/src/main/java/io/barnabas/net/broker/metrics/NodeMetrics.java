@@ -15,6 +15,7 @@ import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.ClusterView;
 import io.barnabas.net.broker.NodeEndpoints;
 import io.barnabas.net.broker.TopicTraffic;
+import io.barnabas.net.broker.clock.ClusterClock;
 import io.barnabas.net.broker.connection.RequestLatencies;
 import io.barnabas.net.broker.health.HealthCheck;
 import io.barnabas.net.broker.health.LocalDisks;
@@ -41,6 +42,7 @@ public final class NodeMetrics {
     private final Broker broker;
     private final List<MetricSource> sources;
     private final GroupLagReader groups;
+    private final LagAges ages = new LagAges();
     private final HealthMetrics health;
     private final LatencyMetrics latencies;
     private final boolean byPartition;
@@ -102,7 +104,10 @@ public final class NodeMetrics {
         all.add(ends.snapshot());
         traffic(view.image(), all);
         all.addAll(latencies.collect(System.nanoTime()));
-        GroupMetrics ofGroups = new GroupMetrics(groups.read(), byPartition);
+        GroupLagReader.Lags lags = groups.read();
+        long nowMs = ClusterClock.elapsedMs();
+        ages.add(lags, nowMs);
+        GroupMetrics ofGroups = new GroupMetrics(lags, position -> ages.seconds(position, nowMs), byPartition);
         all.add(incomplete(ofGroups, all));
         return new Scrape(ofGroups, all);
     }

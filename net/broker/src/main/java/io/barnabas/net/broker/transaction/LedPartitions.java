@@ -6,6 +6,7 @@ import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.replication.PartitionHost;
 import io.barnabas.log.rules.TransactionEnd;
 import io.barnabas.metadata.MetadataQuorum;
+import io.barnabas.metadata.rules.image.KeptTopics;
 import io.barnabas.metadata.rules.image.PartitionIds;
 import io.barnabas.metadata.rules.transaction.TransactionPartition;
 import io.barnabas.net.proto.EndedTransactionMessage;
@@ -65,6 +66,17 @@ public final class LedPartitions {
                 .thenApply(done -> UntoldMessage.newBuilder()
                         .addAllTopics(PeerRpcCodec.partitions(untold))
                         .build());
+    }
+
+    /** Writes a marker that was stored while its topic was deleted; completes with whether the transaction has ended. */
+    public static CompletableFuture<Boolean> end(PartitionReplica leader, KeptTopics.Marker marker) {
+        return leader.endTransaction(new TransactionEnd(
+                        marker.producerId(),
+                        marker.producerEpoch(),
+                        marker.committed(),
+                        marker.number(),
+                        marker.isEpochNew() ? TransactionEnd.ToldBy.EPOCH : TransactionEnd.ToldBy.NUMBER))
+                .thenApply(LedPartitions::isTold);
     }
 
     private static TransactionEnd toEnd(EndedTransactionMessage ended) {

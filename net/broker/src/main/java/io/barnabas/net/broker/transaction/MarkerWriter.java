@@ -3,6 +3,11 @@ package io.barnabas.net.broker.transaction;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.group.TransactionMarkers;
+import io.barnabas.metadata.rules.CommandResult;
+import io.barnabas.metadata.rules.KeptTopicCommand;
+import io.barnabas.metadata.rules.image.KeptTopics;
+import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.metadata.rules.image.PartitionIds;
 import io.barnabas.metadata.rules.transaction.TransactionEnding;
 import io.barnabas.metadata.rules.transaction.TransactionPartition;
 import io.barnabas.net.PeerRpc;
@@ -20,6 +25,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
@@ -103,8 +109,12 @@ public final class MarkerWriter implements TransactionMarkers {
             }
             Map<Integer, Set<TransactionPartition>> byLeader = new HashMap<>();
             Set<TransactionPartition> gone = new HashSet<>();
+            Set<TransactionPartition> kept = new HashSet<>();
+            MetadataImage image = quorum.image();
             for (TransactionPartition partition : partitions) {
-                if (quorum.image().topic(partition.topicId()).isEmpty()) {
+                if (image.keptTopics().topic(partition.topicId()).isPresent()) {
+                    kept.add(partition);
+                } else if (image.topic(partition.topicId()).isEmpty()) {
                     // The topic is deleted: this node has applied all metadata from before the transaction's decision.
                     gone.add(partition);
                 } else {
@@ -113,12 +123,32 @@ public final class MarkerWriter implements TransactionMarkers {
                 }
             }
             told(gone, Set.of());
+            if (!kept.isEmpty()) {
+                keep(kept);
+            }
             byLeader.forEach((leader, led) -> {
                 if (leader < 0 || quorum.image().node(leader).isEmpty()) {
                     told(Set.of(), led);
                 } else {
                     told.computeIfAbsent(leader, Told::new).add(new Letter(this, led));
                 }
+            });
+        }
+
+        /** Stores the marker for partitions that may be undeleted, in which the transaction would stay open for ever. */
+        private void keep(Set<TransactionPartition> partitions) {
+            KeptTopics.Marker marker = new KeptTopics.Marker(
+                    decided.marker().id(),
+                    decided.marker().epoch(),
+                    decided.isEpochNew(),
+                    decided.number(),
+                    decided.committed());
+            List<UUID> ids = partitions.stream()
+                    .map(one -> PartitionIds.of(one.topicId(), one.partition()))
+                    .toList();
+            Callbacks.whenComplete(quorum.propose(new KeptTopicCommand.KeepMarker(marker, ids)), (result, _) -> {
+                boolean isStored = result instanceof CommandResult.Accepted;
+                told(isStored ? partitions : Set.of(), isStored ? Set.of() : partitions);
             });
         }
 

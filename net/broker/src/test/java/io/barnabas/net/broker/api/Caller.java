@@ -1,6 +1,7 @@
 package io.barnabas.net.broker.api;
 
 import io.barnabas.log.MemoryShare;
+import io.barnabas.net.broker.clients.ClientActivity;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.Departure;
 import io.barnabas.net.broker.connection.RequestContext;
@@ -90,7 +91,8 @@ public final class Caller implements AutoCloseable {
                 new MutationQuota(ClientQuotas.NONE),
                 loop,
                 new Departure(),
-                new HeldMemory(memory, 0));
+                new HeldMemory(memory, 0),
+                ClientActivity.NONE);
         return CompletableFuture.supplyAsync(() -> handler.handle(context, arrived), loop)
                 .thenCompose(answer -> answer)
                 .thenApply(answer -> (A) reread(answer, key.messageType.newResponse(), wire));

@@ -2,7 +2,9 @@ package io.barnabas.net.broker.connection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.net.admin.message.Event;
+import io.barnabas.net.broker.clients.ClientActivity;
 import io.barnabas.net.broker.events.EventLog;
 import io.barnabas.net.broker.security.access.Access;
 import io.barnabas.net.broker.security.login.Login;
@@ -73,9 +75,10 @@ class ChangeLogTest {
                 new MutationQuota(ClientQuotas.NONE),
                 null,
                 new Departure(),
-                null);
+                null,
+                ClientActivity.NONE);
 
-        ChangeLog.follow((_, _) -> answer, context, request, answer, history, new OffsetResets())
+        ChangeLog.follow((_, _) -> answer, context, request, answer, MetadataImage.EMPTY, history, new OffsetResets())
                 .toCompletableFuture()
                 .cancel(false);
         DeleteTopicsResponseData response = new DeleteTopicsResponseData();

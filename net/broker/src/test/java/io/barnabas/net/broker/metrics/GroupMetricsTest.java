@@ -59,16 +59,17 @@ class GroupMetricsTest {
 
         Lags all = new GroupLagReader(broker, broker.groups(), 200, 400).read();
         assertThat(all.groups()).hasSize(200);
-        assertThat(new GroupMetrics(all, true).incomplete()).isEmpty();
+        assertThat(new GroupMetrics(all, _ -> 0, true).incomplete()).isEmpty();
 
         Lags fewGroups = new GroupLagReader(broker, broker.groups(), 2, 400).read();
         assertThat(fewGroups.groups()).extracting(GroupLagReader.Group::name).containsExactly("g100", "g101");
-        assertThat(new GroupMetrics(fewGroups, true).incomplete()).hasSize(5);
+        assertThat(new GroupMetrics(fewGroups, _ -> 0, true).incomplete()).hasSize(6);
 
         Lags fewOffsets = new GroupLagReader(broker, broker.groups(), 200, 140).read();
         assertThat(fewOffsets.groups()).hasSize(70);
-        assertThat(new GroupMetrics(fewOffsets, false).incomplete())
-                .containsExactly(Metric.GROUP_MEMBERS, Metric.GROUP_LAG_SUM, Metric.GROUP_OFFSET_SUM);
+        assertThat(new GroupMetrics(fewOffsets, _ -> 0, false).incomplete())
+                .containsExactly(
+                        Metric.GROUP_MEMBERS, Metric.GROUP_LAG_SECONDS, Metric.GROUP_LAG_SUM, Metric.GROUP_OFFSET_SUM);
     }
 
     @Test
@@ -82,7 +83,7 @@ class GroupMetricsTest {
         PrometheusTextFormatWriter.create().write(expected, MetricSnapshots.of(offsets.snapshot()));
 
         StringWriter text = new StringWriter();
-        new GroupMetrics(new GroupLagReader(broker, broker.groups()).read(), true).write(text);
+        new GroupMetrics(new GroupLagReader(broker, broker.groups()).read(), _ -> 0, true).write(text);
 
         assertThat(text.toString()).endsWith(expected.toString(StandardCharsets.UTF_8));
     }
@@ -97,7 +98,7 @@ class GroupMetricsTest {
                 true);
 
         StringWriter text = new StringWriter();
-        new GroupMetrics(lags, true).write(text);
+        new GroupMetrics(lags, _ -> 0, true).write(text);
 
         assertThat(text.toString())
                 .contains("lag{consumergroup=\"g\",partition=\"0\",topic=\"orders\"} 4.0", "offset_sum{")

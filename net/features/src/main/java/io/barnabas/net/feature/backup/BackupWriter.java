@@ -12,6 +12,7 @@ import io.barnabas.metadata.rules.image.GroupShards;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.admin.message.SpaceMessages;
 import io.barnabas.net.broker.PartitionEnds;
 import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.broker.objectstore.StorageLayout;
@@ -147,7 +148,15 @@ final class BackupWriter {
                         image.configs().entrySet().stream().flatMap(configs -> settings(image, configs)),
                         image.security().users().entrySet().stream().flatMap(BackupWriter::credentials),
                         image.security().rules().all().map(BackupWriter::acl),
-                        image.security().quotas().limits().entrySet().stream().map(BackupWriter::quota))
+                        image.security().quotas().limits().entrySet().stream().map(BackupWriter::quota),
+                        image.spaces().all().stream()
+                                .map(SpaceMessages.Definition::of)
+                                .map(space -> new BackupEntry.Space(
+                                        space.prefix(),
+                                        space.owners(),
+                                        space.defaults(),
+                                        space.ranges(),
+                                        space.totals())))
                 .flatMap(Function.identity());
     }
 

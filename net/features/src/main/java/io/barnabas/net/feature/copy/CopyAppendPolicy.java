@@ -6,6 +6,7 @@ import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.rules.MirrorTopicRules;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.broker.api.record.AppendPolicy;
+import io.barnabas.net.broker.connection.RequestContext;
 import io.barnabas.net.common.config.DrainMark;
 import io.barnabas.net.common.config.Follows;
 import io.barnabas.net.common.config.RestoreMark;
@@ -19,7 +20,7 @@ import org.apache.kafka.common.protocol.Errors;
 public record CopyAppendPolicy(MetadataQuorum quorum, AppendPolicy otherTopics) implements AppendPolicy {
 
     @Override
-    public Decision decide(TopicInfo topic, PartitionReplica leader, ByteBuffer records) {
+    public Decision decide(RequestContext producer, TopicInfo topic, PartitionReplica leader, ByteBuffer records) {
         // Decided by the metadata alone, so that a drain can tell from the topic's settings that this node refuses.
         return switch (Follows.of(topic.configs())) {
             // A topic that was just opened for clients may have a replica that has yet to apply that. Clients retry
@@ -27,7 +28,7 @@ public record CopyAppendPolicy(MetadataQuorum quorum, AppendPolicy otherTopics) 
             case Follows.None _ ->
                 leader.isCopy()
                         ? new Refuse(Errors.NOT_LEADER_OR_FOLLOWER, null)
-                        : otherTopics.decide(topic, leader, records);
+                        : otherTopics.decide(producer, topic, leader, records);
             case DrainMark drain -> new Refuse(Errors.INVALID_RECORD, drain.refusal(topic.name()));
             case Follows.Source _, Follows.Lost _, RestoreMark _ ->
                 MirrorTopicRules.ownershipError(quorum.image(), topic, "write to it")

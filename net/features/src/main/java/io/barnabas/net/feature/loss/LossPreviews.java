@@ -3,6 +3,7 @@ package io.barnabas.net.feature.loss;
 import static java.util.Objects.requireNonNull;
 
 import io.barnabas.metadata.MetadataQuorum;
+import io.barnabas.metadata.rules.KeptTopicRules;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.MetadataRules;
 import io.barnabas.metadata.rules.Outcome;
@@ -111,7 +112,8 @@ final class LossPreviews {
             case EXPIRE ->
                 losses(stored, onlyTopic(stored.image(), query), cuts(targets), Map.of())
                         .ofExpiry(query.selections().getFirst().target() != null);
-            case DELETE_TOPIC -> ofDeletion(stored, onlyTopic(stored.image(), query));
+            case DELETE_TOPIC, ERASE_TOPIC ->
+                ofDeletion(stored, onlyTopic(stored.image(), query), query.action() == Action.ERASE_TOPIC);
             case RESET_OFFSETS -> ofReset(positions(stored, query), targets);
             case DELETE_OFFSETS -> {
                 Positions positions = positions(stored, query);
@@ -240,7 +242,7 @@ final class LossPreviews {
                 : Optional.empty();
     }
 
-    private Preview ofDeletion(StoredPositions stored, TopicInfo topic) {
+    private Preview ofDeletion(StoredPositions stored, TopicInfo topic, boolean erases) {
         MetadataImage image = stored.image();
         boolean mayDelete = stored.access().quietly().allowsTopic(Operation.DELETE, topic.name());
         if (mayDelete && !broker.nodeSettings().allowsDeletingTopics()) {
@@ -254,8 +256,11 @@ final class LossPreviews {
         Map<Integer, Long> everything = new HashMap<>();
         topic.partitions().forEach(partition -> everything.put(partition.partition(), Long.MAX_VALUE));
         return losses(stored, topic, cuts(toEnds(partitions(topic))), everything)
-                .ofDeletion(ScheduleTopics.isSchedule(topic)
-                        || ScheduleTopics.scheduleOf(image, topic.name()).isPresent());
+                .ofDeletion(
+                        ScheduleTopics.isSchedule(topic)
+                                || ScheduleTopics.scheduleOf(image, topic.name())
+                                        .isPresent(),
+                        !erases && KeptTopicRules.keeps(image, topic));
     }
 
     /** @param erasedBelow the offsets below which the disks lose the records at once, by partition */

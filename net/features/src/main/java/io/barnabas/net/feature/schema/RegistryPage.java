@@ -3,6 +3,8 @@ package io.barnabas.net.feature.schema;
 import com.google.protobuf.UnsafeByteOperations;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.net.broker.PeerAccess;
+import io.barnabas.net.broker.connection.ChangeLog;
+import io.barnabas.net.broker.events.EventLog;
 import io.barnabas.net.broker.http.OtherNodes;
 import io.barnabas.net.broker.http.Page;
 import io.barnabas.net.broker.http.PageRequest;
@@ -22,8 +24,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Serves the schema registry's API, forwards changes to the node that leads {@code _schemas}, and tries again while that topic
@@ -31,9 +31,8 @@ import org.slf4j.LoggerFactory;
  */
 final class RegistryPage implements Page {
     /** The registry's place on {@code http.listener}; at {@code schema.registry.listener} it has no prefix. */
-    private static final Logger CHANGES = LoggerFactory.getLogger("io.barnabas.audit.changes");
-
     private static final String TYPE = RegistryRoute.TYPE;
+
     private static final String PLAIN_TYPE = "application/json";
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Duration FORWARD_TIMEOUT = Duration.ofSeconds(5);
@@ -46,10 +45,12 @@ final class RegistryPage implements Page {
     private static final int UNCERTAIN = 504;
 
     private final PeerAccess broker;
+    private final EventLog events;
     private final SchemaRegistry registry;
     private final AccessControl control;
 
-    RegistryPage(PeerAccess broker, SchemaRegistry registry, AccessControl control) {
+    RegistryPage(PeerAccess broker, SchemaRegistry registry, AccessControl control, EventLog events) {
+        this.events = events;
         this.broker = broker;
         this.registry = registry;
         this.control = control;
@@ -146,12 +147,7 @@ final class RegistryPage implements Page {
                 isLast);
         if (outcome instanceof SchemaRegistry.Outcome.Answered(RegistryApi.Response done)
                 && !done.changes().isEmpty()) {
-            CHANGES.info(
-                    "{} from {}: {} {}",
-                    request.principal(),
-                    request.remote().getAddress().getHostAddress(),
-                    request.method(),
-                    request.uri());
+            ChangeLog.changed(request.principal(), request.remote(), request.method() + " " + request.uri(), events);
         }
         return outcome;
     }

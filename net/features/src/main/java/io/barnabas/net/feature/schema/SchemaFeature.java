@@ -11,7 +11,7 @@ public record SchemaFeature(Broker broker, SchemaRegistry schemas, AccessControl
 
     @Override
     public void register(Extensions node) {
-        node.addPage(RegistryRoute.PATH, new RegistryPage(broker, schemas, control));
+        node.addPage(RegistryRoute.PATH, new RegistryPage(broker, schemas, control, broker.events()));
         node.addPage(SchemaChangesPage.PATH, new SchemaChangesPage(schemas, control));
         node.addFindings(_ -> SchemaFindings.of(broker.image()));
         node.findings().add(_ -> SchemaFindings.ofRecords(broker.image(), schemas));

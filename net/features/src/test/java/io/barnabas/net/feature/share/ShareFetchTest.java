@@ -12,6 +12,7 @@ import io.barnabas.metadata.rules.image.ConfigResource;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.admin.report.KeyOrderCondition.Obstacle;
+import io.barnabas.net.broker.clients.ClientRegistry;
 import io.barnabas.net.broker.connection.ApiTable;
 import io.barnabas.net.broker.connection.Gate;
 import io.barnabas.net.broker.connection.ListenerSecurity;
@@ -91,7 +92,8 @@ class ShareFetchTest {
         served = new ServedBroker(
                 broker,
                 ListenerSecurity.NONE,
-                _ -> new ApiTable(List.of(fetch), new RequestLatencies(), new EventLog(0, () -> 0)));
+                _ -> new ApiTable(
+                        List.of(fetch), new RequestLatencies(), new ClientRegistry(), new EventLog(0, () -> 0)));
     }
 
     @AfterEach

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barnabas.log.MemoryShare;
 import io.barnabas.metadata.rules.group.GroupRequest;
 import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.broker.clients.ClientActivity;
 import io.barnabas.net.broker.connection.testing.CrowdedRequest;
 import io.barnabas.net.broker.connection.testing.CrowdedRequest.Kind;
 import io.barnabas.net.broker.connection.testing.FakeBroker;
@@ -165,7 +166,8 @@ class LinearWorkTest {
                 new MutationQuota(ClientQuotas.NONE),
                 channel.eventLoop(),
                 new Departure(),
-                new HeldMemory(memory, 0));
+                new HeldMemory(memory, 0),
+                ClientActivity.NONE);
         CompletionStage<ApiMessage> answer =
                 ((ApiHandler<ApiMessage, ApiMessage>) api.handler()).handle(context, request);
         channel.runPendingTasks();

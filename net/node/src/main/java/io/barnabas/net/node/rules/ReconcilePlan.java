@@ -1,6 +1,7 @@
 package io.barnabas.net.node.rules;
 
 import io.barnabas.log.PartitionSpec;
+import io.barnabas.log.StoppedReplica;
 import io.barnabas.log.replication.rules.Members;
 import io.barnabas.log.replication.rules.ReplicaId;
 import io.barnabas.log.replication.rules.Truncation;
@@ -51,6 +52,9 @@ public record ReconcilePlan(List<Action> actions) {
 
         /** Stops a replica that the metadata does not give to this node. The {@link ErasureRule} decides about its files. */
         record Remove(UUID partitionId) implements Action {}
+
+        /** Stops a replica of a deleted topic that can be undeleted. */
+        record Keep(UUID partitionId) implements Action {}
     }
 
     /**
@@ -59,8 +63,9 @@ public record ReconcilePlan(List<Action> actions) {
      * @param running partitions that have a replica here, whether opened from disk or added
      * @param told the newest specification given to each replica; missing for one that was opened from disk and not given
      *     any yet
+     * @param kept the replicas that were stopped with their topics
      */
-    public record Local(Set<UUID> running, Map<UUID, PartitionSpec> told) {}
+    public record Local(Set<UUID> running, Map<UUID, PartitionSpec> told, Map<UUID, StoppedReplica> kept) {}
 
     public ReconcilePlan {
         actions = List.copyOf(actions);
@@ -80,6 +85,7 @@ public record ReconcilePlan(List<Action> actions) {
                 image.partitionIds(partition -> partition.replicas().contains(nodeId)));
         all.addAll(local.running());
         all.addAll(local.told().keySet());
+        all.addAll(local.kept().keySet());
         return of(all, image, nodeId, incarnation, local, configs);
     }
 
@@ -106,12 +112,30 @@ public record ReconcilePlan(List<Action> actions) {
                 specs.of(id, own.get(), usedEpoch(own.get(), told))
                         .filter(spec -> !runs || !spec.equals(told))
                         .ifPresent(spec -> additions.add(new Action.Add(spec)));
-            } else if (runs || told != null) {
-                removals.add(new Action.Remove(id));
+            } else {
+                ending(
+                                id,
+                                runs || told != null,
+                                local.kept().get(id),
+                                image.keptTopics().replicaOn(nodeId, id))
+                        .ifPresent(removals::add);
             }
         }
         removals.addAll(additions);
         return new ReconcilePlan(removals);
+    }
+
+    /** Returns the step for a replica that must not run. One that was stopped stays while the metadata has its name. */
+    private static Optional<Action> ending(
+            UUID id, boolean runs, @Nullable StoppedReplica stopped, Optional<ReplicaName> wanted) {
+        if (runs) {
+            return Optional.of(wanted.isPresent() ? new Action.Keep(id) : new Action.Remove(id));
+        }
+        return stopped == null
+                        || wanted.filter(name -> name.incarnation() == stopped.incarnation())
+                                .isPresent()
+                ? Optional.empty()
+                : Optional.of(new Action.Remove(id));
     }
 
     /**

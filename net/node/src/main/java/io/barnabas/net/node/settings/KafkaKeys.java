@@ -49,7 +49,7 @@ public final class KafkaKeys {
     static {
         refuse(
                 "alter.config.policy.class.name create.topic.policy.class.name",
-                "nodes load no policies; restrict create and alter-configs with ACLs");
+                "nodes load no policies; limit topics with 'barnabas space create'");
         refuse("client.quota.callback.class", "nodes load no quota plugins; set quotas with 'barnabas quota set'");
         refuse(
                 "principal.builder.class",

@@ -345,6 +345,8 @@ class RouterTest {
                 asked.removeIf(name -> name.startsWith("barnabas_link_"));
                 // A node that has peers has these too; NetworkMetricsTest checks their names.
                 asked.removeIf(name -> name.startsWith("barnabas_peer_"));
+                // A node that has spaces and clients has these too; SharedClusterTest checks their names.
+                asked.removeIf(name -> name.matches("barnabas_(space|user)_.*"));
                 // Only a node that converts a table has this.
                 asked.remove(Metric.TABLE_LAG.familyName());
                 assertThat(names).as(file).containsAll(asked).noneMatch(name -> name.matches(OF_REMOTE_STORAGE));

@@ -153,7 +153,7 @@ class ReconcilePlanTest {
     }
 
     private static Local local(Set<UUID> running, Map<UUID, PartitionSpec> configured) {
-        return new Local(running, configured);
+        return new Local(running, configured, Map.of());
     }
 
     private List<Action> plan(int nodeId, Local local) {

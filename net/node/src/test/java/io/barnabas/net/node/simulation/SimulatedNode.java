@@ -278,13 +278,13 @@ final class SimulatedNode implements IsrRule.Node {
     }
 
     private void reconcile() {
-        ReconcilePlan.Local local =
-                new ReconcilePlan.Local(replica == null ? Set.of() : Set.of(SimulatedCluster.PARTITION), told);
+        ReconcilePlan.Local local = new ReconcilePlan.Local(
+                replica == null ? Set.of() : Set.of(SimulatedCluster.PARTITION), told, Map.of());
         for (ReconcilePlan.Action action : ReconcilePlan.of(image, machine.id, incarnation, local, this::config)
                 .actions()) {
             switch (action) {
                 case ReconcilePlan.Action.Add(PartitionSpec spec) -> add(spec);
-                case ReconcilePlan.Action.Remove _ -> discard();
+                case ReconcilePlan.Action.Remove _, ReconcilePlan.Action.Keep _ -> discard();
             }
         }
     }

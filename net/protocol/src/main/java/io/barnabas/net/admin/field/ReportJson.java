@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Locale;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** The JSON form of the records that nodes report to commands. Constants of enums are written in lower case. */
 public final class ReportJson {
@@ -50,7 +51,7 @@ public final class ReportJson {
         return JSON.convertValue(report, new TypeReference<>() {});
     }
 
-    public static String write(Object report) {
+    public static String write(@Nullable Object report) {
         try {
             return JSON.writeValueAsString(report);
         } catch (JsonProcessingException e) {

@@ -17,6 +17,8 @@ public final class LossMessages {
         /** Lets a setting of one topic delete records, at most those below the targets. Without targets, the number is unknown. */
         EXPIRE,
         DELETE_TOPIC,
+        /** Deletes a topic, and does not keep its replicas. */
+        ERASE_TOPIC,
         RESET_OFFSETS,
         DELETE_OFFSETS,
         /** Takes no selections. */

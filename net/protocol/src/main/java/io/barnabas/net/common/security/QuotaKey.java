@@ -3,6 +3,7 @@ package io.barnabas.net.common.security;
 import io.barnabas.metadata.rules.access.QuotaEntity;
 import io.barnabas.net.common.text.HostText;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +18,9 @@ public enum QuotaKey {
     /** Partitions that are created or deleted per second. */
     MUTATIONS("controller_mutation_rate", false),
     /** New connections per second. */
-    CONNECTIONS("connection_creation_rate", true);
+    CONNECTIONS("connection_creation_rate", true),
+    /** Open connections of a user. Kafka has no such quota. */
+    OPEN_CONNECTIONS("max_connections", false);
 
     private final String kafkaName;
     private final boolean ofAddresses;
@@ -36,6 +39,8 @@ public enum QuotaKey {
         boolean isAddress = entity.parts().containsKey(QuotaEntity.IP);
         return Stream.of(values())
                 .filter(key -> key.kafkaName.equals(name) && key.ofAddresses == isAddress)
+                .filter(key ->
+                        key != OPEN_CONNECTIONS || entity.parts().keySet().equals(Set.of(QuotaEntity.USER)))
                 .findFirst();
     }
 

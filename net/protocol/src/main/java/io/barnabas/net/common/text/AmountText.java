@@ -69,6 +69,7 @@ public final class AmountText {
     public static BigDecimal quota(String limit, String text) {
         return switch (limit) {
             case "request_percentage" -> percent(text);
+            case "max_connections" -> number(text);
             case "controller_mutation_rate", "connection_creation_rate" -> perSecond(text);
             default -> bytesPerSecond(text);
         };

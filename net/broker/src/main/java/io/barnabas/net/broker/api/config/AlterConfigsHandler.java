@@ -1,5 +1,6 @@
 package io.barnabas.net.broker.api.config;
 
+import io.barnabas.metadata.rules.DeletionProtection;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
@@ -70,8 +71,11 @@ public final class AlterConfigsHandler implements ApiHandler<AlterConfigsRequest
             }
             set.put(config.name(), config.value());
         }
-        List<String> unset =
-                present.keySet().stream().filter(key -> !set.containsKey(key)).toList();
+        List<String> unset = present.keySet().stream()
+                .filter(key -> !set.containsKey(key))
+                // A tool that does not know this setting must not remove it.
+                .filter(key -> !key.equals(DeletionProtection.KEY))
+                .toList();
         return new ConfigChanges.Change.Alter(set, unset);
     }
 }

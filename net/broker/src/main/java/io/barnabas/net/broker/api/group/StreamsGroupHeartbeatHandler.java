@@ -13,6 +13,7 @@ import io.barnabas.net.broker.api.topic.CreateTopicsHandler;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.ChangeLog;
 import io.barnabas.net.broker.connection.RequestContext;
+import io.barnabas.net.broker.events.EventLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -52,10 +53,12 @@ public final class StreamsGroupHeartbeatHandler
 
     private final Coordination coordination;
     private final CreateTopicsHandler creation;
+    private final EventLog events;
 
     public StreamsGroupHeartbeatHandler(Broker broker) {
         this.coordination = new Coordination(broker.groups());
         this.creation = new CreateTopicsHandler(broker);
+        this.events = broker.events();
     }
 
     @Override
@@ -122,10 +125,11 @@ public final class StreamsGroupHeartbeatHandler
                         .findFirst());
     }
 
-    private static CreateTopicsResponseData logged(RequestContext context, CreateTopicsResponseData response) {
+    private CreateTopicsResponseData logged(RequestContext context, CreateTopicsResponseData response) {
         response.topics().stream()
                 .filter(topic -> topic.errorCode() == Errors.NONE.code())
-                .forEach(topic -> ChangeLog.createdOnDemand(context, ApiKeys.STREAMS_GROUP_HEARTBEAT, topic.name()));
+                .forEach(topic ->
+                        ChangeLog.createdOnDemand(context, ApiKeys.STREAMS_GROUP_HEARTBEAT, topic.name(), events));
         return response;
     }
 

@@ -3,17 +3,18 @@ package io.barnabas.net.broker.api.record;
 import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.RecordValidator;
 import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.broker.connection.RequestContext;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
-/** Decides how a partition's leader takes a producer's bytes. Mirrors, drains, schedules and schemas act only through this. */
+/** Decides how a partition's leader takes a producer's bytes. Mirrors, drains, spaces, schedules and schemas act only through this. */
 @FunctionalInterface
 public interface AppendPolicy {
 
     /** Runs on an event loop for every batch, and must not block. */
-    Decision decide(TopicInfo topic, PartitionReplica leader, ByteBuffer records);
+    Decision decide(RequestContext producer, TopicInfo topic, PartitionReplica leader, ByteBuffer records);
 
     /** The ways to take a producer's bytes. */
     sealed interface Decision {}

@@ -20,6 +20,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -229,6 +231,10 @@ final class PendingFetch {
             PartitionReplica replica = result.replica();
             if (replica != null) {
                 broker.traffic().read(replica, result.bytes(), result.records());
+                context.client().read(replica.partitionId(), result.bytes());
+            } else if (result.isError()) {
+                context.client()
+                        .failed(ApiKeys.FETCH, Errors.forCode(result.data().errorCode()));
             }
         }
         FetchResponseBuilder builder = new FetchResponseBuilder(broker, context);

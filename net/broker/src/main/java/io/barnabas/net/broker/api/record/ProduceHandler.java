@@ -12,6 +12,8 @@ import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.image.Endpoint;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.OffsetsTopic;
+import io.barnabas.metadata.rules.image.PartitionIds;
+import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.metadata.rules.transaction.TransactionPartition;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.KafkaErrors;
@@ -19,9 +21,11 @@ import io.barnabas.net.broker.NodeEndpoints;
 import io.barnabas.net.broker.TopicTraffic;
 import io.barnabas.net.broker.api.HashFloodSafe;
 import io.barnabas.net.broker.api.Partitions;
+import io.barnabas.net.broker.clients.ClientActivity;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.DropConnectionException;
 import io.barnabas.net.broker.connection.RequestContext;
+import io.barnabas.net.common.kafkaclient.TopicIds;
 import io.barnabas.net.frame.HeldMemory;
 import io.barnabas.tasks.Callbacks;
 import java.io.IOException;
@@ -199,7 +203,7 @@ public final class ProduceHandler implements ApiHandler<ProduceRequestData, Prod
 
     /** Asks the policy how the topic takes the bytes. */
     private void admit(Incoming in, Partitions.Lookup.Led led) {
-        switch (appendPolicy.decide(led.topic(), led.replica(), in.bytes())) {
+        switch (appendPolicy.decide(in.context(), led.topic(), led.replica(), in.bytes())) {
             case AppendPolicy.Refuse refusal -> refuse(in, refusal.error(), refusal.message());
             case AppendPolicy.Append _, AppendPolicy.Copy _
             when lacksTransactionalId(in) ->
@@ -237,12 +241,14 @@ public final class ProduceHandler implements ApiHandler<ProduceRequestData, Prod
         PendingProduce.Append append = in.pending().add(led.replica(), outcome -> {
             if (outcome instanceof AppendOutcome.Appended) {
                 counts.written(bytes, count);
+                in.context().client().written(led.replica().partitionId(), bytes);
                 broker.traffic().partitions().written(led.replica().partitionId(), bytes, count);
             } else if (outcome instanceof AppendOutcome.Refused refused) {
                 counts.refused();
                 broker.traffic().failing().refused(led.replica(), refused);
             }
             fill(in.context(), led, in.answer(), outcome, in.pending());
+            countError(in);
             if (idempotent != null) {
                 remember(idempotent.writer(), idempotent.header(), in.answer());
             }
@@ -291,8 +297,29 @@ public final class ProduceHandler implements ApiHandler<ProduceRequestData, Prod
                 .orElseThrow();
     }
 
+    private void countError(Incoming in) {
+        short code = in.answer().errorCode();
+        if (code != Errors.NONE.code() && ClientActivity.isRejection(Errors.forCode(code))) {
+            Optional<TopicInfo> topic = Optional.ofNullable(in.topic().name())
+                    .flatMap(broker.image()::topic)
+                    .or(() -> broker.image().topic(TopicIds.toJava(in.topic().topicId())));
+            int partition = in.data().index();
+            in.context()
+                    .client()
+                    .rejected(
+                            "a batch for "
+                                    + topic.map(TopicInfo::name)
+                                            .orElse(in.topic().name()) + ":" + partition,
+                            topic.filter(known -> known.partition(partition).isPresent())
+                                    .map(known -> PartitionIds.of(known.id(), partition)),
+                            Errors.forCode(code),
+                            in.answer().errorMessage());
+        }
+    }
+
     private void refuse(Incoming in, Errors error, @Nullable String message) {
         in.answer().setErrorCode(error.code()).setErrorMessage(message);
+        countError(in);
         in.header()
                 .filter(BatchHeader::isIdempotent)
                 .ifPresent(sent -> remember(writer(in.topic(), in.data(), sent), sent, in.answer()));

@@ -1,6 +1,7 @@
 package io.barnabas.net.broker.api.topic;
 
 import io.barnabas.metadata.rules.MetadataCommand;
+import io.barnabas.metadata.rules.SpaceRules;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.api.HashFloodSafe;
@@ -84,8 +85,9 @@ public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest
             CreateTopicsRequestData request,
             CreatableTopic topic,
             CreatableTopicResult result) {
-        Map<String, String> configs = new HashMap<>();
-        topic.configs().forEach(config -> configs.put(config.name(), config.value()));
+        Map<String, String> given = new HashMap<>();
+        topic.configs().forEach(config -> given.put(config.name(), config.value()));
+        Map<String, String> configs = SpaceRules.withDefaults(broker.image(), topic.name(), given);
         Optional<String> validationError = TopicSettings.validationError(
                         broker.image(),
                         topic.name(),
@@ -113,9 +115,9 @@ public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest
         MetadataCommand.CreateTopic command = new MetadataCommand.CreateTopic(
                 UUID.randomUUID(),
                 topic.name(),
-                topic.numPartitions() == DEFAULT ? broker.settings().numPartitions() : topic.numPartitions(),
+                topic.numPartitions() == DEFAULT ? NewTopics.partitions(broker, topic.name()) : topic.numPartitions(),
                 topic.replicationFactor() == DEFAULT
-                        ? broker.nodeSettings().defaultReplicationFactor()
+                        ? NewTopics.replicationFactor(broker, topic.name())
                         : topic.replicationFactor(),
                 assignments.get(),
                 configs);

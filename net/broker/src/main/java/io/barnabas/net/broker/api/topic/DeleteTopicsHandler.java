@@ -1,6 +1,6 @@
 package io.barnabas.net.broker.api.topic;
 
-import io.barnabas.metadata.rules.MetadataCommand;
+import io.barnabas.metadata.rules.KeptTopicRules;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.OffsetsTopic;
@@ -146,7 +146,10 @@ public final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequest
             return fail(result, Errors.INVALID_REQUEST, "topic '" + topic.name() + "' appears twice in the request");
         }
         return mutations
-                .propose(context, new MetadataCommand.DeleteTopic(topic.id()), () -> beforeDeleting.apply(topic))
+                .propose(
+                        context,
+                        KeptTopicRules.deletion(broker.image(), topic, broker.nowMs()),
+                        () -> beforeDeleting.apply(topic))
                 .thenCompose(answer -> switch (answer) {
                     case Proposals.Answer.Done done -> CompletableFuture.completedFuture(result);
                     case Proposals.Answer.Failed failed -> fail(result, failed.error(), failed.message());

@@ -154,8 +154,8 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
         MetadataCommand command = new MetadataCommand.CreateTopic(
                 UUID.randomUUID(),
                 name,
-                broker.settings().numPartitions(),
-                broker.nodeSettings().defaultReplicationFactor(),
+                NewTopics.partitions(broker, name),
+                NewTopics.replicationFactor(broker, name),
                 List.of(),
                 Map.of());
         return mutations
@@ -165,7 +165,13 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
                             Errors code =
                                     answer instanceof Proposals.Answer.Failed failed ? failed.error() : Errors.NONE;
                             if (code == Errors.NONE) {
-                                ChangeLog.createdOnDemand(context, ApiKeys.METADATA, name);
+                                ChangeLog.createdOnDemand(context, ApiKeys.METADATA, name, broker.events());
+                            }
+                            if (answer instanceof Proposals.Answer.Failed(Errors error, String reason)
+                                    && error == Errors.POLICY_VIOLATION) {
+                                // The response has no room for the reason.
+                                context.client()
+                                        .rejected("the creation of topic " + name, Optional.empty(), error, reason);
                             }
                             // When another client has just created the topic, it exists all the same.
                             if (code == Errors.NONE || code == Errors.TOPIC_ALREADY_EXISTS) {

@@ -1,5 +1,6 @@
 package io.barnabas.net.broker.api.topic;
 
+import io.barnabas.metadata.rules.KeptTopicCommand;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.TopicInfo;
@@ -56,6 +57,7 @@ final class TopicMutations {
                         : create.assignments().size();
             case MetadataCommand.CreatePartitions grow -> grow.total() - size(image.topic(grow.topic()));
             case MetadataCommand.DeleteTopic delete -> size(image.topic(delete.topicId()));
+            case KeptTopicCommand.DeleteAndKeep delete -> size(image.topic(delete.topicId()));
             default -> 0;
         };
     }

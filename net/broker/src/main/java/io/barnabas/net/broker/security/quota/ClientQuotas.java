@@ -4,6 +4,8 @@ import io.barnabas.metadata.rules.access.QuotaEntity;
 import io.barnabas.metadata.rules.access.Quotas;
 import io.barnabas.net.common.security.QuotaKey;
 import io.barnabas.net.common.text.HostText;
+import io.barnabas.net.common.text.Words;
+import io.netty.channel.Channel;
 import java.net.InetAddress;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +28,7 @@ public final class ClientQuotas {
     private final Map<Account, Allowance> accounts = new ConcurrentHashMap<>();
 
     private final ConnectionQuotas connections = new ConnectionQuotas();
+    private final Map<String, Integer> openConnections = new ConcurrentHashMap<>();
 
     private record Account(QuotaKey key, QuotaEntity payer) {}
 
@@ -58,6 +61,19 @@ public final class ClientQuotas {
     Optional<Quotas.Limit> limit(QuotaKey key, String principal, @Nullable String clientId) {
         String user = principal.startsWith(USER) ? principal.substring(USER.length()) : principal;
         return quotas.get().of(key.kafkaName(), user, clientId == null ? "" : clientId);
+    }
+
+    /** Counts the connection of a user until it ends, or returns why the user may not have another. */
+    public Optional<String> admitConnection(String principal, Channel connection) {
+        int open = openConnections.merge(principal, 1, Integer::sum);
+        connection
+                .closeFuture()
+                .addListener(
+                        _ -> openConnections.computeIfPresent(principal, (_, left) -> left == 1 ? null : left - 1));
+        return limit(QuotaKey.OPEN_CONNECTIONS, principal, null)
+                .filter(limit -> open > limit.value())
+                .map(limit -> "the quota " + QuotaKey.OPEN_CONNECTIONS.kafkaName() + " allows " + principal + " "
+                        + Words.count((long) limit.value(), "connection") + " to each node");
     }
 
     /** Counts a new connection; returns for how many milliseconds its client should have waited. */

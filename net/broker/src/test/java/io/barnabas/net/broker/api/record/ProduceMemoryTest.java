@@ -32,7 +32,7 @@ class ProduceMemoryTest {
             TopicInfo topic = broker.createTopic("t", 1);
             FakeReplica replica = broker.fake("t", 0);
             ProduceHandler handler =
-                    new ProduceHandler(broker, (_, _, _) -> new AppendPolicy.Append(RecordValidator.NONE));
+                    new ProduceHandler(broker, (_, _, _, _) -> new AppendPolicy.Append(RecordValidator.NONE));
             replica.hold();
 
             // The response to a request that waits for no commit shows that those before it were handled.

@@ -3,6 +3,7 @@ package io.barnabas.net.broker.api.record;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.log.MemoryShare;
+import io.barnabas.net.broker.clients.ClientActivity;
 import io.barnabas.net.broker.connection.Departure;
 import io.barnabas.net.broker.connection.RequestContext;
 import io.barnabas.net.broker.connection.SliceRecords;
@@ -146,7 +147,8 @@ final class SessionConsumer {
                 new MutationQuota(ClientQuotas.NONE),
                 channel.eventLoop(),
                 departure,
-                new HeldMemory(memory, 0));
+                new HeldMemory(memory, 0),
+                ClientActivity.NONE);
         return handler.handle(context, request).toCompletableFuture();
     }
 }

@@ -7,6 +7,7 @@ import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.api.config.NodeChecks;
 import io.barnabas.net.broker.api.record.AppendPolicy;
+import io.barnabas.net.broker.clients.ClientRegistry;
 import io.barnabas.net.broker.connection.ApiTable;
 import io.barnabas.net.broker.connection.KafkaEventLoops;
 import io.barnabas.net.broker.connection.KafkaListener;
@@ -84,13 +85,16 @@ public final class ServedBroker implements AutoCloseable {
     /** Returns the broker's own APIs, without those of the features. */
     public static ApiTable apis(Broker broker, Executor logins) {
         KafkaApis.Hooks hooks = new KafkaApis.Hooks(
-                (_, _, _) -> new AppendPolicy.Append(RecordValidator.NONE),
+                (_, _, _, _) -> new AppendPolicy.Append(RecordValidator.NONE),
                 _ -> CompletableFuture.completedFuture(null),
                 new NodeChecks((_, _) -> unsupported(), StandaloneBroker.WITHOUT_TLS));
         Extensions extensions = new Extensions(broker);
         AdminApis.all().forEach(api -> extensions.admin().serve(api, (_, _) -> unsupported()));
         return new ApiTable(
-                KafkaApis.all(broker, extensions, hooks, logins), new RequestLatencies(), new EventLog(0, () -> 0));
+                KafkaApis.all(broker, extensions, hooks, logins),
+                new RequestLatencies(),
+                new ClientRegistry(),
+                new EventLog(0, () -> 0));
     }
 
     private static <T> CompletableFuture<T> unsupported() {

@@ -10,7 +10,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Lists the topics, settings, users, ACLs and quotas in which a backup differs from a node's metadata. Shows no secret. */
+/** Lists the topics, settings, users, ACLs, quotas and spaces in which a backup differs from a node's metadata. Shows no secret. */
 public final class BackupDifferences {
 
     private static final String UNSET = "not set";
@@ -61,6 +61,7 @@ public final class BackupDifferences {
                     all.put("user " + login.user() + " (" + login.mechanism() + ")", entry);
                 case BackupEntry.Acl acl -> all.put(subject(acl), entry);
                 case BackupEntry.Quota quota -> all.put(subject(quota), entry);
+                case BackupEntry.Space space -> all.put("space " + space.prefix(), entry);
                 default -> {}
             }
         }
@@ -89,6 +90,12 @@ public final class BackupDifferences {
             }
             case BackupEntry.Settings settings -> values.putAll(settings.values());
             case BackupEntry.Quota quota -> quota.limits().forEach((key, limit) -> values.put(key, limit.toString()));
+            case BackupEntry.Space space -> {
+                values.put("the list of owners", space.owners().toString());
+                space.defaults().forEach((key, value) -> values.put("the default of " + key, value));
+                space.ranges().forEach((key, range) -> values.put("the range of " + key, range));
+                space.totals().forEach((total, limit) -> values.put("max-" + total, limit.toString()));
+            }
             case null, default -> {}
         }
         return values;

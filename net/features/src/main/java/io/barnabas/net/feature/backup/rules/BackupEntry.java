@@ -66,6 +66,15 @@ public sealed interface BackupEntry {
     record Quota(@JsonSetter(contentNulls = Nulls.SET) Map<String, @Nullable String> entity, Map<String, Double> limits)
             implements BackupEntry {}
 
+    /** A space, with the fields of its {@code SpaceMessages.Definition}. */
+    record Space(
+            String prefix,
+            List<String> owners,
+            Map<String, String> defaults,
+            Map<String, String> ranges,
+            Map<String, Long> totals)
+            implements BackupEntry {}
+
     /** A group's committed offsets, or a share group's start offsets. */
     record Group(String id, boolean share, List<Position> positions) implements BackupEntry {}
 

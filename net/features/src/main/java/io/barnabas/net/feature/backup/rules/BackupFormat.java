@@ -46,6 +46,8 @@ public final class BackupFormat {
             "acl",
             BackupEntry.Quota.class,
             "quota",
+            BackupEntry.Space.class,
+            "space",
             BackupEntry.Group.class,
             "group",
             BackupEntry.End.class,

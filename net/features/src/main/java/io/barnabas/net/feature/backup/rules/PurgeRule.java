@@ -20,10 +20,11 @@ public final class PurgeRule {
         }
     }
 
-    /** Whether the topic was deleted, was replaced by a reversal and mirrored back, or had its tiering disabled. */
+    /** Whether the topic was deleted for good, was replaced by a reversal and mirrored back, or had its tiering disabled. */
     public static boolean isGivenUp(MetadataImage image, Directory directory) {
         return image.topic(directory.topicId())
                 .map(topic -> StorageGenerations.hasGivenUp(topic.configs(), directory.generation()))
-                .orElseGet(() -> image.deletedTopics().contains(directory.topicId()));
+                .orElseGet(() -> image.deletedTopics().contains(directory.topicId())
+                        && image.keptTopics().topic(directory.topicId()).isEmpty());
     }
 }

@@ -38,8 +38,11 @@ public record RecordLosses(
         return complete(sentences, true);
     }
 
-    /** @param hasSchedule whether records for delayed delivery are deleted too */
-    public Preview ofDeletion(boolean hasSchedule) {
+    /**
+     * @param hasSchedule whether records for delayed delivery are deleted too
+     * @param isKept whether the replicas stay on the disks for now
+     */
+    public Preview ofDeletion(boolean hasSchedule, boolean isKept) {
         List<String> sentences = new ArrayList<>();
         sentences.add("This deletes topic " + topic + " with "
                 + Words.count(cuts.selected().size(), "partition") + " and " + deleted("all its records")
@@ -49,6 +52,10 @@ public record RecordLosses(
         }
         if (topic.equals(TopicNames.SCHEMAS)) {
             sentences.add("This topic holds the schema registry. All schemas are lost.");
+        }
+        if (isKept) {
+            sentences.add("For a day, 'barnabas topic undelete " + topic
+                    + "' brings it back. Its files are erased after that day, or when a disk begins to fill up.");
         }
         return complete(sentences, false);
     }

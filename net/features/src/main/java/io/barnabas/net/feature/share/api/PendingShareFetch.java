@@ -143,6 +143,10 @@ final class PendingShareFetch {
                             records += acquired;
                             traffic.read(
                                     here.partition().replica(), found.records().sizeInBytes(), acquired);
+                            context.client()
+                                    .read(
+                                            here.partition().replica().partitionId(),
+                                            found.records().sizeInBytes());
                             partition(one)
                                     .setRecords(found.records())
                                     .setAcquiredRecords(found.acquired().stream()

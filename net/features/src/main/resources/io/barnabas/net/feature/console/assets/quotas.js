@@ -13,7 +13,8 @@ const LIMITS = {
   consumer_byte_rate: ['consume', 'bytes/s'],
   request_percentage: ['request', '% of a thread'],
   controller_mutation_rate: ['mutations', 'partitions/s'],
-  connection_creation_rate: ['connections', 'per second']
+  connection_creation_rate: ['connections', 'per second'],
+  max_connections: ['max-connections', 'open at a time']
 }
 
 export const quotas = () => kafka('DESCRIBE_CLIENT_QUOTAS', { components: [], strict: false }).then(requireDone)

@@ -13,6 +13,7 @@ import { TopicGroups } from './topic-groups.js'
 import { Partitions } from './topic-partitions.js'
 import { Settings } from './topic-settings.js'
 import { durabilityOf } from './topic-state.js'
+import { TopicClients } from './teams.js'
 import { TopicTable } from './topic-table.js'
 import { size, TopicTraffic, usage, usageColumns } from './traffic.js'
 
@@ -96,7 +97,7 @@ function condition(found, topic, remote) {
 
 const VIEWS = new Map([
   ['records', ['Records', Records]], ['partitions', ['Partitions', Partitions]], ['groups', ['Consumers', TopicGroups]], ['traffic', ['Traffic', TopicTraffic]],
-  ['table', ['Table', TopicTable]], ['settings', ['Settings', Settings]], ['access', ['ACLs', TopicAccess]], ['manage', ['Manage', Manage]]])
+  ['clients', ['Clients', TopicClients]], ['table', ['Table', TopicTable]], ['settings', ['Settings', Settings]], ['access', ['ACLs', TopicAccess]], ['manage', ['Manage', Manage]]])
 
 const Summary = ({ of }) => html`<p class="soft summary">${count(of.partitions, 'partition')} · ${count(of.replicas, 'replica')}
   ${of.records !== null && ` · ${of.records > 0 ? `up to ${count(of.records, 'record')}` : 'no records'} · ${size(of.bytes)} per replica`} · ${size(of.diskBytes)} on all disks

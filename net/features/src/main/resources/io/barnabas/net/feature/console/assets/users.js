@@ -4,6 +4,7 @@ import { get, kafka, requireDone, typedValue } from './api.js'
 import { accessRules, Acls, allowsUser, deleteRulesOf, isOfCluster, NotEnforced } from './acls.js'
 import { Answer, Command, confirmAction, count, Field, Form, operands, Paged, useAnswer } from './parts.js'
 import { Quotas, quotas } from './quotas.js'
+import { Spaces } from './teams.js'
 
 /** The hashes of SCRAM and their bits, by Kafka's numbers of the mechanisms. */
 const HASHES = { 1: ['SHA-256', 256], 2: ['SHA-512', 512] }
@@ -113,5 +114,6 @@ export function Users() {
     <${Logins} state=${logins} refresh=${refresh} />
     <${Acls} state=${access} refresh=${refresh} />
     <${Quotas} state=${limits} refresh=${refresh} />
+    <${Spaces} />
     <${Command} words=${['user', 'list']} />`
 }

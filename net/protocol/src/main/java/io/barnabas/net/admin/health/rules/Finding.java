@@ -76,6 +76,8 @@ public record Finding(
         TABLE,
         /** Only some nodes have a listener. */
         LISTENER_MISSING,
+        /** A space uses 90% of one of its totals, or more. */
+        SPACE_LIMIT,
         /** A problem of the connection from a command to the nodes, or a kind of a later release. */
         @JsonEnumDefaultValue
         OTHER

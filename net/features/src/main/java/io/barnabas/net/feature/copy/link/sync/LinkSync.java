@@ -150,7 +150,13 @@ final class LinkSync {
             AccessTasks tasks = new AccessTasks(standby, echoed);
             run(Part.USERS, begunNs, round, own -> tasks.users(own, answer));
             run(Part.ACLS, begunNs, round.another(guard(Part.ACLS)), tasks::acls);
-            run(Part.QUOTAS, begunNs, round.another(guard(Part.QUOTAS)), tasks::quotas);
+            run(Part.QUOTAS, begunNs, round.another(guard(Part.QUOTAS)), own -> {
+                tasks.quotas(own);
+                // Only Barnabas knows links, and Kafka would close the connection if it lacked the request.
+                answer.brought()
+                        .flatMap(_ -> users.spaces(own))
+                        .ifPresent(spaces -> new SpacesTask(standby, echoed).run(own, spaces));
+            });
             run(
                     Part.GROUP_SETTINGS,
                     begunNs,

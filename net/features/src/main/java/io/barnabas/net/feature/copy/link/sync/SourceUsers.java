@@ -1,6 +1,9 @@
 package io.barnabas.net.feature.copy.link.sync;
 
+import io.barnabas.net.admin.AdminApis;
+import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.admin.field.Tags;
+import io.barnabas.net.admin.message.SpaceMessages;
 import io.barnabas.net.admin.report.BroughtItems;
 import io.barnabas.net.common.compare.ClusterException;
 import io.barnabas.net.common.kafkaclient.KafkaConnection;
@@ -21,7 +24,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.security.scram.internals.ScramCredentialUtils;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the source's users with the {@link LinkTags} that Kafka's {@code Admin} cannot send. For one thread. */
+/** Reads the source's users and spaces, with the tagged fields that Kafka's {@code Admin} cannot send. For one thread. */
 final class SourceUsers implements AutoCloseable {
 
     /** Kept open, since every login is checked and logged by the source. */
@@ -49,19 +52,43 @@ final class SourceUsers implements AutoCloseable {
     Answer read(SyncRound round, String standbyId) {
         DescribeUserScramCredentialsRequestData request = new DescribeUserScramCredentialsRequestData();
         Tags.USERS_STANDBY_ID.put(request, standbyId);
+        return call(
+                        round,
+                        open -> parse(open.call(
+                                ApiKeys.DESCRIBE_USER_SCRAM_CREDENTIALS,
+                                (short) 0,
+                                request,
+                                DescribeUserScramCredentialsResponseData.class)))
+                .orElse(Answer.refused(Errors.UNSUPPORTED_VERSION));
+    }
+
+    /** Returns the source's spaces; empty if its release has none. */
+    Optional<SpaceMessages.All> spaces(SyncRound round) {
+        try {
+            return call(round, open -> AdminApis.SPACE_LIST.call(open, new SpaceMessages.Query(false)));
+        } catch (AdminException e) {
+            if (e.isUnsupported()) {
+                return Optional.empty();
+            }
+            throw new ClusterException(e.reason(), e);
+        }
+    }
+
+    private interface Call<T> {
+        T on(KafkaConnection connection) throws IOException;
+    }
+
+    /** Returns nothing if the source does not serve the request. */
+    private <T> Optional<T> call(SyncRound round, Call<T> call) {
         for (boolean isNew = connection == null; true; isNew = true) {
             try {
                 if (connection == null) {
                     connection = round.source().cluster().connect(round.sourceNode(), Standby.TIMEOUT);
                 }
-                return parse(connection.call(
-                        ApiKeys.DESCRIBE_USER_SCRAM_CREDENTIALS,
-                        (short) 0,
-                        request,
-                        DescribeUserScramCredentialsResponseData.class));
+                return Optional.of(call.on(connection));
             } catch (IOException e) {
                 if (Causes.root(e) instanceof UnsupportedVersionException) {
-                    return Answer.refused(Errors.UNSUPPORTED_VERSION);
+                    return Optional.empty();
                 }
                 close();
                 if (isNew) {

@@ -1,5 +1,6 @@
 package io.barnabas.net.feature.copy.mirror.rules;
 
+import io.barnabas.metadata.rules.DeletionProtection;
 import io.barnabas.metadata.rules.image.SchemasTopic;
 import io.barnabas.net.common.compare.rules.Description;
 import java.util.HashMap;
@@ -87,6 +88,9 @@ public record CopySettings(SortedMap<String, Value> wanted, SortedMap<String, Ig
                             reason -> settings.ignored.put(key, new Ignored(value.text(), reason)),
                             () -> settings.wanted.put(key, value));
         });
+        if (isOn(copy, DeletionProtection.KEY) && !isOn(original, DeletionProtection.KEY)) {
+            settings.wanted.remove(DeletionProtection.KEY);
+        }
         if (isTiered(copy) && !isTiered(original)) {
             settings.wanted.remove(TIERED);
             settings.ignored.put(
@@ -106,7 +110,11 @@ public record CopySettings(SortedMap<String, Value> wanted, SortedMap<String, Ig
     }
 
     private static boolean isTiered(Map<String, Value> settings) {
-        Value value = settings.get(TIERED);
+        return isOn(settings, TIERED);
+    }
+
+    private static boolean isOn(Map<String, Value> settings, String key) {
+        Value value = settings.get(key);
         return value != null && Boolean.parseBoolean(value.text().strip());
     }
 
@@ -154,6 +162,10 @@ public record CopySettings(SortedMap<String, Value> wanted, SortedMap<String, Ig
         });
         if (isTiered(copy)) {
             changes.remove(TIERED);
+        }
+        // Only an operator of this cluster ends the protection of a copy.
+        if (isOn(copy, DeletionProtection.KEY)) {
+            changes.remove(DeletionProtection.KEY);
         }
         return changes;
     }

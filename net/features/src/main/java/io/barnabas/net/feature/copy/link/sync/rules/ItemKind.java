@@ -20,6 +20,7 @@ public enum ItemKind {
     USER("user:"),
     ACL("acl:"),
     QUOTA("quota:"),
+    SPACE("space:"),
     GROUP_SETTINGS("group-settings:"),
     GROUP_OFFSETS(Link.GROUP_OFFSETS),
     SHARE_OFFSETS("share-offsets:"),

@@ -1,0 +1,100 @@
+package io.barnabas.cli.topic;
+
+import io.barnabas.cli.shared.AdminApiClient;
+import io.barnabas.cli.shared.ClientCommand;
+import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.CommandFailedException;
+import io.barnabas.cli.shared.Counts;
+import io.barnabas.cli.shared.Sizes;
+import io.barnabas.net.admin.AdminApis;
+import io.barnabas.net.admin.message.ClientMessages;
+import io.barnabas.net.admin.message.DeletedTopicMessages;
+import io.barnabas.net.admin.message.DeletedTopicMessages.Deleted;
+import io.barnabas.net.common.text.Words;
+import java.util.List;
+import org.apache.kafka.clients.admin.Admin;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Brings a deleted topic back. */
+@Command(
+        name = "undelete",
+        description = {
+            "Bring back a topic that was deleted within the last day, with its records, its settings and the positions of its groups.",
+            "The name must be free, and enough replicas must be left on running nodes. 'barnabas topic list --deleted' shows the topics that are kept."
+        },
+        mixinStandardHelpOptions = true,
+        footer = {
+            "",
+            "Examples:",
+            "  barnabas topic undelete orders",
+            "  barnabas topic undelete orders --id 3Jk9wzjvRUm2-Zt0c4hVxQ"
+        })
+final class TopicUndeleteCommand extends ClientCommand implements Runnable {
+
+    @Parameters(paramLabel = "NAME", description = "The topic's name.")
+    private String name;
+
+    @Option(names = "--id", paramLabel = "ID", description = "The topic's id, if several deleted topics have the name.")
+    private @Nullable String id;
+
+    @Override
+    public void run() {
+        try (Admin admin = cluster.admin()) {
+            AdminApiClient client = new AdminApiClient(cluster, admin);
+            List<Deleted> named = DeletedTopics.of(client).named(name);
+            Deleted topic = choose(named);
+            if (named.size() > 1) {
+                requireNoConsumers(client);
+            }
+            int unready = client.ask(
+                    AdminApis.TOPIC_UNDELETE, new DeletedTopicMessages.Order(name, List.of(topic.id()), false));
+            if (unready > 0) {
+                throw new CommandFailedException("topic " + name + " is back, but " + Counts.of(unready, "partition")
+                        + " cannot be used yet; 'barnabas status' shows why");
+            }
+            spec.commandLine()
+                    .getOut()
+                    .println("Undeleted " + name + " with " + Counts.of(topic.partitions(), "partition"));
+        }
+    }
+
+    /** Consumers commit by the topic's name, so a position in one topic of the name would skip records of the other. */
+    private void requireNoConsumers(AdminApiClient client) {
+        List<String> consumers =
+                client.ask(AdminApis.CLIENT_LIST, new ClientMessages.Query(name, null, null, null)).clients().stream()
+                        .filter(one -> one.use().connections() > 0 && one.use().bytesOut() > 0)
+                        .map(ClientMessages.Client::name)
+                        // This command's own connections count under that id.
+                        .filter(one -> !one.clientId().equals(ClusterClient.CLIENT_ID))
+                        .map(one -> one.clientId() + " of " + one.user() + " at " + one.address())
+                        .toList();
+        if (!consumers.isEmpty()) {
+            throw new CommandFailedException("several topics have had the name '" + name
+                    + "', so running consumers may have positions of the wrong one, and would skip records;" + " stop "
+                    + Words.some(consumers) + ", and start them again after the undelete");
+        }
+    }
+
+    private Deleted choose(List<Deleted> named) {
+        List<Deleted> matching = named.stream()
+                .filter(topic -> id == null || DeletedTopics.id(topic).equals(id))
+                .toList();
+        if (matching.isEmpty()) {
+            throw new CommandFailedException(
+                    "no deleted topic '" + name + "'" + (id == null ? "" : " with the id " + id)
+                            + " is kept; 'barnabas topic list --deleted' shows those that are. A topic that was tiered can be restored with 'barnabas restore'");
+        }
+        if (matching.size() > 1) {
+            throw new CommandFailedException(matching.size() + " deleted topics have the name '" + name
+                    + "'; choose one: "
+                    + Words.some(matching.stream()
+                            .map(topic -> "--id=" + DeletedTopics.id(topic) + " (" + Sizes.inWords(topic.bytes())
+                                    + ", deleted at " + DeletedTopics.time(topic.deletedMs()) + ")")
+                            .toList()));
+        }
+        return matching.getFirst();
+    }
+}

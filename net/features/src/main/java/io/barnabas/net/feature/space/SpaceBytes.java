@@ -1,0 +1,128 @@
+package io.barnabas.net.feature.space;
+
+import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.metadata.rules.image.NodeInfo;
+import io.barnabas.metadata.rules.image.Space;
+import io.barnabas.net.admin.AdminApis;
+import io.barnabas.net.admin.message.Nothing;
+import io.barnabas.net.admin.message.SpaceMessages;
+import io.barnabas.net.broker.ReplicaAccess;
+import io.barnabas.net.common.text.Words;
+import io.barnabas.tasks.Callbacks;
+import io.barnabas.tasks.Task;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Knows the size of each space. Every node asks all others twice a second, so no node's failure stops the others. The last answer
+ * of an absent node counts for as long as it is registered, since its disks still hold those bytes.
+ */
+final class SpaceBytes {
+
+    private static final Duration PAUSE = Duration.ofMillis(500);
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+    private final ReplicaAccess broker;
+    private final Map<Integer, Map<String, Long>> byNode = new ConcurrentHashMap<>();
+    private final Set<Integer> asked = ConcurrentHashMap.newKeySet();
+
+    /** Why each full space refuses producers, by its prefix. */
+    private volatile Map<String, String> full = Map.of();
+
+    SpaceBytes(ReplicaAccess broker) {
+        this.broker = broker;
+    }
+
+    SpaceMessages.Sizes ofThisNode() {
+        MetadataImage image = broker.image();
+        Map<String, Long> sizes = new HashMap<>();
+        for (Space space : image.spaces().all()) {
+            sizes.put(
+                    space.prefix(),
+                    space.topics(image.topics())
+                            .flatMap(topic -> topic.partitions().stream()
+                                    .flatMap(partition -> broker.replica(topic.id(), partition.partition()).stream()))
+                            .mapToLong(replica -> replica.status().sizeInBytes())
+                            .sum());
+        }
+        return new SpaceMessages.Sizes(sizes);
+    }
+
+    Task task() {
+        return new Task("measuring the spaces", PAUSE, this::askEach)
+                .onlyWhile(
+                        () -> broker.image().spaces().all().stream()
+                                .anyMatch(
+                                        space -> space.limit(Space.Total.BYTES).isPresent()),
+                        this::judge);
+    }
+
+    private void askEach() {
+        for (NodeInfo node : broker.image().nodes().values()) {
+            if (!node.fenced() && asked.add(node.id())) {
+                Callbacks.whenComplete(
+                        broker.peers().ask(node, AdminApis.SPACE_SIZES, Nothing.INSTANCE, TIMEOUT), (sizes, _) -> {
+                            if (sizes != null) {
+                                byNode.put(node.id(), sizes.bytes());
+                            }
+                            asked.remove(node.id());
+                            judge();
+                        });
+            }
+        }
+    }
+
+    /** Asks all nodes now, and returns those that have not answered. Blocks. */
+    List<Integer> refresh() {
+        MetadataImage image = broker.image();
+        Map<Integer, SpaceMessages.Sizes> answers = broker.peers()
+                .askAll(image, AdminApis.SPACE_SIZES, Nothing.INSTANCE, TIMEOUT)
+                .join();
+        answers.forEach((node, sizes) -> byNode.put(node, sizes.bytes()));
+        judge();
+        return image.nodes().keySet().stream()
+                .filter(node -> !answers.containsKey(node))
+                .toList();
+    }
+
+    private synchronized void judge() {
+        MetadataImage image = broker.image();
+        byNode.keySet().retainAll(image.nodes().keySet());
+        Map<String, String> refusals = new HashMap<>();
+        for (Space space : image.spaces().all()) {
+            long used = of(space);
+            space.limit(Space.Total.BYTES)
+                    .filter(limit -> used >= limit)
+                    .ifPresent(limit -> refusals.put(
+                            space.prefix(),
+                            "space '" + space.prefix() + "' may have " + Words.size(limit)
+                                    + " in all replicas, and has " + Words.size(used)
+                                    + "; delete records or topics, or ask an operator to raise the limit"));
+        }
+        full = refusals;
+    }
+
+    long of(Space space) {
+        return byNode.values().stream()
+                .mapToLong(sizes -> sizes.getOrDefault(space.prefix(), 0L))
+                .sum();
+    }
+
+    /** Returns why the space of a topic takes no more records; null if it does. Runs for every batch. */
+    @Nullable
+    String refusal(String topic) {
+        Map<String, String> refusals = full;
+        return refusals.isEmpty()
+                ? null
+                : broker.image()
+                        .spaces()
+                        .ofTopic(topic)
+                        .map(space -> refusals.get(space.prefix()))
+                        .orElse(null);
+    }
+}
