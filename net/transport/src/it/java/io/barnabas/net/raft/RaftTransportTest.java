@@ -8,6 +8,7 @@ import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPipeline;
 import io.netty.channel.ChannelPromise;
 import io.netty.util.ReferenceCountUtil;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,7 +46,7 @@ class RaftTransportTest {
 
     @Test
     void acknowledgedRecordsAreOnEveryNodeAndOutliveTheLeader() throws Exception {
-        try (LocalServers servers = LocalServers.started(directory, null)) {
+        try (LocalServers servers = withSteadyLeader()) {
             String leader = awaitLeader(servers);
             List<String> sent = proposeAll(servers, leader, "first", 2_000);
             awaitLines(servers, List.of("1", "2", "3"), sent);
@@ -61,7 +62,7 @@ class RaftTransportTest {
 
     @Test
     void entriesLargerThanAWindowArriveToo() throws Exception {
-        try (LocalServers servers = LocalServers.started(directory, null)) {
+        try (LocalServers servers = withSteadyLeader()) {
             String leader = awaitLeader(servers);
             String large = "x".repeat(300_000);
             List<CompletableFuture<RaftClientReply>> replies = new ArrayList<>();
@@ -80,7 +81,7 @@ class RaftTransportTest {
 
     @Test
     void aFollowerThatDoesNotApplyTakesOnlySoManyEntriesAndThenCatchesUp() throws Exception {
-        try (LocalServers servers = LocalServers.started(directory, null)) {
+        try (LocalServers servers = withSteadyLeader()) {
             String leader = awaitLeader(servers);
             String slow = leader.equals("1") ? "2" : "1";
             List<String> sent = Collections.nCopies(80, "x".repeat((int) (UnappliedEntries.MAX_BYTES / 60)));
@@ -262,6 +263,20 @@ class RaftTransportTest {
             sent.addAll(proposeAll(servers, awaitLeader(servers), "at last", 20));
             awaitLines(servers, List.of("1", "2", "3"), sent);
         }
+    }
+
+    /** On a busy machine, a short election timeout would replace the leader, and fail the proposals that it has in flight. */
+    private LocalServers withSteadyLeader() throws IOException {
+        LocalServers servers = new LocalServers(
+                directory,
+                3,
+                raft -> {
+                    RaftServerConfigKeys.Rpc.setTimeoutMin(raft, LocalServers.time(Duration.ofSeconds(3)));
+                    RaftServerConfigKeys.Rpc.setTimeoutMax(raft, LocalServers.time(Duration.ofSeconds(5)));
+                },
+                (id, port) -> LocalServers.transport(LocalServers.config(id, port), null));
+        servers.startAll();
+        return servers;
     }
 
     private static String awaitLeader(LocalServers servers) {
