@@ -12,6 +12,7 @@ import io.barnabas.log.replication.ReplicaRetirement;
 import io.barnabas.log.rules.LogConfig;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -325,6 +327,45 @@ class JournalTest extends JournaledNode {
         await().atMost(Duration.ofMinutes(3))
                 .until(() -> hosts.host(NODE).metrics().checkpoint.snapshot().count() > 0);
         assertThat(append(fresh, "y")).isEqualTo(new AppendOutcome.Appended(1, 0));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theRecordsOfAnErasedReplicaLeaveTheJournalAlsoAfterARestart(boolean restarts) throws Exception {
+        JournalConfig frequent = new JournalConfig(1 << 20, 1 << 20, 64 << 10, 50, 200);
+        if (!restarts) {
+            hosts.stop(NODE);
+            hosts.journal(frequent);
+            hosts.start(NODE);
+            // A journal in earlier files would begin with an erasure.
+            await().atMost(Duration.ofMinutes(3))
+                    .until(() -> Files.notExists(journal().resolve("1.journal")));
+        }
+        UUID erased = hosts.create("erased", LogConfig.DEFAULT);
+        append(erased, "a secret");
+        assertThat(journalHas("a secret")).isTrue();
+
+        hosts.host(NODE).removeWithTopic(erased, true).get();
+        if (restarts) {
+            hosts.stop(NODE);
+            hosts.journal(frequent);
+            hosts.start(NODE);
+        }
+
+        await().atMost(Duration.ofMinutes(3)).ignoreExceptions().until(() -> !journalHas("a secret"));
+        assertThat(append(partition, "e")).isInstanceOf(AppendOutcome.Appended.class);
+        assertThat(Batches.readAll(hosts.leader(partition))).startsWith("0=a", "1=b", "2=c");
+    }
+
+    private boolean journalHas(String text) throws IOException {
+        try (Stream<Path> files = Files.list(journal())) {
+            for (Path file : files.toList()) {
+                if (Files.readString(file, StandardCharsets.ISO_8859_1).contains(text)) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     @Test

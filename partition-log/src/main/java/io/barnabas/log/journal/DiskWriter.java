@@ -66,6 +66,8 @@ public final class DiskWriter {
     private final Set<DiskLog> postponed = ConcurrentHashMap.newKeySet();
 
     private final AtomicBoolean isWritingBuffers = new AtomicBoolean();
+    /** Set at first, since the files of an earlier process may have erased records. */
+    private final AtomicBoolean mustErase = new AtomicBoolean(true);
 
     /** By partition, the logs that were closed while they still needed the journal. */
     private final Map<UUID, Unfinished> unfinished = new ConcurrentHashMap<>();
@@ -274,6 +276,11 @@ public final class DiskWriter {
         unfinished.remove(partition);
     }
 
+    /** Has the next checkpoints overwrite the journal, which may have records of a replica that was removed. */
+    public void eraseJournal() {
+        mustErase.set(true);
+    }
+
     private void runRound() {
         try {
             if (settings.flushMode() == FlushMode.SYNC) {
@@ -371,6 +378,8 @@ public final class DiskWriter {
     private @Nullable Journal journal() {
         if (journal == null && !suspended) {
             try {
+                // A new journal erases what it finds in its files.
+                mustErase.set(false);
                 journal = Journal.begin(disk, settings.journal(), threads, checkpoint, metrics, emptyRound());
             } catch (IOException e) {
                 suspend(e);
@@ -405,12 +414,25 @@ public final class DiskWriter {
                 resume();
             } else if (journal != null) {
                 try {
+                    if (mustErase.getAndSet(false)) {
+                        journal.erase();
+                    }
                     journal.checkpoint(emptyRound());
                 } catch (IOException e) {
                     suspend(e);
                 }
+            } else if (settings.mayJournal().getAsBoolean() && mustErase.getAndSet(false)) {
+                deleteEarlierJournal();
             }
         });
+    }
+
+    private void deleteEarlierJournal() {
+        try {
+            JournalFiles.delete(disk.files(), disk.journal());
+        } catch (IOException e) {
+            LOG.warn("records that were erased may remain in {}: {}", disk.journal(), e.getMessage());
+        }
     }
 
     private void resume() {

@@ -37,12 +37,15 @@ final class Journal {
     private @Nullable Checkpoint due;
     /** Completes, never exceptionally, when no checkpoint runs. */
     private CompletableFuture<?> running = CompletableFuture.completedFuture(null);
+    /** The number of further checkpoints that overwrite their file. */
+    private int erasures;
 
     /**
      * @param logs the logs that have entries in the idle file
      * @param nextRound the first round in the active file
+     * @param erases whether the idle file is overwritten with zeros
      */
-    private record Checkpoint(Set<DiskLog> logs, long nextRound) {}
+    private record Checkpoint(Set<DiskLog> logs, long nextRound, boolean erases) {}
 
     private Journal(
             DiskWriter.Disk disk,
@@ -78,11 +81,20 @@ final class Journal {
             files.write(empty, config.roundBytes());
             files.sync();
             journal.storeMark(0).join();
+            // The earlier process may have ended during an erasure.
+            if (files.hadRounds()) {
+                journal.erase();
+            }
             return journal;
         } catch (IOException | CompletionException e) {
             files.close();
             throw new IOException(e.getMessage(), e);
         }
+    }
+
+    /** Lets the next two checkpoints overwrite all that has been written so far. */
+    void erase() {
+        erasures = 2;
     }
 
     JournalPace pace() {
@@ -146,7 +158,8 @@ final class Journal {
     /** Writes a round as the first of the other file, and begins the checkpoint of the file that was active. */
     private void switchFiles(JournalRound first, long usableBytes) throws IOException {
         long end = files.idleEnd(usableBytes);
-        Checkpoint next = new Checkpoint(active, files.nextRound());
+        Checkpoint next = new Checkpoint(active, files.nextRound(), erasures > 0);
+        erasures = Math.max(0, erasures - 1);
         files.switchFiles();
         write(first, end);
         active = new HashSet<>();
@@ -160,7 +173,7 @@ final class Journal {
      * @param empty a round without entries
      */
     void checkpoint(JournalRound empty) throws IOException {
-        if (due == null && !active.isEmpty()) {
+        if (due == null && (!active.isEmpty() || erasures > 0)) {
             switchFiles(empty, disk.usableBytes().getAsLong());
         } else if (due != null && running.isDone()) {
             run(due);
@@ -171,6 +184,9 @@ final class Journal {
         long begunNs = System.nanoTime();
         running = queue.hold(checkpoint.logs())
                 .thenComposeAsync(synced -> storeMark(checkpoint.nextRound()), threads.checkpoints())
+                .thenCompose(stored -> checkpoint.erases()
+                        ? CompletableFuture.runAsync(this::eraseIdleFile, threads.checkpoints())
+                        : CompletableFuture.completedFuture(null))
                 .handleAsync(
                         (stored, error) -> {
                             if (error == null) {
@@ -187,6 +203,15 @@ final class Journal {
                         },
                         threads.rounds());
         queue.step();
+    }
+
+    /** A file that cannot be overwritten is free all the same, and the next round in it finds out whether the disk has failed. */
+    private void eraseIdleFile() {
+        try {
+            files.eraseIdle();
+        } catch (IOException e) {
+            LOG.warn("records that were erased may remain in {}: {}", disk.journal(), e.getMessage());
+        }
     }
 
     /** Stores the sizes of the files, and that the rounds before a number are not needed. Also called on checkpoint threads. */

@@ -5,6 +5,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
@@ -43,6 +44,7 @@ final class JournalFiles implements Closeable {
     private long writtenSize;
     private long entries;
     private long nextRound;
+    private boolean hadRounds;
 
     private JournalFiles(JournalConfig config, FileChannel first, FileChannel second) {
         this.config = config;
@@ -79,6 +81,7 @@ final class JournalFiles implements Closeable {
 
     private void prepare(int file) throws IOException {
         long size = Math.min(blocksOf(channels[file].size()), config.fileBytes());
+        hadRounds |= size > 0;
         channels[file].truncate(size);
         long filled = Math.max(size, config.roundBytes());
         fill(channels[file], size, filled);
@@ -94,6 +97,31 @@ final class JournalFiles implements Closeable {
         channel.position(from);
         for (long at = from; at < size; ) {
             at += channel.write(ZEROS.slice(0, (int) Math.min(ZEROS.capacity(), size - at)));
+        }
+    }
+
+    /** Whether the files are those of an earlier journal. */
+    boolean hadRounds() {
+        return hadRounds;
+    }
+
+    /** Overwrites the idle file with zeros. Its rounds must not be needed any more, and it must stay idle meanwhile. */
+    void eraseIdle() throws IOException {
+        int idle = 1 - active;
+        fill(channels[idle], 0, sizes.get(idle));
+        channels[idle].force(false);
+    }
+
+    /** Deletes the files of a journal that is not needed any more. */
+    static void delete(SegmentFiles files, Path directory) throws IOException {
+        try {
+            for (Path file : files.list(directory)) {
+                if (file.equals(fileOf(directory, 0)) || file.equals(fileOf(directory, 1))) {
+                    files.delete(file);
+                }
+            }
+        } catch (NoSuchFileException _) {
+            // There has never been one.
         }
     }
 

@@ -114,6 +114,7 @@ final class DiskWriters implements AutoCloseable {
     void removed(UUID partition) {
         writers.forEach((directory, writer) -> {
             writer.release(partition);
+            writer.eraseJournal();
             directory.releaseFilesOf(partition);
         });
     }

@@ -96,7 +96,7 @@ final class TopicDeleteCommand extends ClientCommand implements Runnable {
             report.messages()
                     .println(
                             "Erased the replicas of " + String.join(", ", names) + " on all nodes."
-                                    + " Copies of their records can stay in the nodes' journals until later writes replace them.");
+                                    + " The nodes overwrite their journals, which may have copies of records, within about two minutes.");
         }
     }
 
