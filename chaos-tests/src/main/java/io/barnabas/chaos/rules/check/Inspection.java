@@ -11,6 +11,8 @@ public enum Inspection {
     REPLICAS("all in-sync replicas of a partition give a consumer the same result"),
     FALSE_ALARMS("the cluster reports no difference between equal replicas"),
     DEAD_LETTERS("each rejected job has a dead letter that is kept, and is redriven once"),
+    UNDELETES("an undeleted topic has its records at their offsets, its settings and its group's positions"),
+    SPACES("a space has no more partitions and groups than it may, and gets those"),
     PROCESSES("no node runs out of memory, or ends for a reason that the plan does not explain"),
     INTERNAL_ERRORS("no node logs an internal error");
 

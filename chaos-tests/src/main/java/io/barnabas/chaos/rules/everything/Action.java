@@ -60,6 +60,11 @@ public enum Action {
     /** Writes jobs to a queue, whose worker turns them into dead letters. */
     REJECT_JOBS(Kind.SIDE_TASK),
     REDRIVE(Kind.SIDE_TASK),
+    /** Creates more topics and groups at once than a space allows. */
+    FLOOD_SPACE(Kind.SIDE_TASK),
+    /** Writes to a team's topic, commits positions in it, and deletes it. */
+    DELETE_TEAM_TOPIC(Kind.SIDE_TASK),
+    UNDELETE_TEAM_TOPIC(Kind.SIDE_TASK),
 
     JOIN(Kind.OPERATION),
     DECOMMISSION(Kind.OPERATION, Need.NODES),
@@ -254,6 +259,7 @@ public enum Action {
                                 DECOMMISSION,
                                 RECREATE_TOPIC,
                                 RESTORE_TOPIC,
+                                UNDELETE_TEAM_TOPIC,
                                 RESTORE_CLUSTER,
                                 REVERSE,
                                 FINISH_UPGRADE)

@@ -121,7 +121,8 @@ public final class RandomPlans {
     }
 
     public static RandomPlan of(long seed) {
-        return BusyPlans.draw(TablePlans.draw(SecurePlans.draw(new RandomPlans(seed, false).draw(seed))));
+        return TeamPlans.draw(
+                BusyPlans.draw(TablePlans.draw(SecurePlans.draw(new RandomPlans(seed, false).draw(seed)))));
     }
 
     /** Returns a plan that begins with an upgrade from an earlier release. */

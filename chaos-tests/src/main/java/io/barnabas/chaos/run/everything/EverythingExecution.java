@@ -83,6 +83,8 @@ public final class EverythingExecution implements Execution<PlanStep> {
         if (isHealthy) {
             new FinalReader(plan, clusters, topics).read(clients);
             jobs.check();
+            topics.team().check();
+            new FloodedSpace(plan, clusters).check();
         }
         clients.stop(Clients.Role.values());
         topics.noteExpiry();

@@ -132,6 +132,9 @@ final class Operator {
             case RESTORE_CLUSTER -> others.restoreCluster(step.manner());
             case REJECT_JOBS -> jobs.add(step.value().equals("large"));
             case REDRIVE -> operations.redrive(step);
+            case FLOOD_SPACE -> new FloodedSpace(plan, clusters).flood();
+            case DELETE_TEAM_TOPIC -> topics.team().delete();
+            case UNDELETE_TEAM_TOPIC -> topics.team().undelete(step.manner());
             case REVOKE -> new Revocations(plan, clusters).revoke(step);
             case REPLACE_CA -> ca.runThrough(step.value());
             case JOIN -> machines.join();

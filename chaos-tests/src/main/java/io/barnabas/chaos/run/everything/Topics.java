@@ -56,6 +56,7 @@ final class Topics {
     private final Clusters clusters;
     private final PlanClients clients;
     private final PlanLedger ledger;
+    private final TeamTopic team;
     private final Map<String, Uuid> firstIds = new HashMap<>();
 
     /** The topics that the operator has tried to delete, until the end shows what has become of them. */
@@ -82,6 +83,11 @@ final class Topics {
         this.plan = plan;
         this.clusters = clusters;
         this.ledger = clusters.ledger();
+        this.team = new TeamTopic(plan, clusters);
+    }
+
+    TeamTopic team() {
+        return team;
     }
 
     /** Creates the topics and the link, starts the clients, and waits until they work. */
@@ -96,6 +102,12 @@ final class Topics {
         }
         if (plan.has(Action.REJECT_JOBS)) {
             insist(clusters.first(), FailingJobs::create);
+        }
+        if (plan.has(Action.DELETE_TEAM_TOPIC)) {
+            insist(clusters.first(), team::create);
+        }
+        if (plan.has(Action.FLOOD_SPACE)) {
+            new FloodedSpace(plan, clusters).create();
         }
         if (plan.has(RandomPlan.Feature.BUSY)) {
             insist(clusters.first(), BusyLoad::create);
