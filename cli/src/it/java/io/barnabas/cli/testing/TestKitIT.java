@@ -22,9 +22,11 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.util.DefaultLocale;
 
 /** The test kit with real nodes. {@code .ci/testkit/run} tries its artifacts in other projects. */
 @Tag("cluster")
@@ -79,6 +81,30 @@ class TestKitIT {
         }
         assertThat(directory).doesNotExist();
         assertThat(processesIn(directory)).isEmpty();
+    }
+
+    /** Kafka's client writes the numbers of a SCRAM login in the locale's digits. */
+    @Test
+    @DefaultLocale("en")
+    void aUserMayDoOnlyWhatItsAclsAllow() throws Exception {
+        try (BarnabasCluster cluster = BarnabasCluster.builder()
+                        .topic("orders", 1)
+                        .topic("orders-secret", 1)
+                        .user("anna")
+                        .acl("anna", "write", "topic:orders*")
+                        .acl("anna", "write", "topic:orders-secret", "--deny")
+                        .start();
+                var producer = new KafkaProducer<>(
+                        cluster.clientSettings("anna"), new StringSerializer(), new StringSerializer())) {
+            assertThat(producer.send(new ProducerRecord<>("orders", "tea"))
+                            .get(60, TimeUnit.SECONDS)
+                            .offset())
+                    .isZero();
+            assertThatThrownBy(() -> producer.send(new ProducerRecord<>("orders-secret", "tea"))
+                            .get(60, TimeUnit.SECONDS))
+                    .hasCauseInstanceOf(TopicAuthorizationException.class);
+            assertThatThrownBy(() -> cluster.clientSettings("bob")).hasMessageContaining("no user 'bob'");
+        }
     }
 
     @Test

@@ -4,10 +4,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A running cluster on the loopback address. Each node is a process, which a test can kill, freeze and start again. The
@@ -30,12 +33,14 @@ public final class BarnabasCluster implements AutoCloseable {
     private final Ports ports = new Ports();
     private final List<Node> nodes = new ArrayList<>();
     private final Duration startTimeout;
+    private final Set<String> users;
     private final boolean isShared;
     private boolean isClosed;
 
-    private BarnabasCluster(Duration startTimeout, boolean isShared) {
+    private BarnabasCluster(Definition definition, boolean isShared) {
         this.directory = new ClusterDirectory();
-        this.startTimeout = startTimeout;
+        this.startTimeout = definition.startTimeout();
+        this.users = definition.users();
         this.isShared = isShared;
     }
 
@@ -45,11 +50,14 @@ public final class BarnabasCluster implements AutoCloseable {
     }
 
     static BarnabasCluster create(Definition definition, List<String> launcher, boolean isShared) {
-        BarnabasCluster cluster = new BarnabasCluster(definition.startTimeout(), isShared);
+        BarnabasCluster cluster = new BarnabasCluster(definition, isShared);
         try {
             cluster.nodes.addAll(Node.createAll(definition, launcher, cluster.directory.path(), cluster.ports));
             cluster.start();
             definition.topics().forEach(cluster::createTopic);
+            if (!definition.users().isEmpty()) {
+                cluster.addUsers(definition.acls());
+            }
             return cluster;
         } catch (RuntimeException | Error e) {
             cluster.end();
@@ -57,9 +65,42 @@ public final class BarnabasCluster implements AutoCloseable {
         }
     }
 
+    private void addUsers(Set<List<String>> acls) {
+        users.forEach(user -> node(1).run(List.of("user", "add", user, "--password-file", "-"), passwordOf(user)));
+        acls.forEach(acl ->
+                node(1).run(Stream.concat(Stream.of("acl", "add"), acl.stream()).toList(), ""));
+        nodes.forEach(node -> KafkaRequests.awaitMetadata(node.adminPort()));
+    }
+
     /** Returns the value for {@code bootstrap.servers}. It names all nodes, and a restart does not change it. */
     public String bootstrapServers() {
         return nodes.stream().map(Node::clientAddress).collect(Collectors.joining(","));
+    }
+
+    /** Returns the settings with which a Kafka client, or a client of the schema registry, logs in as a {@linkplain ClusterBuilder#user user}. */
+    public Map<String, Object> clientSettings(String user) {
+        if (!users.contains(user)) {
+            throw new IllegalArgumentException(
+                    "the cluster has no user '" + user + "'; add it with the builder's user()");
+        }
+        return new HashMap<>(Map.of(
+                "bootstrap.servers",
+                bootstrapServers(),
+                "security.protocol",
+                "SASL_PLAINTEXT",
+                "sasl.mechanism",
+                "SCRAM-SHA-512",
+                "sasl.jaas.config",
+                "org.apache.kafka.common.security.scram.ScramLoginModule required username=\"" + user + "\" password=\""
+                        + passwordOf(user) + "\";",
+                "basic.auth.credentials.source",
+                "USER_INFO",
+                "basic.auth.user.info",
+                user + ":" + passwordOf(user)));
+    }
+
+    private static String passwordOf(String user) {
+        return user + "-password";
     }
 
     /** Returns the value for {@code schema.registry.url}: the address of the first node that is running and not frozen. */
@@ -96,7 +137,7 @@ public final class BarnabasCluster implements AutoCloseable {
     private synchronized void createTopic(Definition.Topic topic) {
         Optional<String> refusal;
         try {
-            refusal = KafkaRequests.createTopic(anyActiveNode().clientPort(), topic);
+            refusal = KafkaRequests.createTopic(anyActiveNode().adminPort(), topic);
         } catch (IOException e) {
             throw new IllegalStateException("cannot create topic '" + topic.name() + "': " + e, e);
         }
@@ -147,7 +188,7 @@ public final class BarnabasCluster implements AutoCloseable {
         }
         long begun = System.nanoTime();
         while (true) {
-            waiting.removeIf(node -> KafkaRequests.isAnswered(node.clientPort()));
+            waiting.removeIf(node -> KafkaRequests.isAnswered(node.adminPort()));
             if (waiting.isEmpty()) {
                 return;
             }

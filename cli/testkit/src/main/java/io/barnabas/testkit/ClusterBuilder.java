@@ -3,10 +3,12 @@ package io.barnabas.testkit;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The definition of a {@link BarnabasCluster}. */
 public final class ClusterBuilder {
@@ -16,6 +18,8 @@ public final class ClusterBuilder {
 
     private final Map<String, String> settings = new HashMap<>();
     private final List<Definition.Topic> topics = new ArrayList<>();
+    private final Set<String> users = new HashSet<>();
+    private final Set<List<String>> acls = new HashSet<>();
     private int nodes = 1;
     private Duration startTimeout = Duration.ofMinutes(10);
     private List<String> fallbackCommand = List.of();
@@ -54,6 +58,26 @@ public final class ClusterBuilder {
         return this;
     }
 
+    /**
+     * Adds a user, whose login is in {@link BarnabasCluster#clientSettings}. In a cluster with users, clients must log in, and may do
+     * only what an ACL allows. The user {@code admin} may do everything.
+     */
+    public ClusterBuilder user(String name) {
+        if (!name.matches("\\w[\\w.@-]*")) {
+            throw new IllegalArgumentException(
+                    "'" + name + "' is not a valid name for a user; expected letters, digits and . _ @ -");
+        }
+        users.add(name);
+        return this;
+    }
+
+    /** Adds an ACL, with the arguments of {@code barnabas acl add}: {@code acl("anna", "read", "topic:orders")}. */
+    public ClusterBuilder acl(String user, String operation, String target, String... options) {
+        acls.add(Stream.concat(Stream.of(user, operation, target), Stream.of(options))
+                .toList());
+        return this;
+    }
+
     /** Limits each start of nodes. The default is ten minutes, because build machines can be busy. */
     public ClusterBuilder startingWithin(Duration limit) {
         startTimeout = Objects.requireNonNull(limit);
@@ -76,19 +100,23 @@ public final class ClusterBuilder {
     }
 
     /**
-     * Returns this JVM's one cluster with these nodes, settings and topics, and starts it at the first call. It runs until
+     * Returns this JVM's one cluster with this definition, and starts it at the first call. It runs until
      * the JVM ends, so test classes that share it should use topics of their own, and start the nodes that they kill.
      */
     public BarnabasCluster shared() {
         synchronized (SHARED) {
             Definition definition = definition();
             return SHARED.computeIfAbsent(
-                    new Definition(nodes, definition.settings(), definition.topics(), Duration.ZERO),
+                    definition.withoutTimeout(),
                     key -> BarnabasCluster.create(definition, Distribution.launcher(fallbackCommand), true));
         }
     }
 
     Definition definition() {
-        return new Definition(nodes, Map.copyOf(settings), Set.copyOf(topics), startTimeout);
+        if (users.isEmpty() && !acls.isEmpty()) {
+            throw new IllegalStateException("ACLs need logins; add a user");
+        }
+        return new Definition(
+                nodes, Map.copyOf(settings), Set.copyOf(topics), Set.copyOf(users), Set.copyOf(acls), startTimeout);
     }
 }

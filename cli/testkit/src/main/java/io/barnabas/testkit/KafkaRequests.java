@@ -4,6 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
@@ -12,9 +13,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
 
-/** The two requests that the kit sends. They are encoded here, because a project may have any Kafka client, or none. */
+/** The requests that the kit sends. They are encoded here, because a project may have any Kafka client, or none. */
 final class KafkaRequests {
 
+    private static final int METADATA = 3;
     private static final int API_VERSIONS = 18;
     private static final int CREATE_TOPICS = 19;
 
@@ -35,6 +37,15 @@ final class KafkaRequests {
             return true;
         } catch (IOException e) {
             return false;
+        }
+    }
+
+    /** Returns when a node has all earlier changes of the metadata, for which it waits before it lists the topics. */
+    static void awaitMetadata(int port) {
+        try {
+            exchange(port, METADATA, 0, new byte[Integer.BYTES], CREATE_MS);
+        } catch (IOException e) {
+            throw new UncheckedIOException("the node at port " + port + " does not answer", e);
         }
     }
 

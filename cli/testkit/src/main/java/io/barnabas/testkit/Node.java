@@ -58,10 +58,14 @@ final class Node {
     private final int consolePort;
     private final int registryPort;
     private final int metadataPort;
+    /** Where the kit's own requests go. In a cluster with users, that is a second listener without logins. */
+    private final int adminPort;
+
     private @Nullable Process process;
     private boolean isFrozen;
 
-    private Node(int id, Path home, List<String> launcher, String clusterId, int firstPort, int metadataPort) {
+    private Node(
+            int id, Path home, List<String> launcher, String clusterId, int firstPort, Ports ports, boolean hasUsers) {
         this.id = id;
         this.home = home;
         this.launcher = launcher;
@@ -70,7 +74,8 @@ final class Node {
         this.clientPort = firstPort + distances.get(0);
         this.consolePort = firstPort + distances.get(1);
         this.registryPort = firstPort + distances.get(2);
-        this.metadataPort = metadataPort;
+        this.metadataPort = ports.reserve();
+        this.adminPort = hasUsers ? ports.reserve() : clientPort;
     }
 
     /**
@@ -93,13 +98,24 @@ final class Node {
                 .toList());
         List<Node> nodes = new ArrayList<>();
         for (int id = 1; id <= definition.nodes(); id++) {
-            nodes.add(new Node(id, directory.resolve("node-" + id), launcher, clusterId, firstPort, ports.reserve()));
+            nodes.add(new Node(
+                    id,
+                    directory.resolve("node-" + id),
+                    launcher,
+                    clusterId,
+                    firstPort,
+                    ports,
+                    !definition.users().isEmpty()));
         }
         Properties common = new Properties();
         // A test should not wait three seconds for further members of its group.
         common.put("group.initial.rebalance.delay.ms", "0");
         common.put("group.streams.initial.rebalance.delay.ms", "0");
         common.putAll(definition.settings());
+        if (!definition.users().isEmpty()) {
+            common.put("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
+            common.merge("super.users", "User:admin;User:ANONYMOUS", (own, kit) -> own + ";" + kit);
+        }
         common.put(
                 "quorum.voters",
                 nodes.stream()
@@ -113,7 +129,10 @@ final class Node {
         Properties settings = new Properties();
         settings.putAll(common);
         settings.put("node.id", Integer.toString(id));
-        settings.put("listeners", "PLAINTEXT://" + clientAddress());
+        settings.put(
+                "listeners",
+                (adminPort == clientPort ? "" : "SASL_PLAINTEXT://" + clientAddress() + ",") + "PLAINTEXT://"
+                        + address(adminPort));
         settings.put("raft.listener", address(metadataPort));
         settings.put("partition.raft.listener", address(ports.reserve()));
         settings.put("http.listener", address(consolePort));
@@ -141,8 +160,8 @@ final class Node {
         return id;
     }
 
-    int clientPort() {
-        return clientPort;
+    int adminPort() {
+        return adminPort;
     }
 
     int registryPort() {
@@ -187,17 +206,10 @@ final class Node {
         ProcessBuilder builder = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()));
-        Map<String, String> environment = builder.environment();
-        // These are meant for the tests' JVM, such as a debugger's port or an agent for another Java.
-        environment.keySet().removeAll(Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"));
-        if (Runtime.version().feature() >= Distribution.JAVA_OF_NODES) {
-            environment.put("JAVA_HOME", System.getProperty("java.home"));
-        }
+        Map<String, String> environment = environmentOf(builder);
         // The node ends before the optimizing compiler would repay the time that it takes.
         environment.merge("BARNABAS_JAVA_OPTS", "-XX:TieredStopAtLevel=1", (users, ours) -> ours + " " + users);
-        // The launcher may train an AOT cache in the background. That too must end with this JVM.
-        environment.putIfAbsent(
-                "BARNABAS_AOT_TRAINING", Long.toString(ProcessHandle.current().pid()));
+
         environment.put("BARNABAS_LOG_FILE", log().toString());
         // Where RocksDB unpacks its library if it must. A killed node would leave it in the temporary directory.
         environment.putIfAbsent("ROCKSDB_SHAREDLIB_DIR", home.toString());
@@ -205,6 +217,43 @@ final class Node {
             return builder.start();
         } catch (IOException e) {
             throw new UncheckedIOException("cannot start node " + id, e);
+        }
+    }
+
+    private static Map<String, String> environmentOf(ProcessBuilder builder) {
+        Map<String, String> environment = builder.environment();
+        // These are meant for the tests' JVM, such as a debugger's port or an agent for another Java.
+        environment.keySet().removeAll(Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"));
+        if (Runtime.version().feature() >= Distribution.JAVA_OF_NODES) {
+            environment.put("JAVA_HOME", System.getProperty("java.home"));
+        }
+        // The launcher may train an AOT cache in the background. That too must end with this JVM.
+        environment.putIfAbsent(
+                "BARNABAS_AOT_TRAINING", Long.toString(ProcessHandle.current().pid()));
+        return environment;
+    }
+
+    /** Runs a command of {@code barnabas} against this node, with all permissions. */
+    void run(List<String> arguments, String input) {
+        List<String> command = new ArrayList<>(launcher);
+        command.addAll(arguments);
+        command.addAll(List.of("--bootstrap-server", address(adminPort)));
+        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+        Map<String, String> environment = environmentOf(builder);
+        // The developer's profiles and logins are for other clusters.
+
+        environment.put("XDG_CONFIG_HOME", home.toString());
+        try {
+            Process running = builder.start();
+            try (OutputStream in = running.getOutputStream()) {
+                in.write(input.getBytes(StandardCharsets.UTF_8));
+            }
+            String output = new String(running.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            if (Processes.awaitEnd(running) != 0) {
+                throw new IllegalStateException("'" + String.join(" ", arguments) + "' failed: " + output.strip());
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot run '" + String.join(" ", arguments) + "'", e);
         }
     }
 
