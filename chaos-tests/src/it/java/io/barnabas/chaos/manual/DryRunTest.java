@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A dry run changes nothing, and is refused with the same message whenever the real run is. Node 2 has no vote. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
-@Tag("cluster")
+@Tag("manual")
 class DryRunTest {
 
     private static final int COUNT = 3;

@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 
 /** All three voters are formatted again with their cluster id, and create a second cluster. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
-@Tag("cluster")
+@Tag("manual")
 class FoundedTwiceTest {
     private static final List<Integer> NODES = List.of(1, 2, 3);
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes and a disk come back after a recovery has begun without them. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
-@Tag("cluster")
+@Tag("manual")
 class LateReturnRecoveryTest {
     private static final String RECOVER = "barnabas quorum recover --config node.properties";
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** An application's offsets survive the loss of a majority, and its output does not. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
-@Tag("cluster")
+@Tag("manual")
 class LostOutputRecoveryTest {
     private static final String RECOVER = "barnabas quorum recover --config node.properties";
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Follows the manual after three of five voters are lost, with survivors that know and hold different things. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
-@Tag("cluster")
+@Tag("manual")
 class QuorumRecoveryTest {
 
     private static final String PAGE = "operate/recover/majority-lost.md";

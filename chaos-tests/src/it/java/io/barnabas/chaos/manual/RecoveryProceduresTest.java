@@ -48,7 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("cluster")
+@Tag("manual")
 class RecoveryProceduresTest {
 
     private static final String DISK_FAILED = "operate/recover/disks.md#a-nodes-only-disk-has-failed";

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Follows the manual after two survivors were recovered separately, and both have accepted records. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
-@Tag("cluster")
+@Tag("manual")
 class RivalHistoriesTest {
 
     private static final String PAGE = "operate/recover/rival-histories.md";

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One cluster goes through what docs/operate/rebalance.md describes, while a producer writes numbered records. */
-@Tag("cluster")
+@Tag("manual")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SelfManagementTest {
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Follows the page on set-aside files after a node has returned with the only copy of a recovered partition. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
-@Tag("cluster")
+@Tag("manual")
 class SetAsideProcedureTest {
 
     private static final String PAGE = "operate/recover/set-aside-files.md";

@@ -43,7 +43,7 @@ import picocli.CommandLine.Model.OptionSpec;
 
 /** Runs the lines of {@link CommandTable} on one node. The last test takes the user's permissions away for good. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
-@Tag("cluster")
+@Tag("manual")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class UniformRunsTest {
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** An operator runs the recovery on a node that was down while the cluster moved on. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
-@Tag("cluster")
+@Tag("manual")
 class UnknownNodeRecoveryTest {
 
     @TempDir

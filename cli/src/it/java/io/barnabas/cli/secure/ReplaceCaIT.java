@@ -47,7 +47,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Replaces the CA of three nodes whose client ports also accept certificates of that CA. */
-@Tag("cluster")
+@Tag("long")
 @ExtendWith(AsciiDigits.class)
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class ReplaceCaIT {
