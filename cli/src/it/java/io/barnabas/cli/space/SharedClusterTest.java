@@ -164,15 +164,17 @@ class SharedClusterTest {
         assertThat(CLUSTER.succeed("audit")).contains("anna").doesNotContain("a-Secret");
     }
 
-    /** Runs before the restarts, after which the groups take a while to gather at the quorum's leader. */
+    /** Only a leader that has all listeners takes all groups, and that is node 1. */
     @Test
     @Order(1)
     void concurrentRequestsStayWithinTheTotals() throws Exception {
         List<String> groups = IntStream.range(0, 40).mapToObj(i -> "ci." + i).toList();
-        // Only a leader that has all listeners takes all groups.
-        CLUSTER.succeed("quorum transfer 1");
-        await("one node coordinates all groups, so that their count is exact")
-                .until(() -> coordinators(groups).equals(Set.of(1)));
+        CLUSTER.succeed("quorum transfer 2");
+        if (coordinators(groups).size() == 1) {
+            CLUSTER.nodes().restart(1);
+        }
+        await("several nodes coordinate the groups")
+                .until(() -> coordinators(groups).size() > 1);
         CLUSTER.succeed("space create ci. --max-partitions 10 --max-groups 5 --max-transactional-ids 1");
         CLUSTER.create("input", 1);
         Map<TopicPartition, OffsetAndMetadata> position =

@@ -51,6 +51,14 @@ public interface GroupCoordinator extends AutoCloseable {
         static final Listing NONE = new Listing(List.of(), false);
     }
 
+    /** Sets the way to the other coordinators. Until then, a space with a limit gets new ids only while this node has all shards. */
+    default void setCensus(SpaceCensus others) {}
+
+    /** Answers the {@link SpaceCensus} of another node. */
+    default CompletableFuture<SpaceCensus.Count> count(SpaceCensus.Question question) {
+        return CompletableFuture.completedFuture(new SpaceCensus.Count(List.of(), 0, 0));
+    }
+
     /** Notes which share of its limits the last reading of the groups' lag has used. */
     default void reportLagLoad(double share) {}
 

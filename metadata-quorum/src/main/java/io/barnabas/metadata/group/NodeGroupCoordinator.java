@@ -36,6 +36,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -95,7 +96,7 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
         this.barrier = new MetadataBarrier(quorum);
         this.clockOffsetMs = config.clockMs().getAsLong() - elapsedMs();
         this.budget = new ShardBudget(config.budget());
-        this.spaces = new SpaceTotals(shards, records);
+        this.spaces = new SpaceTotals(shards, records, this, this::execute);
         this.reader = new ShardReader(quorum, records, config);
         this.subscription = quorum.subscribe(image -> execute(() -> applyImage(image)));
         config.tasks()
@@ -162,8 +163,28 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
     }
 
     @Override
-    public Optional<String> spaceRefusal(Space.Total total, String id) {
-        return spaces.refusal(total, id, image(), nowMs());
+    public void admitToSpace(Shard shard, Space.Total total, String id, Consumer<Optional<Shard.Rejection>> answer) {
+        spaces.admit(total, id, answer, rejection -> {
+            if (!shard.isLost()) {
+                inShard(shard, () -> answer.accept(rejection));
+                proposer.propose();
+            }
+        });
+    }
+
+    @Override
+    public void setCensus(SpaceCensus others) {
+        spaces.setCensus(others);
+    }
+
+    @Override
+    public CompletableFuture<SpaceCensus.Count> count(SpaceCensus.Question question) {
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    followImage();
+                    return spaces.count(question);
+                },
+                thread);
     }
 
     @Override

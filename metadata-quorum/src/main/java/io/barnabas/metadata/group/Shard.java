@@ -35,6 +35,8 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -159,27 +161,48 @@ final class Shard {
         askedOfTransactions.put(ticket, answer);
         boolean isEssential = !(request instanceof TransactionRequest.Begin);
         onceLoaded(loaded -> admit(
-                        request.transactionalId(), loaded.transactions().growth(request), isEssential, moment)
-                .ifPresentOrElse(
-                        refusal -> answer(
-                                askedOfTransactions.remove(ticket),
-                                new TransactionResponse.Failed(GroupError.POLICY_VIOLATION, refusal)),
-                        () -> take(
-                                loaded.transactions().handle(request, ticket, moment.nowMs()),
-                                loaded.transactions(),
-                                moment)));
+                request.transactionalId(),
+                () -> loaded.transactions().growth(request),
+                _ -> isEssential,
+                moment,
+                rejection -> answer(
+                        askedOfTransactions.remove(ticket),
+                        new TransactionResponse.Failed(rejection.error(), rejection.message())),
+                () -> take(
+                        loaded.transactions().handle(request, ticket, moment.nowMs()), loaded.transactions(), moment)));
         return ticket;
     }
 
-    /** Returns why the request of a group or a transactional id may not add this much. */
-    private Optional<String> admit(String id, Map<StateLimit, Long> growth, boolean isEssential, Moment moment) {
-        Optional<String> refusal = Optional.empty();
-        if (growth.getOrDefault(StateLimit.GROUPS, 0L) > 0) {
-            refusal = moment.spaceRefusal(Space.Total.GROUPS, id);
-        } else if (growth.containsKey(StateLimit.TRANSACTIONAL_IDS)) {
-            refusal = moment.spaceRefusal(Space.Total.TRANSACTIONAL_IDS, id);
+    /** Why a request is not served. */
+    record Rejection(GroupError error, String message) {}
+
+    /** Serves the request of a group or a transactional id, if its space and the heap have room for what it adds. */
+    private void admit(
+            String id,
+            Supplier<Map<StateLimit, Long>> growth,
+            Predicate<Map<StateLimit, Long>> isEssential,
+            Moment moment,
+            Consumer<Rejection> reject,
+            Runnable serve) {
+        Map<StateLimit, Long> added = growth.get();
+        boolean isNewGroup = added.getOrDefault(StateLimit.GROUPS, 0L) > 0;
+        if (!isNewGroup && !added.containsKey(StateLimit.TRANSACTIONAL_IDS)) {
+            heapRejection(added, isEssential).ifPresentOrElse(reject, serve);
+            return;
         }
-        return refusal.or(() -> budget.admit(number, growth, isEssential));
+        // An earlier request may create the group while this one waits for the decision.
+        moment.admitToSpace(
+                this,
+                isNewGroup ? Space.Total.GROUPS : Space.Total.TRANSACTIONAL_IDS,
+                id,
+                ofSpace -> ofSpace.or(() -> heapRejection(growth.get(), isEssential))
+                        .ifPresentOrElse(reject, serve));
+    }
+
+    private Optional<Rejection> heapRejection(
+            Map<StateLimit, Long> growth, Predicate<Map<StateLimit, Long>> isEssential) {
+        return budget.admit(number, growth, isEssential.test(growth))
+                .map(reason -> new Rejection(GroupError.POLICY_VIOLATION, reason));
     }
 
     /** Counts the groups of a loaded shard, or its transactional ids, that begin with a prefix. */
@@ -207,9 +230,9 @@ final class Shard {
 
         MetadataImage image();
 
-        /** Returns why the space of a new group or transactional id has no room for it. */
-        default Optional<String> spaceRefusal(Space.Total total, String id) {
-            return Optional.empty();
+        /** Finds out whether the space of a new group or transactional id has room. The answer is a step of the shard, now or later. */
+        default void admitToSpace(Shard shard, Space.Total total, String id, Consumer<Optional<Rejection>> answer) {
+            answer.accept(Optional.empty());
         }
 
         /** Runs a step on the coordinator's thread, unless the shard is lost by then. */
@@ -217,14 +240,18 @@ final class Shard {
     }
 
     private void serve(GroupRequest request, long ticket, GroupMachine groups, Moment moment) {
-        Map<StateLimit, Long> growth = groups.growth(request);
-        // A consumer that restarts is a new member of an existing group.
-        boolean isEssential = growth.containsKey(StateLimit.MEMBERS) && growth.getOrDefault(StateLimit.GROUPS, 0L) == 0;
-        Optional<String> refusal = admit(request.group(), growth, isEssential, moment);
-        if (refusal.isPresent()) {
-            answer(askedOfGroups.remove(ticket), new GroupResponse.Failed(GroupError.POLICY_VIOLATION, refusal.get()));
-            return;
-        }
+        admit(
+                request.group(),
+                () -> groups.growth(request),
+                // A consumer that restarts is a new member of an existing group.
+                growth -> growth.containsKey(StateLimit.MEMBERS) && growth.getOrDefault(StateLimit.GROUPS, 0L) == 0,
+                moment,
+                rejection -> answer(
+                        askedOfGroups.remove(ticket), new GroupResponse.Failed(rejection.error(), rejection.message())),
+                () -> handle(request, ticket, groups, moment));
+    }
+
+    private void handle(GroupRequest request, long ticket, GroupMachine groups, Moment moment) {
         boolean readsOffsets = switch (request) {
             case GroupRequest.ReadOffsets read -> true;
             case GroupRequest.DeleteOffsets delete -> true;

@@ -1,19 +1,32 @@
 package io.barnabas.metadata.group;
 
 import io.barnabas.metadata.GroupRecords;
+import io.barnabas.metadata.group.SpaceCensus.Count;
+import io.barnabas.metadata.group.SpaceCensus.Question;
+import io.barnabas.metadata.rules.group.GroupError;
 import io.barnabas.metadata.rules.image.GroupShards;
-import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.Space;
 import io.barnabas.metadata.rules.image.Space.Total;
+import io.barnabas.tasks.Callbacks;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Admits new groups and transactional ids while their space has room. It counts the shards that this node serves in memory, and
- * all others in the store. Only the coordinator's thread uses this class.
+ * Admits new groups and transactional ids while their space has room. Only the coordinator's thread uses this class.
+ *
+ * <p>A node that has all shards counts them itself. Any other reserves the id, and then asks the other coordinators for their ids and
+ * reservations. Of two ids that are admitted at the same time, the one that was reserved later therefore counts the other.
  */
 final class SpaceTotals {
 
@@ -23,55 +36,158 @@ final class SpaceTotals {
     private static final long REFUSED_FOR_MS = 1_000;
 
     private static final long LOG_EVERY_MS = 60_000;
+    private static final Optional<Shard.Rejection> UNDECIDED = Optional.of(new Shard.Rejection(
+            GroupError.COORDINATOR_LOAD_IN_PROGRESS, "the coordinators are counting the ids of the space; try again"));
 
     private final Map<Integer, Shard> shards;
     private final GroupRecords records;
+    private final Shard.Moment moment;
+    private final Executor thread;
     private final Map<Limit, Refused> refused = new HashMap<>();
+    /** The requests that wait for a census, by their ids. */
+    private final Map<Question, Map<String, List<Consumer<Optional<Shard.Rejection>>>>> reserved = new HashMap<>();
 
-    private record Limit(Space space, Total total) {}
+    private volatile SpaceCensus census = SpaceCensus.NONE;
+
+    private record Limit(Space space, Total total) {
+
+        long size() {
+            return space.limit(total).orElseThrow();
+        }
+
+        Question question() {
+            return new Question(space.prefix(), total);
+        }
+    }
 
     private record Refused(String reason, long countedMs, long loggedMs) {}
 
-    SpaceTotals(Map<Integer, Shard> shards, GroupRecords records) {
+    SpaceTotals(Map<Integer, Shard> shards, GroupRecords records, Shard.Moment moment, Executor thread) {
         this.shards = shards;
         this.records = records;
+        this.moment = moment;
+        this.thread = thread;
     }
 
-    /** Returns why a new group or transactional id is refused. Many responses have no message, so it is logged too. */
-    Optional<String> refusal(Total total, String id, MetadataImage image, long nowMs) {
-        Space space = image.spaces()
+    /** For any thread. */
+    void setCensus(SpaceCensus others) {
+        census = others;
+    }
+
+    /**
+     * Decides on a new id.
+     *
+     * @param now takes the decision if there is one at once
+     * @param later takes it otherwise, and must have added an admitted id when it returns
+     */
+    void admit(
+            Total total,
+            String id,
+            Consumer<Optional<Shard.Rejection>> now,
+            Consumer<Optional<Shard.Rejection>> later) {
+        Limit limit = moment.image()
+                .spaces()
                 .of(id)
-                .filter(one -> one.limit(total).isPresent())
+                .filter(space -> space.limit(total).isPresent())
+                .map(space -> new Limit(space, total))
                 .orElse(null);
-        if (space == null) {
-            return Optional.empty();
+        if (limit == null) {
+            now.accept(Optional.empty());
+            return;
         }
-        refused.values().removeIf(one -> Math.abs(nowMs - one.loggedMs()) >= LOG_EVERY_MS);
-        Refused last = refused.get(new Limit(space, total));
-        if (last != null && Math.abs(nowMs - last.countedMs()) < REFUSED_FOR_MS) {
-            return Optional.of(last.reason());
+        Question question = limit.question();
+        List<Consumer<Optional<Shard.Rejection>>> waiting =
+                reserved.getOrDefault(question, Map.of()).get(id);
+        if (waiting != null) {
+            waiting.add(later);
+            return;
         }
-        long used = count(total, space.prefix());
-        if (used < space.limit(total).orElseThrow()) {
-            return Optional.empty();
+        Optional<Shard.Rejection> rejection =
+                recentRefusal(limit).or(() -> decide(limit, estimate(question), reservations(question)));
+        if (rejection.isPresent() || shards.size() == GroupShards.COUNT) {
+            now.accept(rejection);
+            return;
         }
-        String reason = space.refusal(total, used, used + 1);
-        if (last == null) {
-            LOG.warn("new {} are rejected: {}", total.noun(), reason);
-        }
-        refused.put(new Limit(space, total), new Refused(reason, nowMs, last == null ? nowMs : last.loggedMs()));
-        return Optional.of(reason);
+        reserved.computeIfAbsent(question, _ -> new HashMap<>()).put(id, new ArrayList<>(List.of(later)));
+        Callbacks.whenComplete(
+                census.ask(question),
+                (others, _) -> thread.execute(() -> finish(limit, id, others == null ? List.of() : others)));
     }
 
-    private long count(Total total, String prefix) {
-        boolean ofTransactions = total == Total.TRANSACTIONAL_IDS;
-        long count = 0;
-        for (int number = 0; number < GroupShards.COUNT; number++) {
-            Shard shard = shards.get(number);
-            count += shard == null || shard.isLoading()
-                    ? records.count(number, prefix, ofTransactions)
-                    : shard.count(prefix, ofTransactions);
+    private void finish(Limit limit, String id, List<Count> others) {
+        Map<String, List<Consumer<Optional<Shard.Rejection>>>> ids =
+                Objects.requireNonNull(reserved.get(limit.question()));
+        List<Consumer<Optional<Shard.Rejection>>> waiting = Objects.requireNonNull(ids.remove(id));
+        reserved.values().removeIf(Map::isEmpty);
+        Optional<Shard.Rejection> rejection = UNDECIDED;
+        try {
+            List<Count> all = Stream.concat(others.stream(), Stream.of(count(limit.question())))
+                    .toList();
+            List<Integer> counted =
+                    all.stream().flatMap(count -> count.shards().stream()).toList();
+            // A shard that is moving has no coordinator, or two.
+            if (counted.size() == GroupShards.COUNT && Set.copyOf(counted).size() == GroupShards.COUNT) {
+                rejection = decide(
+                        limit,
+                        all.stream().mapToLong(Count::used).sum(),
+                        all.stream().mapToLong(Count::reserved).sum());
+            }
+        } finally {
+            for (Consumer<Optional<Shard.Rejection>> request : waiting) {
+                request.accept(rejection);
+            }
         }
-        return count;
+    }
+
+    private Optional<Shard.Rejection> recentRefusal(Limit limit) {
+        long nowMs = moment.nowMs();
+        refused.values().removeIf(one -> Math.abs(nowMs - one.loggedMs()) >= LOG_EVERY_MS);
+        return Optional.ofNullable(refused.get(limit))
+                .filter(last -> Math.abs(nowMs - last.countedMs()) < REFUSED_FOR_MS)
+                .map(last -> new Shard.Rejection(GroupError.POLICY_VIOLATION, last.reason()));
+    }
+
+    /** Many responses have no message, so a refusal is logged too. */
+    private Optional<Shard.Rejection> decide(Limit limit, long used, long reservations) {
+        if (used < limit.size()) {
+            return used + reservations < limit.size() ? Optional.empty() : UNDECIDED;
+        }
+        String reason = limit.space().refusal(limit.total(), used, used + 1);
+        Refused last = refused.get(limit);
+        if (last == null) {
+            LOG.warn("new {} are rejected: {}", limit.total().noun(), reason);
+        }
+        long nowMs = moment.nowMs();
+        refused.put(limit, new Refused(reason, nowMs, last == null ? nowMs : last.loggedMs()));
+        return Optional.of(new Shard.Rejection(GroupError.POLICY_VIOLATION, reason));
+    }
+
+    /** Counts this node's shards. */
+    Count count(Question question) {
+        return new Count(
+                List.copyOf(shards.keySet()),
+                shards.keySet().stream()
+                        .mapToLong(number -> count(number, question))
+                        .sum(),
+                reservations(question));
+    }
+
+    private long reservations(Question question) {
+        return reserved.getOrDefault(question, Map.of()).size();
+    }
+
+    /** Counts all shards, without what other nodes have not stored yet. */
+    private long estimate(Question question) {
+        return IntStream.range(0, GroupShards.COUNT)
+                .mapToLong(number -> count(number, question))
+                .sum();
+    }
+
+    private long count(int number, Question question) {
+        boolean ofTransactions = question.total() == Total.TRANSACTIONAL_IDS;
+        Shard shard = shards.get(number);
+        return shard == null || shard.isLoading()
+                ? records.count(number, question.prefix(), ofTransactions)
+                : shard.count(question.prefix(), ofTransactions);
     }
 }

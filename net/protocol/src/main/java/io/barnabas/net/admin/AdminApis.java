@@ -332,6 +332,13 @@ public final class AdminApis {
             CHOSEN_NODE,
             new JsonEnvelope<>(Nothing.class, SpaceMessages.Sizes.class));
 
+    public static final AdminApi<SpaceMessages.IdQuestion, SpaceMessages.IdCount> SPACE_IDS = row(
+            "space ids",
+            carrier(DESCRIBE_LOG_DIRS, 4, 10_423, "spaces"),
+            OTHER_NODE,
+            CHOSEN_NODE,
+            new JsonEnvelope<>(SpaceMessages.IdQuestion.class, SpaceMessages.IdCount.class));
+
     public static final AdminApi<ClientMessages.Query, ClientMessages.All> CLIENT_LIST = row(
             "client list",
             carrier(DESCRIBE_PRODUCERS, 0, 10_430, "lists of clients"),

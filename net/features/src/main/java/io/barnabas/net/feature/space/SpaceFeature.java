@@ -53,6 +53,9 @@ public final class SpaceFeature implements Feature {
 
     @Override
     public void register(Extensions node) {
+        PeerCensus census = new PeerCensus(broker, broker.groups());
+        broker.groups().setCensus(census);
+        node.admin().serve(AdminApis.SPACE_IDS, (_, question) -> census.answer(question));
         node.admin().serve(AdminApis.SPACE_SIZES, AdminHandler.blocking(_ -> bytes.ofThisNode()));
         node.admin()
                 .serve(

@@ -186,6 +186,12 @@ public final class SpaceMessages {
         }
     }
 
+    /** Asks a coordinator for the groups of a space, or for its transactional ids. */
+    public record IdQuestion(String prefix, boolean ofTransactions) {}
+
+    /** The ids in these shards, and the new ones on which the coordinator has not decided yet. */
+    public record IdCount(List<Integer> shards, long used, long reserved) {}
+
     /** The size of a node's replicas by the prefixes of the spaces. */
     public record Sizes(Map<String, Long> bytes) {}
 }
