@@ -165,7 +165,7 @@ final class CommandTable {
             OTHER    | space create, space alter, topic undelete
             OTHER    | profile add, profile use, profile remove
             OTHER    | link pause, link resume, link clear-gaps
-            OTHER    | quorum stop, quorum format, quorum renew-certificate, quorum replace-ca
+            OTHER    | quorum stop, quorum format, quorum secure, quorum renew-certificate, quorum replace-ca
             OTHER    | quorum add-voter, quorum transfer, node start, node drain
             """;
 

@@ -149,7 +149,9 @@ public record LocalCluster(Path directory, List<LocalNode> nodes) {
 
     /** Returns {@link #clientSettings} if that file exists: nodes that have joined from elsewhere have none. */
     public Optional<Path> login() {
-        return Optional.of(clientSettings()).filter(Files::exists);
+        return Optional.of(clientSettings())
+                .filter(Files::exists)
+                .filter(_ -> nodes.stream().noneMatch(LocalNode::isBeingSecured));
     }
 
     /**

@@ -118,7 +118,12 @@ public record LocalNode(int id, Path home, String host, int port) {
 
     /** Whether its clients use TLS and log in. */
     boolean isSecure() {
-        return read(home).getOrDefault("listeners", "").contains("SASL_SSL://");
+        return read(home).getOrDefault("listeners", "").contains("SASL_SSL://") && !isBeingSecured();
+    }
+
+    /** Whether it still serves the clients that it had before {@code quorum secure}. */
+    boolean isBeingSecured() {
+        return read(home).containsKey(SecurityKeys.PENDING.name());
     }
 
     /** Returns the id of its cluster; empty when its data directory is not formatted. */

@@ -18,6 +18,7 @@ import picocli.CommandLine.Command;
             QuorumStopCommand.class,
             QuorumStatusCommand.class,
             QuorumFormatCommand.class,
+            QuorumSecureCommand.class,
             QuorumJoinTokenCommand.class,
             QuorumRenewCertificateCommand.class,
             QuorumReplaceCaCommand.class,

@@ -3,14 +3,10 @@ package io.barnabas.cli.quorum;
 import io.barnabas.cli.secure.CertificateChanges;
 import io.barnabas.cli.secure.JoinToken;
 import io.barnabas.cli.secure.NodeSecurity;
-import io.barnabas.cli.shared.BootstrapServers;
-import io.barnabas.cli.shared.ClientSettings;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Failures;
-import io.barnabas.cli.shared.KnownClusters;
 import io.barnabas.cli.shared.Program;
-import io.barnabas.net.common.config.HostPort;
 import io.barnabas.net.common.text.UserText;
 import io.barnabas.net.node.data.ClusterId;
 import io.barnabas.net.node.data.DataDirectories;
@@ -256,25 +252,10 @@ final class QuorumFormatCommand implements Runnable {
             }
             return Optional.empty();
         }
-        // An interrupted run may have printed the password already: it is in the file, and is used again.
-        Optional<String> earlier = ClientSettings.passwordOfAdmin(clientSettings());
-        String password = given.or(() -> earlier).orElseGet(ClientSettings::newPassword);
-        FirstUsers.add(node.metadataDir(), ClientSettings.ADMIN, password);
+        String password = security.addAdmin(
+                node, given, text -> spec.commandLine().getErr().println("warning: " + text));
         if (ofMetrics.isPresent()) {
             FirstUsers.addMonitor(node.metadataDir(), NodeSecurity.MONITOR, ofMetrics.get());
-        }
-        HostPort address =
-                NodeSecurity.listenerOfAdmin(node).map(node::advertisedAddress).orElseGet(node::clientAddress);
-        String servers = BootstrapServers.of(node.nodeId(), address, node.raft().voters());
-        ClientSettings.writeForAdmin(clientSettings(), servers, security.authority(), password);
-        // Only this node's address is certain to belong to this cluster.
-        KnownClusters.remember(address.toString(), clientSettings());
-        if (!servers.contains(",") && node.raft().voters().size() > 1) {
-            spec.commandLine()
-                    .getErr()
-                    .println(
-                            "warning: " + clientSettings()
-                                    + " lists only this node; add the client addresses of two other nodes to its bootstrap.servers");
         }
         security.configure(spec.commandLine().getOut()::println);
         warnOfOwnSettings(security);
@@ -297,16 +278,12 @@ final class QuorumFormatCommand implements Runnable {
         }
     }
 
-    private Path clientSettings() {
-        return config.toAbsolutePath().resolveSibling("client.properties");
-    }
-
     private void tellOfAdmin(String password, PrintWriter out) {
         out.println("The cluster is secure: clients use TLS and must authenticate, and nodes authenticate each"
                 + " other with certificates");
         out.println("user admin, password "
                 + (passwordFile == null ? password + " (shown once; " : "as in " + passwordFile + " (")
-                + "to use it, pass --client-config " + clientSettings() + ")");
+                + "to use it, pass --client-config " + new NodeSecurity(config).clientSettings() + ")");
         out.println("To add another machine, create a token with 'barnabas quorum join-token --config "
                 + Program.quoted(config) + " HOST'");
     }

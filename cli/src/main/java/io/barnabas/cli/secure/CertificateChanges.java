@@ -3,11 +3,12 @@ package io.barnabas.cli.secure;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Failures;
 import io.barnabas.cli.shared.Pause;
+import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.health.rules.ClusterCertificates;
 import io.barnabas.net.admin.health.rules.NodeCertificates;
 import io.barnabas.net.common.file.DurableFile;
 import io.barnabas.net.common.security.PemIdentity;
-import io.barnabas.net.node.CertificateQuery;
+import io.barnabas.net.node.OwnNodeQuery;
 import io.barnabas.net.node.data.DataDirectories;
 import io.barnabas.net.node.data.DataDirectoryException;
 import io.barnabas.net.node.settings.InvalidNodeConfigException;
@@ -301,7 +302,8 @@ public final class CertificateChanges {
 
     private void requireSafe(NodeCertificates planned, Set<Integer> ignored) {
         try {
-            ClusterCertificates cluster = CertificateQuery.ask(node()).without(ignored);
+            ClusterCertificates cluster =
+                    OwnNodeQuery.ask(node(), AdminApis.CLUSTER_CERTIFICATES).without(ignored);
             List<String> obstacles = new ArrayList<>(cluster.obstacles(planned));
             if (!cluster.silent().isEmpty()) {
                 obstacles.add("if you cannot wait for a node that is down, add --without with its id");
@@ -346,7 +348,7 @@ public final class CertificateChanges {
     /** Returns the certificates that the nodes have loaded; empty if this node does not respond. */
     public Optional<ClusterCertificates> askIfRunning() {
         try {
-            return Optional.of(CertificateQuery.ask(NodeConfig.read(settings)));
+            return Optional.of(OwnNodeQuery.ask(NodeConfig.read(settings), AdminApis.CLUSTER_CERTIFICATES));
         } catch (IOException | InvalidNodeConfigException e) {
             return Optional.empty();
         }

@@ -1,12 +1,17 @@
 package io.barnabas.cli.secure;
 
+import io.barnabas.cli.shared.BootstrapServers;
+import io.barnabas.cli.shared.ClientSettings;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Failures;
+import io.barnabas.cli.shared.KnownClusters;
+import io.barnabas.net.common.config.HostPort;
 import io.barnabas.net.common.config.ListenerKey;
 import io.barnabas.net.common.config.SecurityKeys;
 import io.barnabas.net.common.file.DurableFile;
 import io.barnabas.net.common.security.PemIdentity;
 import io.barnabas.net.common.text.PropertiesText;
+import io.barnabas.net.node.data.FirstUsers;
 import io.barnabas.net.node.settings.InvalidNodeConfigException;
 import io.barnabas.net.node.settings.NodeConfig;
 import io.barnabas.net.node.settings.ProtectedListener;
@@ -26,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * The keys of a node, in the directory {@code tls} beside its settings: {@code ca.pem} vouches for all nodes of the cluster,
@@ -40,13 +46,22 @@ public final class NodeSecurity {
     public static final String MONITOR = "metrics";
 
     private static final String DIRECTORY = "tls";
+    static final String IDENTITY = DIRECTORY + "/node.pem";
+    static final String AUTHORITY = DIRECTORY + "/ca.pem";
     private static final String IDENTITY_KEY = "raft.ssl.private.key.location";
     static final Duration LIFE = Duration.ofDays(825);
     private final Path settings;
     private final Path directory;
+    private final UnaryOperator<Map<String, String>> securing;
 
     /** @param settings the node's {@code node.properties} */
     public NodeSecurity(Path settings) {
+        this(settings, written -> SecureSettings.changes(written, IDENTITY, AUTHORITY));
+    }
+
+    /** @param securing gives the changes that make the written settings use the node's keys */
+    NodeSecurity(Path settings, UnaryOperator<Map<String, String>> securing) {
+        this.securing = securing;
         this.settings = settings.toAbsolutePath();
         this.directory = this.settings.resolveSibling(DIRECTORY);
     }
@@ -80,8 +95,8 @@ public final class NodeSecurity {
         Map<String, String> written = read();
         String key = written.getOrDefault(IDENTITY_KEY, "").strip();
         // The operator may have moved the keys of a secure node, or have own ones of that name for the nodes alone.
-        return key.equals(DIRECTORY + "/node.pem")
-                || key.endsWith(DIRECTORY + "/node.pem")
+        return key.equals(IDENTITY)
+                || key.endsWith(IDENTITY)
                         && !written.getOrDefault(SecurityKeys.AUTHORIZER.name(), "")
                                 .isBlank();
     }
@@ -146,8 +161,14 @@ public final class NodeSecurity {
 
     /** Returns the settings with the node's keys, whether they are written already or not. */
     public NodeConfig securedSettings() throws IOException {
+        return after(new SecureSettings.Edit(changes(), Set.of()));
+    }
+
+    /** Returns the settings as they would be after a change; refuses a change with which the node would not start. */
+    NodeConfig after(SecureSettings.Edit edit) throws IOException {
         Map<String, String> secured = read();
-        secured.putAll(changes());
+        secured.putAll(edit.changed());
+        secured.keySet().removeAll(edit.removed());
         try {
             return NodeConfig.of(Objects.requireNonNull(settings.getParent()), secured);
         } catch (InvalidNodeConfigException e) {
@@ -161,33 +182,50 @@ public final class NodeSecurity {
      * @param report takes a sentence for each value in the file that has changed
      */
     public void configure(Consumer<String> report) throws IOException {
-        Map<String, String> before = read();
-        Map<String, String> changes = changes();
-        if (changes.isEmpty()) {
+        configure("format", report);
+    }
+
+    void configure(String command, Consumer<String> report) throws IOException {
+        write(new SecureSettings.Edit(changes(), Set.of()), command, report);
+    }
+
+    /** @param command the subcommand of {@code quorum} that makes the change */
+    void write(SecureSettings.Edit edit, String command, Consumer<String> report) throws IOException {
+        if (edit.isEmpty()) {
             return;
         }
+        Map<String, String> before = read();
         DurableFile.replace(
                 settings,
                 SettingsText.with(
                         PropertiesText.text(settings),
-                        "# Written by 'barnabas quorum format' to make the node secure.",
-                        changes));
-        changes.forEach((key, value) -> {
+                        "# Written by 'barnabas quorum " + command + "' to make the node secure.",
+                        edit.changed(),
+                        edit.removed()));
+        edit.changed().forEach((key, value) -> {
             if (before.containsKey(key)) {
                 report.accept("Changed " + key + " from '" + before.get(key) + "' to '" + value + "'");
             }
         });
+        edit.removed().forEach(key -> report.accept("Removed " + key));
     }
 
     /** Returns what the operator's own settings leave open, or would keep admin from logging in with its client file. */
     public List<String> warnings() throws IOException {
-        NodeHosts hosts = hosts();
-        NodeConfig node = hosts.node();
         List<String> found = new ArrayList<>();
-        node.listeners().stream()
+        securedSettings().listeners().stream()
                 .filter(listener -> !listener.isEncrypted())
                 .forEach(listener -> found.add("the listener " + listener
                         + " stays without TLS; to secure it, map it to SASL_SSL in listener.security.protocol.map"));
+        found.addAll(warningsOfLogins());
+        return found;
+    }
+
+    /** Returns the warnings that are not about listeners without TLS. */
+    List<String> warningsOfLogins() throws IOException {
+        NodeHosts hosts = hosts();
+        NodeConfig node = hosts.node();
+        List<String> found = new ArrayList<>();
         Optional<ProtectedListener> ofAdmin = listenerOfAdmin(node);
         if (ofAdmin.isEmpty()) {
             found.add("no listener uses SASL_SSL, which client.properties needs");
@@ -213,8 +251,36 @@ public final class NodeSecurity {
         return found;
     }
 
+    /** The client settings of admin, on the first node. */
+    public Path clientSettings() {
+        return settings.resolveSibling("client.properties");
+    }
+
+    /**
+     * Leaves the user admin for the next start of the node, writes its client settings, and returns its password.
+     *
+     * @param node the settings with the node's keys
+     * @param given empty for a generated password
+     */
+    public String addAdmin(NodeConfig node, Optional<String> given, Consumer<String> warning) throws IOException {
+        // An interrupted run may have printed the password already: it is in the file, and is used again.
+        Optional<String> earlier = ClientSettings.passwordOfAdmin(clientSettings());
+        String password = given.or(() -> earlier).orElseGet(ClientSettings::newPassword);
+        FirstUsers.add(node.metadataDir(), ClientSettings.ADMIN, password);
+        HostPort address = listenerOfAdmin(node).map(node::advertisedAddress).orElseGet(node::clientAddress);
+        String servers = BootstrapServers.of(node.nodeId(), address, node.raft().voters());
+        ClientSettings.writeForAdmin(clientSettings(), servers, authority(), password);
+        // Only this node's address is certain to belong to this cluster.
+        KnownClusters.remember(address.toString(), clientSettings());
+        if (!servers.contains(",") && node.raft().voters().size() > 1) {
+            warning.accept(clientSettings()
+                    + " lists only this node; add the client addresses of two other nodes to its bootstrap.servers");
+        }
+        return password;
+    }
+
     /** Returns the listener that the client file of admin names. */
-    public static Optional<ProtectedListener> listenerOfAdmin(NodeConfig node) {
+    static Optional<ProtectedListener> listenerOfAdmin(NodeConfig node) {
         return node.listeners().stream()
                 .filter(listener -> listener.isEncrypted() && listener.hasLogins())
                 .findFirst();
@@ -262,7 +328,7 @@ public final class NodeSecurity {
     }
 
     /** Returns the values as they are written, with their placeholders. */
-    private Map<String, String> read() throws IOException {
+    Map<String, String> read() throws IOException {
         Map<String, String> written = new HashMap<>();
         PropertiesText.parse(PropertiesText.text(settings))
                 .forEach((key, value) -> written.put((String) key, (String) value));
@@ -270,8 +336,6 @@ public final class NodeSecurity {
     }
 
     private Map<String, String> changes() throws IOException {
-        return isConfigured()
-                ? Map.of()
-                : SecureSettings.changes(read(), DIRECTORY + "/node.pem", DIRECTORY + "/ca.pem");
+        return isConfigured() ? Map.of() : securing.apply(read());
     }
 }

@@ -3,6 +3,7 @@ package io.barnabas.cli.secure;
 import io.barnabas.net.common.text.PropertiesText;
 import java.io.IOException;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -20,10 +21,16 @@ public final class SettingsText {
 
     /** Returns the text with these settings. All other lines stay as they are. */
     public static String with(String text, String heading, Map<String, String> settings) throws IOException {
+        return with(text, heading, settings, Set.of());
+    }
+
+    /** Returns the text with these settings, and without the removed ones. */
+    static String with(String text, String heading, Map<String, String> settings, Set<String> removed)
+            throws IOException {
         StringBuilder changed = new StringBuilder();
         for (Matcher entry = ENTRY.matcher(text); entry.find(); ) {
             boolean isReplaced = PropertiesText.parse(entry.group()).stringPropertyNames().stream()
-                    .anyMatch(settings::containsKey);
+                    .anyMatch(key -> settings.containsKey(key) || removed.contains(key));
             changed.append(isReplaced ? entry.group().replaceAll("(?m)^", "#") : entry.group());
         }
         // The empty line also ends a last line that has a backslash.

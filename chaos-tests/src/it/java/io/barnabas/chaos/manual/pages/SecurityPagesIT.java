@@ -2,7 +2,7 @@ package io.barnabas.chaos.manual.pages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.chaos.manual.site.Block;
+import io.barnabas.chaos.manual.site.Commands;
 import io.barnabas.chaos.manual.site.Machine;
 import io.barnabas.chaos.manual.site.Site;
 import io.barnabas.chaos.manual.site.SiteExtension;
@@ -21,7 +21,7 @@ class SecurityPagesIT {
 
     private static final List<String> NODES = List.of("node1", "node2", "node3");
     private static final String SERIAL =
-            "openssl s_client -connect localhost:9092 </dev/null 2>/dev/null | openssl x509 -noout -serial";
+            "openssl s_client -connect localhost:9094 </dev/null 2>/dev/null | openssl x509 -noout -serial";
 
     @Test
     @TestsPage({
@@ -36,16 +36,7 @@ class SecurityPagesIT {
         Machine node1 = site.machine("node1");
         node1.run("barnabas topic create kept --partitions 1; seq 3 | barnabas produce kept");
 
-        NODES.forEach(name -> site.machine(name).stop());
-        site.open("operate/security.md#secure-an-existing-cluster")
-                .next("insecure.listeners")
-                .on("node1", "node2", "node3");
-        node1.run(installStep("--secure"));
-        node1.run(installStep("join-token"));
-        site.machine("node2").run(installStep("<join.token"));
-        site.machine("node3").run(installStep("<join.token"));
-        NODES.forEach(name -> site.machine(name).startNode());
-        node1.await(installStep("profile add"));
+        secure(site, site.open("operate/security.md#secure-an-existing-cluster"));
         node1.await("barnabas status");
         assertThat(node1.run("barnabas tail kept --from beginning --no-follow").lines())
                 .hasSize(3);
@@ -57,13 +48,31 @@ class SecurityPagesIT {
                 site, site.open("operate/certificates.md#use-your-own-certificate-for-clients"));
     }
 
-    /** Returns the commands of a step of the installation, to which the page refers. */
-    private static String installStep(String text) throws IOException {
-        return Block.of("operate/install.md#steps").stream()
-                .filter(block -> block.isCommands() && block.text().contains(text))
-                .findFirst()
-                .orElseThrow()
-                .text();
+    private static void secure(Site site, Walk page) {
+        page.next("--create").on("node1");
+        restart(site, "node1");
+        page.next("admin.properties").on("node1");
+        page.next("--sign").on("node1");
+        onEachWithRestart(site, page.next("--accept"), NODES.subList(1, 3));
+        onEachWithRestart(site, page.next("--encrypt"), NODES);
+        page.next("profile add").on("node1");
+        Commands finish = page.next("--finish").replacing("10m", "1s").repeated();
+        onEachWithRestart(site, finish, NODES);
+        assertThat(finish.on("node1")).contains("The cluster is secure");
+    }
+
+    private static void onEachWithRestart(Site site, Commands commands, List<String> machines) {
+        for (String name : machines) {
+            commands.on(name);
+            restart(site, name);
+        }
+    }
+
+    private static void restart(Site site, String name) {
+        Machine machine = site.machine(name);
+        machine.stop();
+        machine.startNode();
+        machine.await("curl -sf --cacert /etc/barnabas/tls/ca.pem https://" + name + ":9090/health/ready");
     }
 
     private static void manageUsers(Machine node1, Walk page) {

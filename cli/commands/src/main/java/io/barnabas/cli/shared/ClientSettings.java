@@ -1,5 +1,6 @@
 package io.barnabas.cli.shared;
 
+import io.barnabas.net.admin.health.rules.NodeSafeguards;
 import io.barnabas.net.common.file.DurableFile;
 import io.barnabas.net.common.text.PropertiesText;
 import java.io.IOException;
@@ -15,7 +16,7 @@ import java.util.stream.Collectors;
 public final class ClientSettings {
 
     /** The name of the administrator, who may do everything from the start. */
-    public static final String ADMIN = "admin";
+    public static final String ADMIN = NodeSafeguards.ADMIN;
 
     private static final String LETTERS = "abcdefghijkmnpqrstuvwxyzABCDEFGHJKLMNPQRSTUVWXYZ23456789";
     private static final int PASSWORD_LETTERS = 24;

@@ -13,6 +13,7 @@ import io.barnabas.net.ConnectionLimit;
 import io.barnabas.net.OpenFiles;
 import io.barnabas.net.PeerRpc;
 import io.barnabas.net.Sockets;
+import io.barnabas.net.admin.health.rules.NodeSafeguards;
 import io.barnabas.net.broker.TopicTraffic;
 import io.barnabas.net.broker.clients.ClientRegistry;
 import io.barnabas.net.broker.connection.ApiTable;
@@ -34,6 +35,7 @@ import io.barnabas.net.common.config.GroupConfigs;
 import io.barnabas.net.common.config.ListenerKey;
 import io.barnabas.net.common.config.LostTopic;
 import io.barnabas.net.common.config.NodeKeys;
+import io.barnabas.net.feature.clients.SafeguardSurvey;
 import io.barnabas.net.feature.production.ProductionFeature;
 import io.barnabas.net.feature.table.TableFeature;
 import io.barnabas.net.node.data.FileNeeds;
@@ -42,6 +44,7 @@ import io.barnabas.net.node.settings.GroupSettingsReader;
 import io.barnabas.net.node.settings.NodeConfig;
 import io.barnabas.net.node.settings.OpenListeners;
 import io.barnabas.net.node.settings.ProtectedListener;
+import io.barnabas.net.node.settings.Safeguards;
 import io.barnabas.net.node.settings.SizedSettings;
 import io.barnabas.net.raft.ReleaseProbe;
 import io.barnabas.net.raft.ReplicaLinks;
@@ -189,10 +192,11 @@ final class ClientParts {
         boolean hasLogins = config.listeners().stream().anyMatch(ProtectedListener::hasLogins);
         return new NodeServices.Options(
                 new AccessControl(
-                        config.clients().access(),
-                        () -> quorum.image().security().rules(),
-                        topic -> LostTopic.originalOf(quorum.image(), topic),
-                        topic -> ScheduleTopics.targetOrSelf(quorum.image(), topic)),
+                                config.clients().access(),
+                                () -> quorum.image().security().rules(),
+                                topic -> LostTopic.originalOf(quorum.image(), topic),
+                                topic -> ScheduleTopics.targetOrSelf(quorum.image(), topic))
+                        .with(context.pending()),
                 ClientSecurity.quotas(config, quorum, settings),
                 hasLogins
                         ? Optional.of(new Mechanisms(
@@ -213,7 +217,12 @@ final class ClientParts {
                                 files.warning(config.sockets().maxConnections()), OpenListeners.of(config)),
                         Optional.of(new TableFeature.Http(
                                 config.http().listener(), encrypted.first().isPresent())),
-                        cluster::metadataBacklogs));
+                        cluster::metadataBacklogs,
+                        new SafeguardSurvey.Settings(
+                                Safeguards.isPrepared(config),
+                                Safeguards.missing(config),
+                                Safeguards.openListeners(config),
+                                config.clients().access().superUsers().contains("User:" + NodeSafeguards.ADMIN))));
     }
 
     /** Creates the Kafka listeners, without binding their ports yet. */
@@ -264,8 +273,9 @@ final class ClientParts {
                 quorum,
                 encrypted,
                 new AccessControl(
-                        config.clients().access(),
-                        () -> quorum.image().security().rules()),
+                                config.clients().access(),
+                                () -> quorum.image().security().rules())
+                        .with(context.pending()),
                 ClientSecurity.quotas(config, quorum, settings));
         ConnectionLimit limit = connectionLimit(quorum, FileNeeds.of(List.of()));
         for (ProtectedListener listener : config.listeners()) {

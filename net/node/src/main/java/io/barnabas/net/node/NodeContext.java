@@ -3,6 +3,8 @@ package io.barnabas.net.node;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.net.broker.clock.ClusterClock;
 import io.barnabas.net.broker.objectstore.ClusterStorage;
+import io.barnabas.net.broker.security.access.PendingSafeguards;
+import io.barnabas.net.common.config.SecurityKeys;
 import io.barnabas.net.node.settings.NodeConfig;
 import io.barnabas.net.node.settings.NodeMemory;
 import io.barnabas.net.tls.Certificates;
@@ -26,6 +28,7 @@ record NodeContext(
         ClusterClock clock,
         TaskRunner tasks,
         Certificates certificates,
+        PendingSafeguards pending,
         StopSteps stopSteps) {
 
     static NodeContext of(NodeConfig config, StopSteps stopSteps) {
@@ -37,6 +40,7 @@ record NodeContext(
                 new ClusterClock(),
                 new TaskRunner(),
                 new Certificates(),
+                new PendingSafeguards(SecurityKeys.pending(config.explicit())),
                 stopSteps);
     }
 

@@ -35,6 +35,7 @@ import io.barnabas.net.feature.backup.BackupFeature;
 import io.barnabas.net.feature.balance.BalanceFeature;
 import io.barnabas.net.feature.balance.ReplicaBacklogs;
 import io.barnabas.net.feature.clients.ClientsFeature;
+import io.barnabas.net.feature.clients.SafeguardSurvey;
 import io.barnabas.net.feature.console.ConsoleFeature;
 import io.barnabas.net.feature.console.RecordAccess;
 import io.barnabas.net.feature.copy.CopyAppendPolicy;
@@ -111,7 +112,8 @@ public final class NodeServices {
             boolean byPartition,
             ProductionFeature.Site site,
             Optional<TableFeature.Http> http,
-            Supplier<Map<Integer, CatchUp.Trend>> metadataBacklogs) {}
+            Supplier<Map<Integer, CatchUp.Trend>> metadataBacklogs,
+            SafeguardSurvey.Settings safeguards) {}
 
     public NodeServices(Broker broker, Options options) {
         this.broker = broker;
@@ -185,6 +187,7 @@ public final class NodeServices {
                 new FindFeature(broker, schemas, access, options.quotas()),
                 new TelemetryFeature(broker, access),
                 new ClientsFeature(broker, access, clients),
+                new SafeguardSurvey(broker, monitoring.safeguards(), access.pending(), clients),
                 spaces,
                 undelete,
                 new ConsoleFeature(broker, records, metrics, options.logins(), sessions));
@@ -243,6 +246,7 @@ public final class NodeServices {
                 pages,
                 ConsoleFeature.openApi(),
                 options.logins().map(passwords -> new HttpLogins(broker, passwords, options.signIn(), sessions)),
+                options.access().pending(),
                 allowedHosts);
     }
 }

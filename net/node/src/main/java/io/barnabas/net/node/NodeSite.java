@@ -1,12 +1,12 @@
 package io.barnabas.net.node;
 
+import io.barnabas.net.broker.http.HttpEncryption;
 import io.barnabas.net.broker.http.HttpListener;
 import io.barnabas.net.broker.http.Router;
 import io.barnabas.net.common.config.HostPort;
 import io.barnabas.net.node.settings.NodeConfig;
 import io.barnabas.net.proto.PageAnswer;
 import io.barnabas.net.proto.PageQuestion;
-import io.barnabas.net.tls.ListenerTls;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -38,14 +38,13 @@ final class NodeSite {
      *
      * @param obstacle why the node does not serve yet, or no longer does
      */
-    static NodeSite bind(
-            NodeConfig.Http http, Optional<ListenerTls> tls, Supplier<String> obstacle, StopSteps stopSteps)
+    static NodeSite bind(NodeConfig.Http http, HttpEncryption tls, Supplier<String> obstacle, StopSteps stopSteps)
             throws NodeStartException {
         try {
             HttpListener bound =
                     HttpListener.bind(http.listener().host(), http.listener().port(), tls, obstacle);
             stopSteps.add("the console", bound::close);
-            LOG.info("console and metrics: {}://{}", tls.isPresent() ? "https" : "http", http.listener());
+            LOG.info("console and metrics: {}://{}", tls.scheme(), http.listener());
             return new NodeSite(Optional.of(bound), obstacle, stopSteps);
         } catch (IOException e) {
             LOG.warn("the console and metrics are unavailable: {}; set http.listener to a free port", e.getMessage());
@@ -66,11 +65,11 @@ final class NodeSite {
      * Serves the schema registry at a port of its own. It is bound only now and closed early: clients whose connection is refused
      * try their next URL.
      */
-    void openRegistry(HostPort address, Optional<ListenerTls> tls, Router router) throws NodeStartException {
+    void openRegistry(HostPort address, HttpEncryption tls, Router router) throws NodeStartException {
         try {
             HttpListener bound = HttpListener.bindRegistry(address.host(), address.port(), tls, router);
             stopSteps.add("the schema registry", bound::close);
-            LOG.info("schema registry: {}://{}", tls.isPresent() ? "https" : "http", address);
+            LOG.info("schema registry: {}://{}", tls.scheme(), address);
         } catch (IOException e) {
             LOG.warn(
                     "the schema registry has no port: {}; set schema.registry.listener to a free port", e.getMessage());

@@ -13,6 +13,7 @@ import io.barnabas.net.broker.api.DefaultsReporter;
 import io.barnabas.net.broker.connection.KafkaListener;
 import io.barnabas.net.broker.connection.PeerRequests;
 import io.barnabas.net.broker.extension.Feature;
+import io.barnabas.net.broker.http.HttpEncryption;
 import io.barnabas.net.broker.http.Router;
 import io.barnabas.net.broker.network.NetworkMonitor;
 import io.barnabas.net.broker.network.RelayedRpc;
@@ -131,7 +132,11 @@ final class NodeStartup {
         clients.requireFreePorts();
         EncryptedListeners encrypted = new EncryptedListeners(config);
         stopSteps.add("the certificates", encrypted::close);
-        NodeSite site = NodeSite.bind(config.http(), encrypted.first(), () -> describeObstacle(upgrade), stopSteps);
+        NodeSite site = NodeSite.bind(
+                config.http(),
+                new HttpEncryption(encrypted.first(), context.pending()),
+                () -> describeObstacle(upgrade),
+                stopSteps);
 
         obstacle = "the node is starting: reading its metadata";
         DataDirectory home = directories.metadata();
@@ -246,7 +251,8 @@ final class NodeStartup {
         }
         site.open(pages);
         if (config.http().registry().isPresent()) {
-            site.openRegistry(config.http().registry().get(), encrypted.first(), pages);
+            site.openRegistry(
+                    config.http().registry().get(), new HttpEncryption(encrypted.first(), context.pending()), pages);
         }
         stopSteps.add("leadership", () -> handOver(quorum, host, member, marker));
         stopSteps.add("the announcement of the stop", () -> services.events().announceStop(owner.stopCause()));

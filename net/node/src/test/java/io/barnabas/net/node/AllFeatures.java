@@ -12,6 +12,7 @@ import io.barnabas.net.broker.objectstore.ClusterStorage;
 import io.barnabas.net.broker.security.access.AccessControl;
 import io.barnabas.net.broker.security.login.HttpSignIn;
 import io.barnabas.net.broker.security.quota.ClientQuotas;
+import io.barnabas.net.feature.clients.SafeguardSurvey;
 import io.barnabas.net.feature.production.ProductionFeature;
 import io.barnabas.net.node.NodeServices.Monitoring;
 import io.barnabas.net.node.NodeServices.Options;
@@ -22,6 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Joins a fake broker with all features, which are registered but never started. */
 public final class AllFeatures {
@@ -45,7 +47,8 @@ public final class AllFeatures {
                         true,
                         new ProductionFeature.Site(Optional.empty(), List.of()),
                         Optional.empty(),
-                        Map::of));
+                        Map::of,
+                        new SafeguardSurvey.Settings(false, Set.of(), List.of(), false)));
     }
 
     public static NodeServices services(Broker broker) {

@@ -19,7 +19,9 @@ import io.barnabas.net.admin.AdminApi.Routing;
 import io.barnabas.net.admin.field.ReportJson;
 import io.barnabas.net.admin.field.Tag;
 import io.barnabas.net.admin.health.rules.ClusterCertificates;
+import io.barnabas.net.admin.health.rules.ClusterSafeguards;
 import io.barnabas.net.admin.health.rules.NodeCertificates;
+import io.barnabas.net.admin.health.rules.NodeSafeguards;
 import io.barnabas.net.admin.health.rules.Verdict;
 import io.barnabas.net.admin.message.AuditMessages;
 import io.barnabas.net.admin.message.ClientMessages;
@@ -123,6 +125,20 @@ public final class AdminApis {
             DESCRIBE_CLUSTER,
             ANY_NODE,
             new JsonEnvelope<>(Nothing.class, ClusterCertificates.class));
+
+    public static final AdminApi<Nothing, NodeSafeguards> NODE_SAFEGUARDS = row(
+            "node safeguards",
+            carrier(DESCRIBE_LOG_DIRS, 4, 10_450, "securing a running cluster"),
+            OTHER_NODE,
+            CHOSEN_NODE,
+            new JsonEnvelope<>(Nothing.class, NodeSafeguards.class));
+
+    public static final AdminApi<Nothing, ClusterSafeguards> CLUSTER_SAFEGUARDS = row(
+            "cluster safeguards",
+            carrier(DESCRIBE_LOG_DIRS, 4, 10_451, "securing a running cluster"),
+            OTHER_NODE,
+            ANY_NODE,
+            new JsonEnvelope<>(Nothing.class, ClusterSafeguards.class));
 
     /** The bytes of a node's heap from which it takes the limits on stored entries. */
     public static final AdminApi<Nothing, Long> HEAP_FOR_ENTRIES = row(

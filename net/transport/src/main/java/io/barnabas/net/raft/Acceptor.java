@@ -9,7 +9,6 @@ import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.frame.ArrivedFrame;
 import io.barnabas.net.frame.FrameReader;
 import io.barnabas.net.tls.OpenConnections;
-import io.barnabas.net.tls.RenewedContext;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
@@ -106,10 +105,7 @@ final class Acceptor {
                             return;
                         }
                         connections.add(channel);
-                        RenewedContext tls = transport.accepting();
-                        if (tls != null) {
-                            channel.pipeline().addLast(tls.newHandler(channel));
-                        }
+                        transport.encryptAccepted(channel);
                         FrameReader reader = new FrameReader(config.memory(), Hello.MAX_BYTES);
                         channel.pipeline().addLast(FRAMES, reader).addLast(new Greeter(reader));
                     }

@@ -2,7 +2,6 @@ package io.barnabas.net.raft;
 
 import io.barnabas.net.Sockets;
 import io.barnabas.net.frame.FrameReader;
-import io.barnabas.net.tls.RenewedContext;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
@@ -99,10 +98,7 @@ final class PeerDialer {
                 .handler(new ChannelInitializer<SocketChannel>() {
                     @Override
                     protected void initChannel(SocketChannel channel) {
-                        RenewedContext tls = transport.connecting();
-                        if (tls != null) {
-                            channel.pipeline().addLast(tls.newHandler(channel));
-                        }
+                        transport.encryptDialed(channel);
                         FrameReader reader = new FrameReader(
                                 transport.config().memory(), transport.config().maxFrameBytes());
                         channel.pipeline().addLast(Acceptor.FRAMES, reader).addLast(outcome.connecting());

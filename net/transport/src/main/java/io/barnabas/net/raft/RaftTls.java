@@ -1,5 +1,6 @@
 package io.barnabas.net.raft;
 
+import io.barnabas.net.common.config.Safeguard;
 import io.barnabas.net.common.security.PemIdentity;
 import io.barnabas.net.tls.RenewedContext;
 import io.barnabas.net.tls.TrustedCas;
@@ -11,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The files of mutual TLS between nodes, all PEM. Each end must show a certificate that one of the other's trusted ones
@@ -19,10 +21,15 @@ import java.util.Optional;
  * @param certificateChain {@code raft.ssl.certificate.chain.location}, this node's certificate and those above it
  * @param privateKey {@code raft.ssl.private.key.location}, not encrypted
  * @param trusted {@code raft.ssl.trust.certificates.location}, the certificates that vouch for those of nodes
+ * @param pending {@code security.pending}
  */
-public record RaftTls(Path certificateChain, Path privateKey, Path trusted) {
+public record RaftTls(Path certificateChain, Path privateKey, Path trusted, Set<Safeguard> pending) {
 
     private static final String PROTOCOL = "TLSv1.3";
+
+    public RaftTls(Path certificateChain, Path privateKey, Path trusted) {
+        this(certificateChain, privateKey, trusted, Set.of());
+    }
 
     /** Returns the TLS context of incoming connections; it is renewed when the files change. */
     RenewedContext accepting() throws IOException {

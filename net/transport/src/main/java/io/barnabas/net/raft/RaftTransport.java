@@ -1,6 +1,7 @@
 package io.barnabas.net.raft;
 
 import io.barnabas.metadata.rules.image.FeatureLevels;
+import io.barnabas.net.common.config.Safeguard;
 import io.barnabas.net.common.text.CatchUp;
 import io.barnabas.net.tls.RenewedContext;
 import io.netty.channel.Channel;
@@ -204,14 +205,27 @@ public final class RaftTransport {
         return hook;
     }
 
-    @Nullable
-    RenewedContext accepting() {
-        return accepting;
+    /** Adds TLS, if there is any, to a connection of another node. */
+    void encryptAccepted(Channel channel) {
+        RenewedContext tls = accepting;
+        if (tls != null) {
+            channel.pipeline()
+                    .addLast(
+                            isPending(Safeguard.TLS_FROM_NODES)
+                                    ? tls.ifClientUsesTls(() -> tls.newHandler(channel))
+                                    : tls.newHandler(channel));
+        }
     }
 
-    @Nullable
-    RenewedContext connecting() {
-        return connecting;
+    /** Adds TLS, if there is any, to a connection to another node. */
+    void encryptDialed(Channel channel) {
+        if (connecting != null && !isPending(Safeguard.TLS_TO_NODES)) {
+            channel.pipeline().addLast(connecting.newHandler(channel));
+        }
+    }
+
+    private boolean isPending(Safeguard safeguard) {
+        return config.tls().orElseThrow().pending().contains(safeguard);
     }
 
     /** Returns the threads, to be given back by {@link #release}. */

@@ -25,8 +25,6 @@ import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
 import org.bouncycastle.asn1.x509.Extension;
-import org.bouncycastle.asn1.x509.GeneralName;
-import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
 import org.bouncycastle.asn1.x509.SubjectKeyIdentifier;
@@ -67,12 +65,8 @@ public final class Authority {
 
     /** Creates a new authority of that name. */
     public static Authority create(String name) {
-        try {
-            KeyPair pair = newPair();
-            return certified(new X500Name("CN=" + name), pair, identifierOf(pair.getPublic()));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this Java runtime cannot generate keys", e);
-        }
+        KeyPair pair = newPair();
+        return certified(new X500Name("CN=" + name), pair, identifierOf(pair.getPublic()));
     }
 
     private static Authority certified(X500Name name, KeyPair pair, byte[] keyIdentifier) {
@@ -157,37 +151,39 @@ public final class Authority {
      * @param hosts the names and addresses under which clients connect to the node
      */
     public Issued issue(String name, Collection<String> hosts, Duration life) {
+        KeyPair pair = newPair();
+        return new Issued(
+                issue(new CertificateRequest(new X500Name("CN=" + name), List.copyOf(hosts), pair.getPublic()), life),
+                PemText.of(pair.getPrivate()));
+    }
+
+    /** Issues a certificate for a key that its owner has kept, and returns it as PEM. */
+    public String issue(CertificateRequest request, Duration life) {
         try {
-            KeyPair pair = newPair();
-            JcaX509v3CertificateBuilder builder = builder(name(), new X500Name("CN=" + name), pair.getPublic(), life);
-            addKeyIdentifiers(builder, identifierOf(pair.getPublic()), keyIdentifier());
+            JcaX509v3CertificateBuilder builder = builder(name(), request.subject(), request.key(), life);
+            addKeyIdentifiers(builder, identifierOf(request.key()), keyIdentifier());
             builder.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature));
             // A node is both server and client to the other nodes.
             builder.addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(new KeyPurposeId[] {
                 KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth
             }));
-            if (!hosts.isEmpty()) {
-                GeneralName[] names = hosts.stream()
-                        .distinct()
-                        .map(host ->
-                                new GeneralName(isAddress(host) ? GeneralName.iPAddress : GeneralName.dNSName, host))
-                        .toArray(GeneralName[]::new);
-                builder.addExtension(Extension.subjectAlternativeName, false, new GeneralNames(names));
+            if (!request.hosts().isEmpty()) {
+                builder.addExtension(Extension.subjectAlternativeName, false, request.names());
             }
-            return new Issued(PemText.of(List.of(signed(builder, key))), PemText.of(pair.getPrivate()));
+            return PemText.of(List.of(signed(builder, key)));
         } catch (GeneralSecurityException | CertIOException | OperatorCreationException e) {
-            throw new IllegalStateException("cannot create a certificate for " + name, e);
+            throw new IllegalStateException("cannot create a certificate for " + request.subject(), e);
         }
     }
 
-    private static boolean isAddress(String host) {
-        return host.indexOf(':') >= 0 || host.matches("[0-9.]+");
-    }
-
-    private static KeyPair newPair() throws GeneralSecurityException {
-        KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
-        generator.initialize(new ECGenParameterSpec(CURVE));
-        return generator.generateKeyPair();
+    static KeyPair newPair() {
+        try {
+            KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
+            generator.initialize(new ECGenParameterSpec(CURVE));
+            return generator.generateKeyPair();
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("this Java runtime cannot generate keys", e);
+        }
     }
 
     private static JcaX509v3CertificateBuilder builder(

@@ -1,6 +1,9 @@
 package io.barnabas.net.tls;
 
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.ssl.OptionalSslHandler;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.ReferenceCountUtil;
@@ -12,6 +15,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.slf4j.Logger;
@@ -102,6 +106,16 @@ public final class RenewedContext implements AutoCloseable {
             connections.add(channel, handler, loaded);
         }
         return handler;
+    }
+
+    /** Returns a handler that looks at a connection's first bytes, and makes way for the given handler if they are TLS. */
+    public ChannelHandler ifClientUsesTls(Supplier<SslHandler> handler) {
+        return new OptionalSslHandler(loaded.context()) {
+            @Override
+            protected SslHandler newSslHandler(ChannelHandlerContext channel, SslContext unused) {
+                return handler.get();
+            }
+        };
     }
 
     Loaded loaded() {

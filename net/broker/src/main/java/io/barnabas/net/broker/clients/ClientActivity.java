@@ -208,7 +208,7 @@ public final class ClientActivity {
     }
 
     /** Returns the time since the last request; 0 while there is a connection. */
-    synchronized long absentMs(long nowMs) {
+    public synchronized long absentMs(long nowMs) {
         return connections > 0 ? 0 : nowMs - usedMs;
     }
 

@@ -54,13 +54,15 @@ final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
     private final Supplier<Front> front;
     private final String prefix;
     private final ConnectionLimit limit;
+    private final HttpEncryption encryption;
     private @Nullable RevocationWatch watch;
 
     /** The rights of the request that is being answered. */
     private volatile Validity running = Validity.ALWAYS;
 
     /** @param limit the limit of connections, which does not close this one while a request is answered */
-    Exchange(Supplier<Front> front, String prefix, ConnectionLimit limit) {
+    Exchange(Supplier<Front> front, String prefix, ConnectionLimit limit, HttpEncryption encryption) {
+        this.encryption = encryption;
         this.prefix = prefix;
         this.front = front;
         this.limit = limit;
@@ -123,6 +125,7 @@ final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
         InetSocketAddress remote = (InetSocketAddress) channel.channel().remoteAddress();
         try {
             QueryStringDecoder decoded = new QueryStringDecoder(uri);
+            encryption.check(channel.channel(), decoded.path());
             Front asked = front.get();
             Grants grants = new Grants(asked.admit(decoded.path(), headers, remote));
             running = grants;

@@ -2,7 +2,6 @@ package io.barnabas.net.broker.http;
 
 import io.barnabas.net.ConnectionLimit;
 import io.barnabas.net.OpenFiles;
-import io.barnabas.net.tls.ListenerTls;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
@@ -24,7 +23,6 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
@@ -51,8 +49,7 @@ public final class HttpListener implements AutoCloseable {
     private volatile Front front;
 
     /** @param prefix is put before the path of every request */
-    private HttpListener(String host, int port, Optional<ListenerTls> tls, Front first, String prefix)
-            throws IOException {
+    private HttpListener(String host, int port, HttpEncryption tls, Front first, String prefix) throws IOException {
         this.front = first;
         ChannelFuture bound = new ServerBootstrap()
                 .group(loop)
@@ -64,7 +61,7 @@ public final class HttpListener implements AutoCloseable {
                             return;
                         }
                         connections.add(channel);
-                        tls.ifPresent(encrypting -> channel.pipeline().addLast(encrypting.newHandler(channel)));
+                        tls.addTo(channel);
                         channel.pipeline()
                                 .addLast(new IdleStateHandler(true, 0, 0, IDLE_S, TimeUnit.SECONDS))
                                 .addLast(new HttpServerCodec(new HttpDecoderConfig()
@@ -75,7 +72,7 @@ public final class HttpListener implements AutoCloseable {
                                 .addLast(new TooLargeText(MOST_BODY_BYTES))
                                 .addLast(new HttpObjectAggregator(MOST_BODY_BYTES))
                                 .addLast(new FlowControlHandler())
-                                .addLast(new Exchange(() -> front, prefix, limit));
+                                .addLast(new Exchange(() -> front, prefix, limit, tls));
                     }
                 })
                 .bind(host, port)
@@ -97,7 +94,7 @@ public final class HttpListener implements AutoCloseable {
      * @param reason why the node does not serve yet, for people and monitors
      * @throws IOException when the port is taken or the address is not this machine's
      */
-    public static HttpListener bind(String host, int port, Optional<ListenerTls> tls, Supplier<String> reason)
+    public static HttpListener bind(String host, int port, HttpEncryption tls, Supplier<String> reason)
             throws IOException {
         return new HttpListener(host, port, tls, new Notice(reason), "");
     }
@@ -107,8 +104,7 @@ public final class HttpListener implements AutoCloseable {
      *
      * @throws IOException when the port is taken or the address is not this machine's
      */
-    public static HttpListener bindRegistry(String host, int port, Optional<ListenerTls> tls, Router site)
-            throws IOException {
+    public static HttpListener bindRegistry(String host, int port, HttpEncryption tls, Router site) throws IOException {
         return new HttpListener(host, port, tls, site, RegistryRoute.PATH);
     }
 

@@ -4,8 +4,10 @@ import io.barnabas.net.broker.PeerAccess;
 import io.barnabas.net.broker.health.HealthCheck;
 import io.barnabas.net.broker.metrics.NodeMetrics;
 import io.barnabas.net.broker.security.access.AccessControl;
+import io.barnabas.net.broker.security.access.PendingSafeguards;
 import io.barnabas.net.broker.security.login.Identity;
 import io.barnabas.net.broker.security.login.Login;
+import io.barnabas.net.common.config.Safeguard;
 import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.proto.PageAnswer;
 import io.barnabas.net.proto.PageQuestion;
@@ -36,6 +38,7 @@ public final class Router implements Front {
     private final KnownHosts hosts;
     private final QueryParameters parameters;
     private final Optional<HttpLogins> logins;
+    private final PendingSafeguards pending;
 
     /**
      * @param pages by the prefix of their paths
@@ -48,7 +51,9 @@ public final class Router implements Front {
             Map<String, Page> pages,
             URL openApi,
             Optional<HttpLogins> logins,
+            PendingSafeguards pending,
             List<String> allowedHosts) {
+        this.pending = pending;
         this.parameters = new QueryParameters(openApi);
         this.hosts = new KnownHosts(broker, allowedHosts);
         this.others = new OtherNodes(broker);
@@ -79,20 +84,35 @@ public final class Router implements Front {
     @Override
     public Login admit(String path, HttpHeaders headers, InetSocketAddress remote) throws RefusedException {
         requireOwnPage(headers);
-        if (logins.isEmpty()) {
+        Login login = logins.isEmpty() ? Login.known(Identity.ANONYMOUS) : logIn(logins.get(), path, headers, remote);
+        if (!requiresLogin() && login.principal().equals(ListenerTls.ANONYMOUS) && !isForEverybody(path)) {
             // Monitors use host names of their own, and the metrics disclose little.
-            if (!isForEverybody(path) && !path.equals(MetricsPage.PATH)) {
+            if (!path.equals(MetricsPage.PATH)) {
                 hosts.require(headers.get(HttpHeaderNames.HOST, ""));
             }
-            return Login.known(Identity.ANONYMOUS);
+            if (logins.isPresent() && !pageAt(path).isPublic()) {
+                pending.note(
+                        List.of(Safeguard.HTTP_LOGINS, path),
+                        remote,
+                        () -> remote.getAddress().getHostAddress() + " requests " + path + " without a valid login");
+            }
         }
+        return login;
+    }
+
+    private boolean requiresLogin() {
+        return logins.isPresent() && !pending.has(Safeguard.HTTP_LOGINS);
+    }
+
+    private Login logIn(HttpLogins known, String path, HttpHeaders headers, InetSocketAddress remote)
+            throws RefusedException {
         try {
-            Login login = logins.get().loginOf(headers, remote);
+            Login login = known.loginOf(headers, remote);
             // A sign-out must outlast its own session.
             return path.startsWith(SessionPage.PATH) ? Login.known(login.identity()) : login;
         } catch (RefusedException e) {
             // A proxy's own credentials, or an old password that a browser keeps sending, must not prevent a sign-in.
-            if (isForEverybody(path) || pageAt(path).isPublic()) {
+            if (!requiresLogin() || isForEverybody(path) || pageAt(path).isPublic()) {
                 return Login.known(Identity.ANONYMOUS);
             }
             throw e;
@@ -122,9 +142,7 @@ public final class Router implements Front {
         if (page.isPublic()) {
             return page.answer(request);
         }
-        if (logins.isPresent()
-                && request.principal().equals(ListenerTls.ANONYMOUS)
-                && !isForEverybody(request.path())) {
+        if (requiresLogin() && request.principal().equals(ListenerTls.ANONYMOUS) && !isForEverybody(request.path())) {
             throw new RefusedException(401, "log in as a user of the cluster");
         }
         // A forwarded request has no query in its URI. It was checked by its first node, which may be of a later

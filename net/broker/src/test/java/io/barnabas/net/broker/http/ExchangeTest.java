@@ -10,7 +10,6 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -26,7 +25,7 @@ class ExchangeTest {
 
     @BeforeEach
     void bind() throws IOException {
-        listener = HttpListener.bind("127.0.0.1", 0, Optional.empty(), () -> "the node reads its logs");
+        listener = HttpListener.bind("127.0.0.1", 0, HttpEncryption.NONE, () -> "the node reads its logs");
     }
 
     @AfterEach

@@ -1,8 +1,11 @@
 package io.barnabas.net.node.settings;
 
+import io.barnabas.net.common.config.Safeguard;
+import io.barnabas.net.common.config.SecurityKeys;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Finds the ports of a node that other machines can use without authentication or without encryption. */
@@ -38,6 +41,11 @@ public final class OpenListeners {
                 && Stream.of(config.raft().metadataListener(), config.raft().partitionListener())
                         .anyMatch(address -> !address.isLoopback())) {
             open.add("the ports for other nodes accept anyone, who can then change all data");
+        }
+        Set<Safeguard> pending = SecurityKeys.pending(settings);
+        if (!pending.isEmpty()) {
+            open.add(SecurityKeys.PENDING.name() + "=" + Safeguard.words(pending)
+                    + " is set, so the node does not enforce these yet");
         }
         return open;
     }

@@ -108,6 +108,7 @@ record SecurityReader(Map<String, String> settings, Function<String, Path> path)
         if (!set.isEmpty() && set.size() < RAFT.size()) {
             problems.add(set.getFirst().refused(get(set.getFirst()), "set either all raft.ssl keys or none"));
         }
+
         if (set.isEmpty() && !isInsecure()) {
             listeners.stream()
                     .filter(listener -> !listener.isLoopback())
@@ -125,7 +126,8 @@ record SecurityReader(Map<String, String> settings, Function<String, Path> path)
                 ? Optional.of(new RaftTls(
                         path.apply(get(SecurityKeys.RAFT_CERTIFICATE_CHAIN)),
                         path.apply(get(SecurityKeys.RAFT_PRIVATE_KEY)),
-                        path.apply(get(SecurityKeys.RAFT_TRUSTED))))
+                        path.apply(get(SecurityKeys.RAFT_TRUSTED)),
+                        SecurityKeys.pending(settings)))
                 : Optional.empty();
     }
 

@@ -145,8 +145,9 @@ class RouterTest {
                                 true,
                                 plain.monitoring().site(),
                                 Optional.empty(),
-                                Map::of)));
-        HttpListener bound = HttpListener.bind("127.0.0.1", 0, Optional.empty(), () -> "the node starts");
+                                Map::of,
+                                plain.monitoring().safeguards())));
+        HttpListener bound = HttpListener.bind("127.0.0.1", 0, HttpEncryption.NONE, () -> "the node starts");
         bound.open(services.pages(Optional::empty, List.of("barnabas.example.org")));
         return bound;
     }
@@ -493,7 +494,7 @@ class RouterTest {
                 .propose(new MetadataCommand.AlterConfigs(
                         new ConfigResource.ClientMetrics("slow"), subscription, List.of()))
                 .get();
-        try (HttpListener site = HttpListener.bind("127.0.0.1", 0, Optional.empty(), () -> "the node starts");
+        try (HttpListener site = HttpListener.bind("127.0.0.1", 0, HttpEncryption.NONE, () -> "the node starts");
                 KafkaConsumer<String, String> consumer = new KafkaConsumer<>(
                         Map.of(
                                 "bootstrap.servers", "127.0.0.1:" + served.port(),

@@ -193,7 +193,21 @@ public final class SecurityKeys {
             Whether the node can listen without authentication on addresses that other machines can reach. Anyone who
             can reach such an address has all permissions.""");
 
+    public static final Setting<List<Safeguard>> PENDING = ACCESS.optional(
+            "security.pending",
+            ValueType.list("one of " + Safeguard.words(Set.of(Safeguard.values())), Safeguard::of),
+            "http-tls,acls",
+            """
+            What the node does not enforce yet, although it is configured. 'barnabas quorum secure' sets and removes this.
+            With tls-to-nodes, the node connects to other nodes without TLS. With tls-from-nodes, http-tls and http-logins,
+            it also accepts requests without them. With acls, it only logs what it would deny, except for changes of
+            users, ACLs and settings.""");
+
     private SecurityKeys() {}
+
+    public static Set<Safeguard> pending(Map<String, String> settings) {
+        return Set.copyOf(PENDING.find(settings).orElse(List.of()));
+    }
 
     /** The names of all these settings. */
     public static Set<String> names() {

@@ -36,7 +36,7 @@ public final class PemText {
         return text.toString();
     }
 
-    private static String block(String label, byte[] content) {
+    public static String block(String label, byte[] content) {
         return "-----BEGIN " + label + "-----\n"
                 + Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(content) + "\n-----END " + label
                 + "-----\n";

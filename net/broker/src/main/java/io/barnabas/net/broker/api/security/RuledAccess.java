@@ -12,7 +12,7 @@ final class RuledAccess {
     /** The error message for requests to read or change rules. */
     static final String NOT_APPLIED =
             "ACLs are not enforced, so every client has full access: set authorizer.class.name, as"
-                    + " 'barnabas quorum format --secure' does";
+                    + " 'barnabas quorum secure' does";
 
     private RuledAccess() {}
 

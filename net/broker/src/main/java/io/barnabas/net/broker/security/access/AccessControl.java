@@ -9,6 +9,7 @@ import io.barnabas.metadata.rules.access.ResourceKind;
 import io.barnabas.metadata.rules.access.ResourcePattern;
 import io.barnabas.net.RefusalLog;
 import io.barnabas.net.broker.security.login.Identity;
+import io.barnabas.net.common.config.Safeguard;
 import io.barnabas.net.common.security.AccessQuestion;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -32,6 +33,7 @@ public final class AccessControl {
     private final Supplier<AccessRules> rules;
     private final Function<String, Optional<String>> originals;
     private final UnaryOperator<String> governing;
+    private final PendingSafeguards pending;
 
     /**
      * How the access rules are applied.
@@ -60,10 +62,29 @@ public final class AccessControl {
             Supplier<AccessRules> rules,
             Function<String, Optional<String>> originals,
             UnaryOperator<String> governing) {
+        this(settings, rules, originals, governing, PendingSafeguards.NONE);
+    }
+
+    private AccessControl(
+            Settings settings,
+            Supplier<AccessRules> rules,
+            Function<String, Optional<String>> originals,
+            UnaryOperator<String> governing,
+            PendingSafeguards pending) {
+        this.pending = pending;
         this.governing = governing;
         this.settings = settings;
         this.rules = rules;
         this.originals = originals;
+    }
+
+    /** Returns this access control for a node that may not enforce everything yet. */
+    public AccessControl with(PendingSafeguards postponed) {
+        return new AccessControl(settings, rules, originals, governing, postponed);
+    }
+
+    public PendingSafeguards pending() {
+        return pending;
     }
 
     /** Returns a client's permissions by the rules as they are now. */
@@ -84,7 +105,7 @@ public final class AccessControl {
 
     /** Returns the access control as it would be after a change of the rules. */
     public AccessControl after(List<AccessRule> added, List<AccessRule> removed) {
-        return new AccessControl(settings, () -> rules.get().with(added, removed), originals, governing);
+        return new AccessControl(settings, () -> rules.get().with(added, removed), originals, governing, pending);
     }
 
     private final class Ruled implements Access {
@@ -115,10 +136,36 @@ public final class AccessControl {
             String name = kind == ResourceKind.TOPIC ? governing.apply(asked) : asked;
             AclDecision verdict = current.judge(caller, operation, kind, name);
             boolean allowed = isAllowed(verdict);
-            if (!allowed && audited) {
-                tell(operation, new ResourcePattern(kind, false, name), verdict);
+            if (allowed) {
+                return true;
             }
-            return allowed;
+            boolean isTolerated = isOnlyLogged(operation, kind);
+            if (audited && isTolerated) {
+                pending.note(
+                        List.of(caller.principal(), operation, kind, name),
+                        remote,
+                        () -> explain(what(operation, kind, name), verdict));
+            } else if (audited) {
+                String what = what(operation, kind, name);
+                AUDIT.refused(what, remote, explain(what, verdict));
+            }
+            return isTolerated;
+        }
+
+        /**
+         * Whether a denial is postponed. Whatever could give a client lasting permissions is denied from the start. So is a quiet check
+         * whether a permission on the cluster replaces those on topics, which would then not be checked and logged.
+         */
+        private boolean isOnlyLogged(Operation operation, ResourceKind kind) {
+            // The description of a token has its secret.
+            return pending.has(Safeguard.ACLS)
+                    && kind != ResourceKind.DELEGATION_TOKEN
+                    && switch (operation) {
+                        case ALTER_CONFIGS, CREATE_TOKENS, DESCRIBE_TOKENS -> false;
+                        case ALTER -> kind != ResourceKind.CLUSTER;
+                        case CREATE, CLUSTER_ACTION -> audited || kind != ResourceKind.CLUSTER;
+                        default -> true;
+                    };
         }
 
         private boolean isAllowed(AclDecision verdict) {
@@ -128,8 +175,11 @@ public final class AccessControl {
             };
         }
 
-        private void tell(Operation operation, ResourcePattern resource, AclDecision verdict) {
-            String what = caller.principal() + " may not " + operation + " " + resource;
+        private String what(Operation operation, ResourceKind kind, String name) {
+            return caller.principal() + " may not " + operation + " " + new ResourcePattern(kind, false, name);
+        }
+
+        private String explain(String what, AclDecision verdict) {
             String why = switch (verdict) {
                 case AclDecision.ByRule(AccessRule rule) -> "the matching ACL is: " + rule;
                 case AclDecision.NoRule ignored -> "no ACL allows it";
@@ -137,12 +187,13 @@ public final class AccessControl {
             if (caller.groups().contains(PossibleGroups.ALL)) {
                 why += "; the user's groups cannot be read from the token";
             }
-            AUDIT.refused(what, remote, what + " from " + remote.getAddress().getHostAddress() + ": " + why);
+            return what + " from " + remote.getAddress().getHostAddress() + ": " + why;
         }
 
         @Override
         public boolean allowsAny(Operation operation, ResourceKind kind) {
-            return isAllowed(current.judge(caller, operation, kind, SOME_NAME))
+            return isOnlyLogged(operation, kind)
+                    || isAllowed(current.judge(caller, operation, kind, SOME_NAME))
                     || current.allowsAny(caller, operation, kind);
         }
 

@@ -2,9 +2,7 @@ package io.barnabas.net.node;
 
 import com.google.protobuf.ByteString;
 import io.barnabas.net.admin.AdminApi;
-import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.AdminException;
-import io.barnabas.net.admin.health.rules.ClusterCertificates;
 import io.barnabas.net.admin.message.Nothing;
 import io.barnabas.net.node.data.DataDirectory;
 import io.barnabas.net.node.data.DataDirectoryException;
@@ -19,14 +17,13 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.MessageUtil;
 
-/** Asks the node on this machine for the certificates of its cluster. The node's own key serves as the login. */
-public final class CertificateQuery {
+/** Asks the node on this machine as another node would. The node's own key, if it has one, serves as the login. */
+public final class OwnNodeQuery {
 
-    private CertificateQuery() {}
+    private OwnNodeQuery() {}
 
     /** Fails when the node does not run, or does not accept the key in its files. */
-    public static ClusterCertificates ask(NodeConfig node) throws IOException {
-        AdminApi<Nothing, ClusterCertificates> api = AdminApis.CLUSTER_CERTIFICATES;
+    public static <A> A ask(NodeConfig node, AdminApi<Nothing, A> api) throws IOException {
         short version = api.carrier().version();
         ClientQuestion.Builder question = ClientQuestion.newBuilder()
                 .setApi(api.carrier().key().id)
