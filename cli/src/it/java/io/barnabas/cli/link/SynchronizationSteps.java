@@ -78,6 +78,7 @@ record SynchronizationSteps(ClusterFixture source, ClusterFixture standby, Path 
         source.succeed("acl add sync-anna read topic:sync-orders");
         source.succeed("acl add sync-anna write topic:sync-orders");
         source.succeed("quota set user:sync-anna produce=1MB");
+        source.succeed("space create sync-team. --max-groups 37");
         register(source, "sync-first", "int");
 
         standby.succeed("acl add sync-admin alter cluster");
@@ -91,6 +92,7 @@ record SynchronizationSteps(ClusterFixture source, ClusterFixture standby, Path 
             assertThat(shareStart()).isEqualTo(2);
             assertThat(setting(QUEUE, "share.auto.offset.reset")).isEqualTo("earliest");
             assertThat(standby.succeed("quota list")).contains("sync-anna");
+            assertThat(standby.succeed("space list")).contains("sync-team.", "of 37");
             assertThat(runAs(AUTHOR, standby, "schema list").out()).contains("sync-first");
             assertThat(standby.read(STRICT)).hasSize(1);
         });

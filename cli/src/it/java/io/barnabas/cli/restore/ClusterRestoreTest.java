@@ -85,6 +85,9 @@ class ClusterRestoreTest {
             old.backUpTo(store);
             fill(old);
             secure(old);
+            assertThat(old.run("space", "create", "team.", "--max-groups", "3", "--range", "retention.ms=1h..2d")
+                            .exit())
+                    .isZero();
             for (TopicPartition partition : TIERED) {
                 old.awaitUploaded(partition);
             }
@@ -279,6 +282,7 @@ class ClusterRestoreTest {
                 "quotas",
                 admin.describeClientQuotas(ClientQuotaFilter.all()).entities().get());
         state.put("schema", cluster.registry("/schemas/ids/2", ""));
+        state.put("space", cluster.run("space", "alter", "team.").out());
         return state;
     }
 
