@@ -441,6 +441,7 @@ public final class DiskWriter {
         } else if (ending.isDone()) {
             journal = null;
             suspended = false;
+            mustErase.set(true);
         }
     }
 
