@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -110,7 +111,7 @@ final class SpaceTotals {
         }
         reserved.computeIfAbsent(question, _ -> new HashMap<>()).put(id, new ArrayList<>(List.of(later)));
         Callbacks.whenComplete(
-                census.ask(question),
+                CompletableFuture.completedFuture(question).thenCompose(census::ask),
                 (others, _) -> thread.execute(() -> finish(limit, id, others == null ? List.of() : others)));
     }
 
