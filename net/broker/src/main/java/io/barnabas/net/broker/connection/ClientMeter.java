@@ -11,6 +11,9 @@ import java.net.InetSocketAddress;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.apache.kafka.common.message.FindCoordinatorResponseData;
+import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.network.ClientInformation;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -79,10 +82,25 @@ final class ClientMeter {
         if (throttleMs > 0) {
             current.throttled(throttleMs);
         }
-        short code = body == null ? 0 : errorCode(body);
+        // A client without an ACL gets no further than these requests, which have an error for each name.
+        short code = switch (body) {
+            case null -> 0;
+            case MetadataResponseData metadata ->
+                rejection(metadata.topics().stream().map(topic -> topic.errorCode()));
+            case FindCoordinatorResponseData found
+            when !found.coordinators().isEmpty() ->
+                rejection(found.coordinators().stream().map(one -> one.errorCode()));
+            default -> errorCode(body);
+        };
         if (code != 0) {
             current.failed(request, Errors.forCode(code));
         }
+    }
+
+    private static short rejection(Stream<Short> codes) {
+        return codes.filter(code -> code != 0 && ClientActivity.isRejection(Errors.forCode(code)))
+                .findFirst()
+                .orElse((short) 0);
     }
 
     private static short errorCode(ApiMessage body) {
