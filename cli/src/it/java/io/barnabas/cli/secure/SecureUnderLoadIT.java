@@ -96,7 +96,9 @@ class SecureUnderLoadIT {
                     "port");
             assertThat(succeeds(secure(1, "--create"))).contains("Restart this node");
             restart(1, load);
-            assertThat(succeeds(secure(1, "--create"))).contains("--accept for node 2, node 3");
+            Files.delete(Path.of(admin));
+            assertThat(succeeds(secure(1, "--create")))
+                    .contains("admin gets the password", "--accept for node 2, node 3");
             isRefused(secure(2, "--create"), "another node has a CA already");
             isRefused(secure(1, "--encrypt"), "node 2 has not restarted");
             for (int node : List.of(2, 3)) {
@@ -115,6 +117,8 @@ class SecureUnderLoadIT {
                 succeeds(secure(node, "--encrypt"));
                 restart(node, load);
             }
+            isRefused(secure(1, "--finish", "--force"), "no super user has logged in");
+            succeeds(Run.of("user", "list", "--client-config", admin));
             assertThat(get("http", "/metrics")).isEqualTo(200);
             assertThat(get("http", "/health/ready")).isEqualTo(200);
             isRefused(

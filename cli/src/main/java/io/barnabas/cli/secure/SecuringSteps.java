@@ -78,6 +78,13 @@ public final class SecuringSteps {
     /** Creates the CA and the user admin, and prepares this node. */
     public void create() throws IOException {
         if (Safeguards.isPrepared(node)) {
+            // The file may be lost, or --create on a second machine may have set another password.
+            if (files.canInvite()
+                    && Safeguards.missing(node).contains(Safeguard.HTTP_LOGINS)
+                    && !ask().hasProvedLogin()) {
+                files.addAdmin(node, Optional.empty(), this::warn);
+                out.println("At the next restart of this node, admin gets the password in " + files.clientSettings());
+            }
             return;
         }
         ClusterSafeguards cluster = ask();
@@ -94,8 +101,8 @@ public final class SecuringSteps {
             out.println("The user admin exists already. It keeps its password, and is a super user");
         } else {
             files.addAdmin(files.securedSettings(), Optional.empty(), this::warn);
-            out.println("The password of the super user admin is in " + files.clientSettings()
-                    + ". Back up that file and " + files.authorityKey());
+            out.println("The " + (cluster.hasAdmin() ? "new " : "") + "password of the super user admin is in "
+                    + files.clientSettings() + ". Back up that file and " + files.authorityKey());
         }
         prepare();
     }
@@ -209,11 +216,13 @@ public final class SecuringSteps {
         if (pending.remove(Safeguard.TLS_TO_NODES)) {
             refuse(ask().obstaclesToEncrypting());
             ClusterCertificates certificates = OwnNodeQuery.ask(node, AdminApis.CLUSTER_CERTIFICATES);
-            refuse(certificates
-                    .of(node.nodeId())
-                    .filter(NodeCertificates::isCurrent)
-                    .map(certificates::obstacles)
-                    .orElse(List.of("this node has not loaded its certificate files")));
+            refuse(
+                    certificates
+                            .of(node.nodeId())
+                            .filter(NodeCertificates::isCurrent)
+                            .map(certificates::obstacles)
+                            .orElse(List.of("this node has not loaded its certificate files")),
+                    "All nodes need certificates from one CA; use --request on each machine that has another. ");
             write(new SecureSettings.Edit(Map.of(SecurityKeys.PENDING.name(), Safeguard.words(pending)), Set.of()));
         }
     }

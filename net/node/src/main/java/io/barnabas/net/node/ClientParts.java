@@ -13,7 +13,6 @@ import io.barnabas.net.ConnectionLimit;
 import io.barnabas.net.OpenFiles;
 import io.barnabas.net.PeerRpc;
 import io.barnabas.net.Sockets;
-import io.barnabas.net.admin.health.rules.NodeSafeguards;
 import io.barnabas.net.broker.TopicTraffic;
 import io.barnabas.net.broker.clients.ClientRegistry;
 import io.barnabas.net.broker.connection.ApiTable;
@@ -222,7 +221,7 @@ final class ClientParts {
                                 Safeguards.isPrepared(config),
                                 Safeguards.missing(config),
                                 Safeguards.openListeners(config),
-                                config.clients().access().superUsers().contains("User:" + NodeSafeguards.ADMIN))));
+                                config.clients().access().superUsers())));
     }
 
     /** Creates the Kafka listeners, without binding their ports yet. */

@@ -48,7 +48,7 @@ public final class AllFeatures {
                         new ProductionFeature.Site(Optional.empty(), List.of()),
                         Optional.empty(),
                         Map::of,
-                        new SafeguardSurvey.Settings(false, Set.of(), List.of(), false)));
+                        new SafeguardSurvey.Settings(false, Set.of(), List.of(), Set.of())));
     }
 
     public static NodeServices services(Broker broker) {

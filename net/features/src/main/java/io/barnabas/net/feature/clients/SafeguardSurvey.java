@@ -9,6 +9,7 @@ import io.barnabas.net.admin.message.ClientMessages;
 import io.barnabas.net.admin.message.Nothing;
 import io.barnabas.net.broker.PeerAccess;
 import io.barnabas.net.broker.admin.AdminHandler;
+import io.barnabas.net.broker.clients.ClientActivity;
 import io.barnabas.net.broker.clients.ClientRegistry;
 import io.barnabas.net.broker.clock.ClusterClock;
 import io.barnabas.net.broker.extension.Extensions;
@@ -38,7 +39,7 @@ public final class SafeguardSurvey implements Feature {
 
     /** What the node's file says; see {@link NodeSafeguards}. */
     public record Settings(
-            boolean isPrepared, Set<Safeguard> missing, List<String> openListeners, boolean isAdminSuperUser) {}
+            boolean isPrepared, Set<Safeguard> missing, List<String> openListeners, Set<String> superUsers) {}
 
     public SafeguardSurvey(PeerAccess broker, Settings settings, PendingSafeguards pending, ClientRegistry registry) {
         this.broker = broker;
@@ -77,7 +78,11 @@ public final class SafeguardSurvey implements Feature {
                 settings.isPrepared(),
                 settings.missing().stream().sorted().toList(),
                 settings.openListeners(),
-                settings.isAdminSuperUser(),
+                settings.superUsers().contains("User:" + NodeSafeguards.ADMIN),
+                registry.all().stream()
+                        .map(ClientActivity::name)
+                        .anyMatch(client -> settings.superUsers().contains(client.user())
+                                && !settings.openListeners().contains(client.listener())),
                 nowMs - startMs,
                 Stream.concat(connections, pending.uses())
                         .sorted(Comparator.comparingLong(OpenUse::idleMs))

@@ -43,7 +43,17 @@ public record ClusterSafeguards(List<NodeSafeguards> nodes, List<Integer> silent
         List<String> found = obstaclesToEncrypting();
         where(node -> node.isPrepared() && node.missing().contains(Safeguard.TLS_TO_NODES))
                 .forEach(node -> found.add("node " + node + " has not restarted after --encrypt"));
+        if (found.isEmpty() && !hasProvedLogin()) {
+            found.add(
+                    "no super user has logged in within the last hour, or since the restarts, so you could be locked out; run"
+                            + " 'barnabas status' with the login of admin. If that fails, repeat --create on the first machine");
+        }
         return found;
+    }
+
+    /** Whether an administrator is known to have a working login. A node that has finished has checked that, and has restarted since. */
+    public boolean hasProvedLogin() {
+        return nodes.stream().anyMatch(node -> node.hasSeenSuperUser() || node.isSecure());
     }
 
     /** Returns the clients that the last step would cut off, unless they have been gone for a time. A restart forgets clients. */

@@ -10,6 +10,7 @@ import java.util.List;
  * @param missing what it does not enforce
  * @param openListeners its listeners without TLS or without authentication
  * @param isAdminSuperUser whether {@code super.users} has the user admin
+ * @param hasSeenSuperUser whether one has lately logged in on a listener that stays
  * @param uses what the last step would refuse, the most recent first
  */
 public record NodeSafeguards(
@@ -18,6 +19,7 @@ public record NodeSafeguards(
         List<Safeguard> missing,
         List<String> openListeners,
         boolean isAdminSuperUser,
+        boolean hasSeenSuperUser,
         long uptimeMs,
         List<OpenUse> uses) {
 
