@@ -169,10 +169,11 @@ final class SimulatedReplica implements ElectionRule.Surroundings, LeaderView.Sp
                 replicate(feed);
             }
             case Effect.Commit(long highWatermark) -> committed((int) highWatermark);
-            case Effect.Elected _ -> {
+            case Effect.Elected elected -> {
                 term = new Term(log.size());
                 elections.elected(time.nowNs());
-                cluster.guarantees.elected(machine, epoch(), log);
+                // While this effect has waited for the disk, the state may have moved on to a later epoch.
+                cluster.guarantees.elected(machine, elected.epoch(), log);
             }
             case Effect.Ready _ -> term.isServing = true;
             case Effect.LeadershipLost _ -> term = null;
