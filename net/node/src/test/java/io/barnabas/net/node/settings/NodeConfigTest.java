@@ -209,6 +209,7 @@ class NodeConfigTest {
                         Map.entry("super.users", ""),
                         Map.entry("allow.everyone.if.no.acl.found", "false"),
                         Map.entry("insecure.listeners", "false"),
+                        Map.entry("security.pending", "(none)"),
                         Map.entry("raft.ssl.certificate.chain.location", "(none)"),
                         Map.entry("raft.ssl.private.key.location", "(none)"),
                         Map.entry("raft.ssl.trust.certificates.location", "(none)"),
