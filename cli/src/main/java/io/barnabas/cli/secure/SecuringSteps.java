@@ -94,7 +94,7 @@ public final class SecuringSteps {
         }
         refuse(obstacles);
         files.makeKeys();
-        // Where nobody can log in yet, no application can depend on an earlier password.
+        // While no node accepts logins, no application uses the earlier password, so it may be replaced.
         if (cluster.hasAdmin()
                 && !cluster.where(one -> !one.missing().contains(Safeguard.HTTP_LOGINS))
                         .isEmpty()) {

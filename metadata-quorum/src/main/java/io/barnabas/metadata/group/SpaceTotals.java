@@ -18,8 +18,10 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.ToLongBiFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,8 +42,8 @@ final class SpaceTotals {
     private static final Optional<Shard.Rejection> UNDECIDED = Optional.of(new Shard.Rejection(
             GroupError.COORDINATOR_LOAD_IN_PROGRESS, "the coordinators are counting the ids of the space; try again"));
 
-    private final Map<Integer, Shard> shards;
-    private final GroupRecords records;
+    private final Set<Integer> shards;
+    private final ToLongBiFunction<Integer, Question> ids;
     private final Shard.Moment moment;
     private final Executor thread;
     private final Map<Limit, Refused> refused = new HashMap<>();
@@ -64,8 +66,20 @@ final class SpaceTotals {
     private record Refused(String reason, long countedMs, long loggedMs) {}
 
     SpaceTotals(Map<Integer, Shard> shards, GroupRecords records, Shard.Moment moment, Executor thread) {
+        this(
+                shards.keySet(),
+                (number, question) -> count(shards.get(number), number, question, records),
+                moment,
+                thread);
+    }
+
+    /**
+     * @param shards a view of those that this node coordinates
+     * @param ids counts the ids in any shard, as far as this node knows them
+     */
+    SpaceTotals(Set<Integer> shards, ToLongBiFunction<Integer, Question> ids, Shard.Moment moment, Executor thread) {
         this.shards = shards;
-        this.records = records;
+        this.ids = ids;
         this.moment = moment;
         this.thread = thread;
     }
@@ -116,9 +130,9 @@ final class SpaceTotals {
     }
 
     private void finish(Limit limit, String id, List<Count> others) {
-        Map<String, List<Consumer<Optional<Shard.Rejection>>>> ids =
+        Map<String, List<Consumer<Optional<Shard.Rejection>>>> asked =
                 Objects.requireNonNull(reserved.get(limit.question()));
-        List<Consumer<Optional<Shard.Rejection>>> waiting = Objects.requireNonNull(ids.remove(id));
+        List<Consumer<Optional<Shard.Rejection>>> waiting = Objects.requireNonNull(asked.remove(id));
         reserved.values().removeIf(Map::isEmpty);
         Optional<Shard.Rejection> rejection = UNDECIDED;
         try {
@@ -166,9 +180,9 @@ final class SpaceTotals {
     /** Counts this node's shards. */
     Count count(Question question) {
         return new Count(
-                List.copyOf(shards.keySet()),
-                shards.keySet().stream()
-                        .mapToLong(number -> count(number, question))
+                List.copyOf(shards),
+                shards.stream()
+                        .mapToLong(number -> ids.applyAsLong(number, question))
                         .sum(),
                 reservations(question));
     }
@@ -180,13 +194,13 @@ final class SpaceTotals {
     /** Counts all shards, without what other nodes have not stored yet. */
     private long estimate(Question question) {
         return IntStream.range(0, GroupShards.COUNT)
-                .mapToLong(number -> count(number, question))
+                .mapToLong(number -> ids.applyAsLong(number, question))
                 .sum();
     }
 
-    private long count(int number, Question question) {
+    private static long count(@Nullable Shard shard, int number, Question question, GroupRecords records) {
         boolean ofTransactions = question.total() == Total.TRANSACTIONAL_IDS;
-        Shard shard = shards.get(number);
+
         return shard == null || shard.isLoading()
                 ? records.count(number, question.prefix(), ofTransactions)
                 : shard.count(question.prefix(), ofTransactions);
