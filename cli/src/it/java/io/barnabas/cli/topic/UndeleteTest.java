@@ -104,8 +104,31 @@ class UndeleteTest {
                 .contains("12345");
     }
 
+    private static KafkaConsumer<String, String> consumer(TopicPartition partition) {
+        var consumer = new KafkaConsumer<>(
+                Map.of(
+                        "bootstrap.servers",
+                        CLUSTER.bootstrap(),
+                        "client.id",
+                        "running",
+                        "group.id",
+                        partition.topic(),
+                        "allow.auto.create.topics",
+                        "false"),
+                new StringDeserializer(),
+                new StringDeserializer());
+        consumer.assign(List.of(partition));
+        return consumer;
+    }
+
+    private static void pollUntilListed(KafkaConsumer<String, String> consumer, String topic, String text) {
+        await().pollInSameThread()
+                .until(() -> consumer.poll(Duration.ofMillis(200)).isEmpty()
+                        && CLUSTER.succeed("client list --topic " + topic).contains(text));
+    }
+
     @Test
-    void aConsumerOfALaterTopicOfTheNameHasToStopFirst() throws Exception {
+    void aConsumerAtTheEndOfALaterTopicOfTheNameHasToStopFirst() throws Exception {
         TopicPartition partition = filled("reused");
         String undelete = "topic undelete reused --id="
                 + CLUSTER.admin()
@@ -116,25 +139,35 @@ class UndeleteTest {
                         .topicId();
         CLUSTER.succeed("topic delete reused");
         filled("reused");
-        Map<String, Object> settings = Map.of(
-                "bootstrap.servers",
-                CLUSTER.bootstrap(),
-                "client.id",
-                "running",
-                "allow.auto.create.topics",
-                "false",
-                "auto.offset.reset",
-                "earliest");
-        try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
-            consumer.assign(List.of(partition));
-            await().pollInSameThread()
-                    .until(() -> !consumer.poll(Duration.ofMillis(20)).isEmpty());
+        try (var consumer = consumer(partition)) {
+            pollUntilListed(consumer, "reused", "running");
             CLUSTER.succeed("topic delete reused");
 
-            assertThat(CLUSTER.fail(undelete)).contains("would skip records", "running of User:ANONYMOUS");
-        }
+            assertThat(CLUSTER.fail(undelete)).contains("could skip records", "running of User:ANONYMOUS");
 
-        await().untilAsserted(() -> CLUSTER.succeed(undelete));
+            CLUSTER.succeed(undelete + " --ignore-clients");
+        }
+    }
+
+    @Test
+    void aConsumerThatHasFoundNoPositionHasToStopFirstButNoProducer() throws Exception {
+        TopicPartition partition = filled("missed");
+        CLUSTER.succeed("group reset-offsets missed --topic missed:0 --to-offset 1");
+        try (var producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", CLUSTER.bootstrap()), new StringSerializer(), new StringSerializer())) {
+            producer.send(new ProducerRecord<>("missed", "x")).get();
+            CLUSTER.succeed("topic delete missed");
+            try (var consumer = consumer(partition)) {
+                pollUntilListed(consumer, "missed", "topic 'missed' has been deleted");
+
+                assertThat(CLUSTER.fail("topic undelete missed"))
+                        .contains("running of User:ANONYMOUS")
+                        .doesNotContain("producer-");
+            }
+
+            await().untilAsserted(() -> CLUSTER.succeed("topic undelete missed"));
+        }
+        assertThat(positions("missed").get(partition).offset()).isOne();
     }
 
     @Test

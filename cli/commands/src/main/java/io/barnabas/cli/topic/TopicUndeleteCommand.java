@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
         name = "undelete",
         description = {
             "Bring back a topic that was deleted within the last day, with its records, its settings and the positions of its groups.",
-            "The name must be free, and enough replicas must be left on running nodes. 'barnabas topic list --deleted' shows the topics that are kept."
+            "The topic's consumers must be stopped, the name must be free, and enough replicas must be left on running nodes. 'barnabas topic list --deleted' shows the topics that are kept."
         },
         mixinStandardHelpOptions = true,
         footer = {
@@ -40,13 +40,19 @@ final class TopicUndeleteCommand extends ClientCommand implements Runnable {
     @Option(names = "--id", paramLabel = "ID", description = "The topic's id, if several deleted topics have the name.")
     private @Nullable String id;
 
+    @Option(
+            names = "--ignore-clients",
+            description =
+                    "Undelete although clients that may be consumers of the topic are connected. A consumer among them can skip records.")
+    private boolean ignoresClients;
+
     @Override
     public void run() {
         try (Admin admin = cluster.admin()) {
             AdminApiClient client = new AdminApiClient(cluster, admin);
-            List<Deleted> named = DeletedTopics.of(client).named(name);
-            Deleted topic = choose(named);
-            if (named.size() > 1) {
+            Deleted topic = choose(DeletedTopics.of(client).named(name));
+            // A name that is taken is the more useful reason.
+            if (topic.obstacle() == null && !ignoresClients) {
                 requireNoConsumers(client);
             }
             int unready = client.ask(
@@ -61,20 +67,25 @@ final class TopicUndeleteCommand extends ClientCommand implements Runnable {
         }
     }
 
-    /** Consumers commit by the topic's name, so a position in one topic of the name would skip records of the other. */
+    /**
+     * A running consumer would replace the position that comes back: with its own in a later topic of the name, or with the end of the log
+     * if it has found none meanwhile. A consumer that no node remembers is listed again, because it keeps asking for the topic.
+     */
     private void requireNoConsumers(AdminApiClient client) {
         List<String> consumers =
                 client.ask(AdminApis.CLIENT_LIST, new ClientMessages.Query(name, null, null, null)).clients().stream()
-                        .filter(one -> one.use().connections() > 0 && one.use().bytesOut() > 0)
+                        .filter(one -> one.use().connections() > 0)
+                        // A producer may hold records that it still retries.
+                        .filter(one -> one.use().bytesIn() == 0 || one.use().bytesOut() > 0)
                         .map(ClientMessages.Client::name)
                         // This command's own connections count under that id.
                         .filter(one -> !one.clientId().equals(ClusterClient.CLIENT_ID))
                         .map(one -> one.clientId() + " of " + one.user() + " at " + one.address())
                         .toList();
         if (!consumers.isEmpty()) {
-            throw new CommandFailedException("several topics have had the name '" + name
-                    + "', so running consumers may have positions of the wrong one, and would skip records;" + " stop "
-                    + Words.some(consumers) + ", and start them again after the undelete");
+            throw new CommandFailedException("a consumer that runs during the undelete could skip records of '" + name
+                    + "'; stop " + Words.some(consumers)
+                    + ", and start them again afterwards. If none of them is a consumer, add --ignore-clients");
         }
     }
 

@@ -1,5 +1,6 @@
 package io.barnabas.net.broker.clients;
 
+import io.barnabas.metadata.rules.image.PartitionIds;
 import io.barnabas.net.RefusalLog;
 import io.barnabas.net.admin.message.ClientMessages;
 import io.barnabas.net.admin.message.ClientMessages.Name;
@@ -87,9 +88,10 @@ public final class ClientActivity {
         long laterOut;
         long laterErrors;
         long changedMs;
+        boolean wasRead;
 
         void sample(long nowMs) {
-            if (in != laterIn || out != laterOut || errors != laterErrors) {
+            if (in != laterIn || wasRead || errors != laterErrors) {
                 changedMs = nowMs;
             }
             earlierIn = laterIn;
@@ -97,6 +99,7 @@ public final class ClientActivity {
             laterIn = in;
             laterOut = out;
             laterErrors = errors;
+            wasRead = false;
         }
     }
 
@@ -135,12 +138,15 @@ public final class ClientActivity {
         }
     }
 
+    /** Counts a fetch, also one without records, so that a consumer at the end of the log is listed. */
     public void read(UUID partitionId, long bytes) {
-        if (bytes > 0 && isCounted()) {
+        if (isCounted()) {
             user.bytesOut().add(bytes);
             synchronized (this) {
                 all.out += bytes;
-                of(partitionId).out += bytes;
+                Counts counts = of(partitionId);
+                counts.out += bytes;
+                counts.wasRead = true;
             }
         }
     }
@@ -154,8 +160,7 @@ public final class ClientActivity {
         if (!isCounted() || !isRejection(error)) {
             return;
         }
-        String reason = Controls.line(Words.shortened(
-                message == null || message.isEmpty() ? error.name() : error.name() + ": " + message, MAX_REASON_CHARS));
+        String reason = reason(error, message);
         failed(partitionId, reason);
         String line = Controls.line("rejected " + Words.shortened(what, MAX_REASON_CHARS) + " of " + name.user()
                         + " with client id '" + name.clientId() + "' from " + name.address())
@@ -166,9 +171,25 @@ public final class ClientActivity {
 
     /** Counts the error of a whole request, or of a partition in a fetch, if it {@link #isRejection is a rejection}. */
     public void failed(ApiKeys request, Errors error) {
-        if (isCounted() && isRejection(error)) {
+        // Tools ask for more of the cluster than a team may see, and do without it.
+        if (isCounted()
+                && isRejection(error)
+                && !(error == Errors.CLUSTER_AUTHORIZATION_FAILED
+                        && request.name().matches("(DESCRIBE|LIST)_.*"))) {
             failed(Optional.empty(), error.name() + " in " + request.name);
         }
+    }
+
+    /** Counts an error for a whole topic, under its first partition. */
+    public void missed(Optional<UUID> topicId, Errors error, String message) {
+        if (isCounted()) {
+            failed(topicId.map(id -> PartitionIds.of(id, 0)), reason(error, message));
+        }
+    }
+
+    private static String reason(Errors error, @Nullable String message) {
+        return Controls.line(Words.shortened(
+                message == null || message.isEmpty() ? error.name() : error.name() + ": " + message, MAX_REASON_CHARS));
     }
 
     private synchronized void failed(Optional<UUID> partitionId, String reason) {

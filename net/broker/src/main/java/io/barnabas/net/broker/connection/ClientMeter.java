@@ -13,7 +13,6 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.apache.kafka.common.message.FindCoordinatorResponseData;
-import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.network.ClientInformation;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -82,11 +81,10 @@ final class ClientMeter {
         if (throttleMs > 0) {
             current.throttled(throttleMs);
         }
-        // A client without an ACL gets no further than these requests, which have an error for each name.
+        // A client without an ACL gets no further than FindCoordinator, which has an error for each name.
         short code = switch (body) {
             case null -> 0;
-            case MetadataResponseData metadata ->
-                rejection(metadata.topics().stream().map(topic -> topic.errorCode()));
+
             case FindCoordinatorResponseData found
             when !found.coordinators().isEmpty() ->
                 rejection(found.coordinators().stream().map(one -> one.errorCode()));

@@ -4,6 +4,7 @@ import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.access.ResourceKind;
 import io.barnabas.metadata.rules.image.Endpoint;
+import io.barnabas.metadata.rules.image.KeptTopics;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.OffsetsTopic;
@@ -16,6 +17,7 @@ import io.barnabas.net.broker.NodeEndpoints;
 import io.barnabas.net.broker.api.AuthorizedOperations;
 import io.barnabas.net.broker.api.HashFloodSafe;
 import io.barnabas.net.broker.api.Proposals;
+import io.barnabas.net.broker.clients.ClientActivity;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.ChangeLog;
 import io.barnabas.net.broker.connection.CutOffNode;
@@ -29,6 +31,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -214,6 +217,7 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
                     .forEach(topic -> response.topics().add(describe(context, view, topic)));
         } else {
             named(request).forEach(topic -> response.topics().add(find(context, view, topic, refused)));
+            countErrors(context.client(), view.image(), response);
         }
         if (request.includeClusterAuthorizedOperations()) {
             response.setClusterAuthorizedOperations(AuthorizedOperations.ofCluster(context.access()));
@@ -226,6 +230,30 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
                             AuthorizedOperations.of(context.access(), ResourceKind.TOPIC, topic.name())));
         }
         return response;
+    }
+
+    /** Lets {@code client list} show who wants a topic that is forbidden or deleted. Such a client gets no further than this request. */
+    private static void countErrors(ClientActivity client, MetadataImage image, MetadataResponseData response) {
+        Set<String> unknown = new HashSet<>();
+        for (MetadataResponseTopic topic : response.topics()) {
+            Errors error = Errors.forCode(topic.errorCode());
+            if (error == Errors.UNKNOWN_TOPIC_OR_PARTITION) {
+                unknown.add(topic.name());
+            } else if (error != Errors.POLICY_VIOLATION && ClientActivity.isRejection(error)) {
+                // The refusal of a space is counted with its reason.
+                String name = Objects.toString(topic.name(), "");
+                client.missed(image.topic(name).map(TopicInfo::id), error, "topic '" + name + "'");
+            }
+        }
+        if (!unknown.isEmpty()) {
+            image.keptTopics().byId().values().stream()
+                    .map(KeptTopics.Kept::topic)
+                    .filter(topic -> unknown.contains(topic.name()))
+                    .forEach(topic -> client.missed(
+                            Optional.of(topic.id()),
+                            Errors.UNKNOWN_TOPIC_OR_PARTITION,
+                            "topic '" + topic.name() + "' has been deleted"));
+        }
     }
 
     /** Returns each requested topic once, as in Kafka, even if the request names it several times. */

@@ -28,7 +28,10 @@ export function TopicClients({ topic }) {
   return html`<div class="card"><${Answer} state=${state} what="the clients">${({ clients, warnings }) => html`
     ${warnings.map(warning => html`<div class="state warn" role="status"><div class="long">${warning}</div></div>`)}
     <${Paged} what="clients" empty="No client has used this topic in the last hour." rows=${clients} id=${one => JSON.stringify(one.name)} text=${label} columns=${[
-      { name: 'Client', show: one => html`<span class="name long">${label(one)}</span>` },
+      { name: 'User', show: one => html`<span class="name long">${one.name.user}</span>` },
+      { name: 'Client id', show: one => html`<span class="name long">${one.name.clientId}</span>` },
+      { name: 'Address', show: one => one.name.address },
+      { name: 'Written', right: true, show: one => bytes(one.use.bytesIn) },
       { name: 'Writes', right: true, show: one => `${bytes(one.use.bytesInPerSecond)}/s` },
       { name: 'Reads', right: true, show: one => `${bytes(one.use.bytesOutPerSecond)}/s` },
       { name: 'Busiest partitions', show: one => html`<span class="long">${Object.keys(one.partitions).join(' ')}</span>` },
