@@ -512,7 +512,9 @@ public final class MetadataRules {
 
     private static Outcome changeAccessRules(MetadataImage image, MetadataCommand.ChangeAccessRules change) {
         Security security = image.security();
-        return done(image.withSecurity(security.withRules(security.rules().with(change.added(), change.removed()))));
+        return done(SpaceRules.afterRemoval(
+                image.withSecurity(security.withRules(security.rules().with(change.added(), change.removed()))),
+                change.removed()));
     }
 
     private static Outcome changeUsers(MetadataImage image, MetadataCommand.ChangeUsers change) {

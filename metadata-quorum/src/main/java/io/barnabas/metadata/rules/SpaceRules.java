@@ -60,6 +60,20 @@ public final class SpaceRules {
                                 .withRules(image.security().rules().with(added, removed))));
     }
 
+    /** An owner has all ACLs of its space. A user who has lost one of them is no owner any more, and keeps the others as ordinary ACLs. */
+    static MetadataImage afterRemoval(MetadataImage image, List<AccessRule> removed) {
+        Spaces spaces = image.spaces();
+        for (AccessRule rule : removed) {
+            Space space = spaces.ofTopic(rule.pattern().name()).orElse(null);
+            if (space != null
+                    && space.rules().contains(rule)
+                    && !image.security().rules().contains(rule)) {
+                spaces = spaces.with(space.withoutOwner(rule.principal()));
+            }
+        }
+        return image.withSpaces(spaces);
+    }
+
     /** Returns why a space cannot exist beside the others. */
     public static Optional<String> validationError(Spaces others, String prefix, Space space) {
         if (!prefix.equals(space.prefix())) {
@@ -160,7 +174,8 @@ public final class SpaceRules {
                 .toList();
     }
 
-    private static boolean isRanged(MetadataImage image, TopicInfo topic, String key) {
+    /** Whether a topic needs a value of its own for a setting. */
+    public static boolean isRanged(MetadataImage image, TopicInfo topic, String key) {
         return !keepsEverything(topic.name(), topic.configs())
                 && image.spaces()
                         .ofTopic(topic.name())

@@ -2,6 +2,7 @@ package io.barnabas.metadata.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.metadata.rules.access.AccessRule;
 import io.barnabas.metadata.rules.access.Security;
 import io.barnabas.metadata.rules.image.ConfigResource;
 import io.barnabas.metadata.rules.image.MetadataImage;
@@ -75,6 +76,19 @@ class SpaceRulesTest {
         cluster.accept(alter("a.old", Map.of("segment.ms", "5000")));
         assertThat(cluster.refuse(new MetadataCommand.CreatePartitions("a.old", 6, List.of())))
                 .contains("may have 2 partitions, has 5, and would have 6");
+    }
+
+    @Test
+    void aUserWhoLosesAnAclOfTheSpaceIsNoOwnerUntilItIsNamedAgain() {
+        for (AccessRule rule : RANGED.rules()) {
+            cluster.accept(put(cluster, RANGED));
+            assertThat(cluster.image().security().rules().all()).containsExactlyInAnyOrderElementsOf(RANGED.rules());
+
+            cluster.accept(new MetadataCommand.ChangeAccessRules(List.of(), List.of(rule)));
+
+            assertThat(cluster.image().spaces().withPrefix("a.").orElseThrow().owners())
+                    .isEmpty();
+        }
     }
 
     @Test

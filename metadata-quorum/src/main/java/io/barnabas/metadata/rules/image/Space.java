@@ -103,6 +103,11 @@ public record Space(
         return prefix.substring(0, last) + (char) (prefix.charAt(last) + 1);
     }
 
+    public Space withoutOwner(String owner) {
+        return new Space(
+                prefix, owners.stream().filter(other -> !other.equals(owner)).toList(), defaults, ranges, totals);
+    }
+
     public Optional<Long> limit(Total total) {
         return Optional.ofNullable(totals.get(total));
     }
@@ -110,7 +115,11 @@ public record Space(
     /** Returns why one more is refused, with the space, the limit and the use. */
     public String refusal(Total total, long used, long wanted) {
         return "space '" + prefix + "' may have " + limit(total).orElseThrow() + " " + total.noun() + ", has " + used
-                + ", and would have " + wanted + "; delete unused ones, or ask an operator to raise the limit";
+                + ", and would have " + wanted
+                + (total == Total.TRANSACTIONAL_IDS
+                        ? "; use an existing id, wait until unused ones expire"
+                        : "; delete unused ones")
+                + ", or ask an operator to raise the limit";
     }
 
     /** Returns the ACLs of the owners. A schedule topic has those of its target. */
