@@ -2,7 +2,9 @@ package io.barnabas.net.feature.space;
 
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
+import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.Space;
+import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.message.Nothing;
 import io.barnabas.net.admin.message.SpaceMessages;
@@ -19,8 +21,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Knows the size of each space. Every node asks all others twice a second, so no node's failure stops the others. The last answer
- * of an absent node counts for as long as it is registered, since its disks still hold those bytes.
+ * Knows the size of each space. Every node asks all others twice a second, so no node's failure stops the others. The replicas
+ * of a fenced node count with the size of their running peers, which they will have when it has caught up.
  */
 final class SpaceBytes {
 
@@ -45,12 +47,20 @@ final class SpaceBytes {
             sizes.put(
                     space.prefix(),
                     space.topics(image.topics())
-                            .flatMap(topic -> topic.partitions().stream()
-                                    .flatMap(partition -> broker.replica(topic.id(), partition.partition()).stream()))
-                            .mapToLong(replica -> replica.status().sizeInBytes())
+                            .flatMapToLong(topic ->
+                                    topic.partitions().stream().mapToLong(partition -> share(image, topic, partition)))
                             .sum());
         }
         return new SpaceMessages.Sizes(sizes);
+    }
+
+    /** Returns the size of this node's replica, and its part of the replicas on fenced nodes. */
+    private long share(MetadataImage image, TopicInfo topic, PartitionInfo partition) {
+        long running = partition.replicas().stream().filter(image::isLive).count();
+        return broker.replica(topic.id(), partition.partition())
+                .map(replica ->
+                        replica.status().sizeInBytes() * partition.replicas().size() / Math.max(1, running))
+                .orElse(0L);
     }
 
     Task task() {
@@ -92,7 +102,7 @@ final class SpaceBytes {
 
     private synchronized void judge() {
         MetadataImage image = broker.image();
-        byNode.keySet().retainAll(image.nodes().keySet());
+        byNode.keySet().removeIf(node -> !image.isLive(node));
         Map<String, String> refusals = new HashMap<>();
         for (Space space : image.spaces().all()) {
             long used = of(space);
