@@ -217,8 +217,8 @@ public final class ProduceCommand extends ClientCommand implements Runnable {
                 Thread.sleep(SILENCE);
                 spec.commandLine()
                         .getErr()
-                        .println("waiting for the cluster to store the records; run 'barnabas status' to"
-                                + " check for problems");
+                        .println(
+                                "waiting for the cluster to store the records; run 'barnabas status' to check for problems, such as a full disk or space");
             } catch (InterruptedException e) {
                 // All are stored in time.
             }

@@ -85,7 +85,10 @@ public final class HealthCheck {
                                 .with(restricted(TransactionFindings.of(seen.hanging(), seen.ofFeatures()), access))
                                 .with(restricted(seen.ofFeatures(), access))
                                 .with(otherHistories())
-                        : HealthRule.verdict(seen.cluster().restrictedTo(topics)));
+                        : HealthRule.verdict(seen.cluster().restrictedTo(topics))
+                                .with(sources.stream()
+                                        .flatMap(source -> source.about(access).stream())
+                                        .toList()));
     }
 
     private static List<Finding> restricted(List<Finding> findings, Access access) {

@@ -73,7 +73,7 @@ public final class SpaceFeature implements Feature {
                 throw new RefusedException(e.status(), e.reason());
             }
         });
-        node.findings().add(_ -> CompletableFuture.supplyAsync(usage::findings, Thread::startVirtualThread));
+        node.findings().add(usage);
         node.metrics().add(() -> CompletableFuture.supplyAsync(usage::metrics, Thread::startVirtualThread));
     }
 

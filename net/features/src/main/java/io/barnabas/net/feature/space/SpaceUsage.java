@@ -8,9 +8,11 @@ import io.barnabas.metadata.rules.image.Space.Total;
 import io.barnabas.metadata.rules.image.Spaces;
 import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.admin.health.rules.Finding;
+import io.barnabas.net.admin.health.rules.Observation;
 import io.barnabas.net.admin.health.rules.Severity;
 import io.barnabas.net.admin.message.SpaceMessages;
 import io.barnabas.net.broker.BrokerView;
+import io.barnabas.net.broker.health.FindingSource;
 import io.barnabas.net.broker.metrics.Family;
 import io.barnabas.net.broker.metrics.Metric;
 import io.barnabas.net.broker.security.access.Access;
@@ -18,13 +20,14 @@ import io.barnabas.net.common.text.Words;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Shows what the spaces use, as a list, as findings and as metrics. All methods block. */
-final class SpaceUsage {
+/** Shows what the spaces use, as a list, as findings and as metrics. Listing and counting block. */
+final class SpaceUsage implements FindingSource {
 
     /** Counting reads the groups, so health checks and scrapes share a count for this long. */
     private static final long RECENT_NS = TimeUnit.SECONDS.toNanos(5);
@@ -35,7 +38,7 @@ final class SpaceUsage {
     private final BrokerView broker;
     private final MetadataQuorum quorum;
     private final SpaceBytes bytes;
-    private List<Amount> recent = List.of();
+    private volatile List<Amount> recent = List.of();
     private Spaces recentSpaces = Spaces.NONE;
     private long recentNs = System.nanoTime();
 
@@ -98,10 +101,22 @@ final class SpaceUsage {
         return recent;
     }
 
+    @Override
+    public CompletableFuture<List<Finding>> find(CompletableFuture<Observation> observed) {
+        return CompletableFuture.supplyAsync(() -> findings(limited().stream()), Thread::startVirtualThread);
+    }
+
+    @Override
+    public List<Finding> about(Access user) {
+        return findings(recent.stream()
+                .filter(amount ->
+                        user.allowsTopic(Operation.DESCRIBE, amount.space().prefix())));
+    }
+
     /** A full space is the problem of its team, so it is a warning. */
-    List<Finding> findings() {
-        List<String> near = limited().stream()
-                .filter(amount -> amount.used() > 0 && 100.0 * amount.used() >= (double) NEAR_PERCENT * amount.limit())
+    private static List<Finding> findings(Stream<Amount> amounts) {
+        List<String> near = amounts.filter(
+                        amount -> amount.used() > 0 && 100.0 * amount.used() >= (double) NEAR_PERCENT * amount.limit())
                 .map(amount -> amount.space().prefix() + " ("
                         + (amount.total() == Total.BYTES
                                 ? Words.size(amount.used()) + " of " + Words.size(amount.limit())
