@@ -59,6 +59,11 @@ public interface GroupCoordinator extends AutoCloseable {
         return CompletableFuture.completedFuture(new SpaceCensus.Count(List.of(), 0, 0));
     }
 
+    /** Reads the stored offsets of a group before any request that is submitted later takes effect. */
+    default CompletableFuture<List<GroupRecord.CommittedOffset>> offsetsSoFar(String group) {
+        return CompletableFuture.completedFuture(committedOffsets(group));
+    }
+
     /** Notes which share of its limits the last reading of the groups' lag has used. */
     default void reportLagLoad(double share) {}
 

@@ -372,6 +372,11 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
         return records.offsets(group);
     }
 
+    @Override
+    public CompletableFuture<List<GroupRecord.CommittedOffset>> offsetsSoFar(String group) {
+        return CompletableFuture.supplyAsync(() -> committedOffsets(group), thread);
+    }
+
     private <T> List<T> collect(Function<Shard, List<T>> listed) {
         return shards.values().stream()
                 .flatMap(shard -> listed.apply(shard).stream())

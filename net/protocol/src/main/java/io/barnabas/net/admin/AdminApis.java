@@ -16,7 +16,6 @@ import static org.apache.kafka.common.protocol.ApiKeys.METADATA;
 import io.barnabas.log.rules.DigestPage;
 import io.barnabas.net.admin.AdminApi.Permission;
 import io.barnabas.net.admin.AdminApi.Routing;
-import io.barnabas.net.admin.field.ReportJson;
 import io.barnabas.net.admin.field.Tag;
 import io.barnabas.net.admin.health.rules.ClusterCertificates;
 import io.barnabas.net.admin.health.rules.ClusterSafeguards;
@@ -331,8 +330,7 @@ public final class AdminApis {
             new JsonEnvelope<>(SpaceMessages.Replace.class, SpaceMessages.Replace.class) {
                 @Override
                 public String arguments(SpaceMessages.Replace order) {
-                    return order.prefix() + " from " + ReportJson.write(order.expected()) + " to "
-                            + ReportJson.write(order.wanted());
+                    return order.text();
                 }
 
                 @Override

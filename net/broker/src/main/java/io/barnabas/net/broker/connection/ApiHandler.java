@@ -1,5 +1,8 @@
 package io.barnabas.net.broker.connection;
 
+import io.barnabas.metadata.rules.group.GroupRecord;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.protocol.ApiMessage;
 
@@ -28,5 +31,10 @@ public interface ApiHandler<Q extends ApiMessage, A extends ApiMessage> {
     /** Whether the handler writes this request to the audit log, so that {@link ChangeLog} does not. */
     default boolean logsChangeItself(Q request) {
         return false;
+    }
+
+    /** Reads the offsets that a request may replace or delete, for the audit trail. Called just before {@link #handle}. */
+    default CompletionStage<List<GroupRecord.CommittedOffset>> offsetsBefore(Q request) {
+        return CompletableFuture.completedFuture(List.of());
     }
 }

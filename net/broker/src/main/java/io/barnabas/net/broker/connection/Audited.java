@@ -9,6 +9,8 @@ public enum Audited {
     RESETS,
     /** Only the topics that the handler creates on demand, which it logs itself. */
     NEW_TOPICS,
+    /** Only the open transactions that are aborted for a new producer or a tool, which the handler logs itself. */
+    ABORTS,
     NEVER;
 
     /** There is no default, so that an API of a newer Kafka library needs a decision. */
@@ -41,10 +43,10 @@ public enum Audited {
                     UNREGISTER_BROKER,
                     UPDATE_FEATURES -> ALWAYS;
             case OFFSET_COMMIT -> RESETS;
+            case INIT_PRODUCER_ID -> ABORTS;
             case METADATA, STREAMS_GROUP_HEARTBEAT -> NEW_TOPICS;
             // The ordinary work of producers and consumers.
             case PRODUCE,
-                    INIT_PRODUCER_ID,
                     ADD_PARTITIONS_TO_TXN,
                     ADD_OFFSETS_TO_TXN,
                     TXN_OFFSET_COMMIT,

@@ -158,6 +158,9 @@ final class ChangeEvents {
                         resources(resource.resourceType(), resource.resourceName()),
                         resource.configs().stream()
                                 .filter(_ -> changed.contains(target))
+                                .filter(config -> config.configOperation() != OpType.DELETE.id()
+                                        || !old.staysSet(
+                                                resource.resourceType(), resource.resourceName(), config.name()))
                                 .map(config -> setting(config.name(), config.configOperation(), config.value())
                                         + old.ofSetting(
                                                 resource.resourceType(), resource.resourceName(), config.name())));

@@ -6,6 +6,7 @@ import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.broker.events.AuditQueue;
 import io.barnabas.net.broker.events.EventLog;
+import io.barnabas.net.common.text.Controls;
 import io.barnabas.net.common.text.PropertiesText;
 import io.barnabas.tasks.Callbacks;
 import java.net.InetSocketAddress;
@@ -13,9 +14,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
@@ -44,17 +47,16 @@ public final class ChangeLog {
     private ChangeLog() {}
 
     /**
-     * Logs a request once it is answered, if it changes the cluster, and adds its changes to the history.
+     * Has a request handled. If it changes the cluster, logs it once it is answered, and adds its changes to the history.
      *
-     * @param before the metadata before the request was handled
+     * @param handling begins to handle the request, after the old values have been taken
      * @return the answer; cancelling it, as when the client leaves, does not keep a change from being logged
      */
     static CompletionStage<ApiMessage> follow(
             ApiHandler<ApiMessage, ApiMessage> handler,
             RequestContext context,
             ApiMessage request,
-            CompletionStage<ApiMessage> answer,
-            MetadataImage before,
+            Supplier<CompletionStage<ApiMessage>> handling,
             EventLog history,
             OffsetResets resets) {
         ApiKeys key = ApiKeys.forId(request.apiKey());
@@ -62,15 +64,27 @@ public final class ChangeLog {
         boolean mayBeChange = switch (Audited.of(key)) {
             case ALWAYS -> true;
             case RESETS -> mayBeReset;
-            case NEW_TOPICS, NEVER -> false;
+            case NEW_TOPICS, ABORTS, NEVER -> false;
         };
         if (!mayBeChange || PeerRequests.isFromPeer(context) || handler.logsChangeItself(request)) {
-            return answer;
+            return handling.get();
         }
-        Callbacks.watch(answer.thenAccept(done -> {
+        MetadataImage before = history.audit().image();
+        // A store that cannot be read fails the request too.
+        CompletionStage<OffsetChanges> offsets = handler.offsetsBefore(request)
+                .exceptionally(_ -> List.of())
+                .thenApply(stored -> new OffsetChanges(stored, before));
+        CompletionStage<ApiMessage> answer = handling.get();
+        Callbacks.watch(answer.thenAcceptBoth(offsets, (done, changes) -> {
             if (!(request instanceof OffsetCommitRequestData commit)
                     || resets.isReset(commit, (OffsetCommitResponseData) done)) {
-                tell(context, key, request, done, before, history.audit());
+                tell(
+                        context,
+                        key,
+                        request,
+                        done,
+                        () -> changes.of(request, done).or(() -> ChangeEvents.withOldValues(request, done, before)),
+                        history.audit());
             }
         }));
         Callbacks.watch(answer.thenAccept(done -> ChangeEvents.of(request, done, context.cause())
@@ -78,12 +92,13 @@ public final class ChangeLog {
         return answer.toCompletableFuture().copy();
     }
 
+    /** @param lines gives the changes in words, if the request is of a kind that has such a description */
     private static void tell(
             RequestContext context,
             ApiKeys key,
             ApiMessage request,
             ApiMessage answer,
-            MetadataImage before,
+            Supplier<Optional<List<String>>> lines,
             AuditQueue trail) {
         Set<String> refusals = new TreeSet<>();
         JsonNode results = MessageJson.write(answer, context.apiVersion());
@@ -104,17 +119,12 @@ public final class ChangeLog {
             return;
         }
         // A long request is cut, and has to be found by its topics all the same.
-        String subjects = Stream.of("name", "topicName", "topicNames", "resourceName")
-                .flatMap(field -> shown.findValues(field).stream())
-                .flatMap(value -> value.isArray() ? value.valueStream() : Stream.of(value))
-                .map(JsonNode::asText)
-                .distinct()
-                .collect(Collectors.joining(" "));
+        String subjects = names(Stream.of(shown));
         boolean hasEffect = refusals.isEmpty()
                 || results.valueStream()
                         .flatMap(part -> part.findValues("errorCode").stream())
                         .anyMatch(code -> code.asInt() == 0);
-        ChangeEvents.withOldValues(request, answer, before)
+        lines.get()
                 .orElse(hasEffect ? List.of((key + " " + subjects).strip() + ": " + shown + rejected) : List.of())
                 .forEach(change -> trail.changed(context.login().principal(), address(context), change));
         if (refusals.contains(Errors.REQUEST_TIMED_OUT.name())) {
@@ -123,12 +133,26 @@ public final class ChangeLog {
                     address(context),
                     (key + " " + subjects).strip() + UNKNOWN_OUTCOME + shown);
         } else if (!refusals.isEmpty()) {
+            // An answer with a result for each name tells which of them were rejected.
+            String named = names(results.valueStream()
+                    .flatMap(part -> part.findParents("errorCode").stream())
+                    .filter(result -> result.path("errorCode").asInt() != 0));
+            String rejectedSubjects = named.isEmpty() ? subjects : named;
             trail.rejected(
                     context.login().principal(),
                     address(context),
                     key + rejected,
-                    subjects.isEmpty() ? "" : "for " + subjects);
+                    rejectedSubjects.isEmpty() ? "" : "for " + rejectedSubjects);
         }
+    }
+
+    private static String names(Stream<JsonNode> parts) {
+        return parts.flatMap(part -> Stream.of("name", "topicName", "topicNames", "resourceName")
+                        .flatMap(field -> part.findValues(field).stream()))
+                .flatMap(value -> value.isArray() ? value.valueStream() : Stream.of(value))
+                .map(JsonNode::asText)
+                .distinct()
+                .collect(Collectors.joining(" "));
     }
 
     /** Adds a request to the trail that its API's permission has refused. The log has that as a denial. */
@@ -180,7 +204,8 @@ public final class ChangeLog {
                         context.login().principal(),
                         address(context),
                         order + ", rejected",
-                        description.equals(order) ? "" : "for " + description);
+                        ((description.equals(order) ? "" : "for " + description + " ") + "("
+                                + Controls.line(failure.reason()) + ")"));
     }
 
     /** Logs a request without adding it to the trail. */

@@ -1,7 +1,6 @@
 package io.barnabas.net.broker.connection;
 
 import io.barnabas.metadata.rules.access.AccessRules;
-import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.net.ConnectionLimit;
 import io.barnabas.net.RefusalLog;
 import io.barnabas.net.broker.clients.ClientActivity;
@@ -308,9 +307,13 @@ final class Connection extends ChannelInboundHandlerAdapter {
                 (ApiHandler<ApiMessage, ApiMessage>) request.api().handler();
         long sinceNs = System.nanoTime();
         try {
-            MetadataImage before = events.audit().image();
-            CompletionStage<ApiMessage> answer = handler.handle(context, request.message());
-            return ChangeLog.follow(handler, context, request.message(), answer, before, events, resets);
+            return ChangeLog.follow(
+                    handler,
+                    context,
+                    request.message(),
+                    () -> handler.handle(context, request.message()),
+                    events,
+                    resets);
         } finally {
             throttle.worked(sinceNs);
             latencies.of(key).local().recordSince(sinceNs);

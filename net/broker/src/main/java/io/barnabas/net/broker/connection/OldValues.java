@@ -1,5 +1,6 @@
 package io.barnabas.net.broker.connection;
 
+import io.barnabas.metadata.rules.SpaceRules;
 import io.barnabas.metadata.rules.access.QuotaEntity;
 import io.barnabas.metadata.rules.image.ConfigResource;
 import io.barnabas.metadata.rules.image.MetadataImage;
@@ -103,6 +104,15 @@ final class OldValues {
                 .orElse("");
     }
 
+    /** Whether unsetting leaves a topic's setting as it is, because its space has a range for it. */
+    boolean staysSet(byte type, String name, String key) {
+        return Type.forId(type) == Type.TOPIC
+                && before.filter(image -> image.topic(name)
+                                .filter(topic -> SpaceRules.isRanged(image, topic, key))
+                                .isPresent())
+                        .isPresent();
+    }
+
     Stream<String> ofSettings(byte type, String name) {
         return settings(type, name).map(settings -> "they were " + shown(settings)).stream();
     }
@@ -134,7 +144,7 @@ final class OldValues {
                 .orElse("");
     }
 
-    private static String was(Optional<String> value) {
+    static String was(Optional<String> value) {
         return " (was " + value.orElse("not set") + ")";
     }
 }

@@ -2,7 +2,6 @@ package io.barnabas.net.broker.connection;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.net.PeerRpc;
 import io.barnabas.net.broker.NodeEndpoints;
@@ -28,6 +27,7 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.apache.kafka.common.network.ClientInformation;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -170,12 +170,11 @@ public final class PeerRequests implements Peers {
                         .buffer());
             }
             ApiHandler<ApiMessage, ApiMessage> handler = (ApiHandler<ApiMessage, ApiMessage>) api.handler();
-            MetadataImage before = apis.events().audit().image();
-            CompletableFuture<ApiMessage> response = CompletableFuture.supplyAsync(
-                            () -> handler.handle(context, request), loops.longWork())
-                    .thenCompose(CompletionStage::toCompletableFuture);
+            Supplier<CompletionStage<ApiMessage>> handling =
+                    () -> CompletableFuture.supplyAsync(() -> handler.handle(context, request), loops.longWork())
+                            .thenCompose(CompletionStage::toCompletableFuture);
             // The response may complete on an event loop, which must not wait for records to be read from a disk.
-            return ChangeLog.follow(handler, context, request, response, before, apis.events(), new OffsetResets())
+            return ChangeLog.follow(handler, context, request, handling, apis.events(), new OffsetResets())
                     .toCompletableFuture()
                     .thenApplyAsync(
                             done -> {

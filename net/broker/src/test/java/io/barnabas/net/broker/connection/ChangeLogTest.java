@@ -2,7 +2,6 @@ package io.barnabas.net.broker.connection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.net.admin.message.Event;
 import io.barnabas.net.broker.clients.ClientActivity;
 import io.barnabas.net.broker.events.EventLog;
@@ -78,7 +77,7 @@ class ChangeLogTest {
                 null,
                 ClientActivity.NONE);
 
-        ChangeLog.follow((_, _) -> answer, context, request, answer, MetadataImage.EMPTY, history, new OffsetResets())
+        ChangeLog.follow((_, _) -> answer, context, request, () -> answer, history, new OffsetResets())
                 .toCompletableFuture()
                 .cancel(false);
         DeleteTopicsResponseData response = new DeleteTopicsResponseData();

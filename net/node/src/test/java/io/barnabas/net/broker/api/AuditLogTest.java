@@ -82,7 +82,6 @@ class AuditLogTest {
                         ApiKeys.SASL_AUTHENTICATE,
                         ApiKeys.PUSH_TELEMETRY,
                         ApiKeys.PRODUCE,
-                        ApiKeys.INIT_PRODUCER_ID,
                         ApiKeys.ADD_PARTITIONS_TO_TXN,
                         ApiKeys.ADD_OFFSETS_TO_TXN,
                         ApiKeys.TXN_OFFSET_COMMIT,

@@ -5,7 +5,10 @@ import io.barnabas.metadata.rules.image.Spaces;
 import io.barnabas.net.common.config.SettingText;
 import io.barnabas.net.common.security.AclBindings;
 import io.barnabas.net.common.text.AmountText;
+import io.barnabas.net.common.text.Controls;
+import io.barnabas.net.common.text.Words;
 import java.math.RoundingMode;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -28,7 +31,15 @@ public final class SpaceMessages {
 
     public static final String BYTES = name(Space.Total.BYTES);
 
+    /** The name of a total, and of a default. */
+    public static final String PARTITIONS = Space.PARTITIONS;
+
     private SpaceMessages() {}
+
+    /** Returns a limit or a use of a total in words. */
+    public static String amount(String total, long amount) {
+        return total.equals(BYTES) ? Words.size(amount) : Long.toString(amount);
+    }
 
     /** Returns the name of a total in requests, options and files. */
     public static String name(Space.Total total) {
@@ -81,6 +92,16 @@ public final class SpaceMessages {
                 limits.put(Space.Total.values()[TOTALS.indexOf(name)], limit);
             });
             return new Space(prefix, owners, defaults, parsed, limits);
+        }
+
+        /** Returns a line for each owner, total, default and range. */
+        public List<String> parts() {
+            List<String> parts = new ArrayList<>();
+            owners.forEach(owner -> parts.add("owner " + Controls.line(owner)));
+            totals.forEach((total, limit) -> parts.add("max-" + total + " " + amount(total, limit)));
+            defaults.forEach((key, value) -> parts.add("default " + key + "=" + Controls.line(value)));
+            ranges.forEach((key, range) -> parts.add("range " + key + "=" + range));
+            return parts;
         }
 
         /** Returns the ACLs that the owners get. */
@@ -165,7 +186,20 @@ public final class SpaceMessages {
             String prefix,
             @Nullable Definition expected,
             @Nullable Definition wanted,
-            boolean dryRun) {}
+            boolean dryRun) {
+
+        /** Describes the change for the audit trail. */
+        public String text() {
+            List<String> old = expected == null ? List.of() : expected.parts();
+            List<String> next = wanted == null ? List.of() : wanted.parts();
+            String added = next.stream().filter(part -> !old.contains(part)).collect(Collectors.joining(", "));
+            String removed = old.stream().filter(part -> !next.contains(part)).collect(Collectors.joining(", "));
+            return prefix
+                    + (expected == null ? " is created" : wanted == null ? " is deleted" : " is changed")
+                    + (added.isEmpty() ? "" : ", with " + added)
+                    + (removed.isEmpty() ? "" : " (had " + removed + ")");
+        }
+    }
 
     /** @param used by the names in {@link #TOTALS} */
     public record Use(Definition space, Map<String, Long> used) {}
@@ -177,7 +211,7 @@ public final class SpaceMessages {
      * The spaces that a user may see.
      *
      * @param isComplete whether the user may see all
-     * @param silentNodes the nodes that have not said how many bytes they hold; their last answers count
+     * @param silentNodes the nodes that have not said how many bytes they hold, which are therefore estimated
      */
     public record All(List<Use> spaces, boolean isComplete, List<Integer> silentNodes) {
 

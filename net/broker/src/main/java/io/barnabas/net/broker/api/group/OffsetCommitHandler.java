@@ -2,6 +2,7 @@ package io.barnabas.net.broker.api.group;
 
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.group.GroupError;
+import io.barnabas.metadata.rules.group.GroupRecord;
 import io.barnabas.metadata.rules.group.GroupRequest;
 import io.barnabas.metadata.rules.group.GroupRequest.OffsetToCommit;
 import io.barnabas.metadata.rules.group.GroupResponse;
@@ -41,6 +42,11 @@ public final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest
     public OffsetCommitHandler(Broker broker) {
         this.broker = broker;
         this.coordination = new Coordination(broker.groups());
+    }
+
+    @Override
+    public CompletionStage<List<GroupRecord.CommittedOffset>> offsetsBefore(OffsetCommitRequestData request) {
+        return broker.groups().offsetsSoFar(request.groupId());
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.barnabas.net.broker.api.group;
 
 import io.barnabas.metadata.rules.access.Operation;
+import io.barnabas.metadata.rules.group.GroupRecord;
 import io.barnabas.metadata.rules.group.GroupRequest;
 import io.barnabas.metadata.rules.group.GroupResponse;
 import io.barnabas.metadata.rules.group.GroupResponse.TopicPartition;
@@ -11,6 +12,7 @@ import io.barnabas.net.broker.api.HashFloodSafe;
 import io.barnabas.net.broker.api.NamedPartitions;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -33,6 +35,11 @@ public final class OffsetDeleteHandler implements ApiHandler<OffsetDeleteRequest
     public OffsetDeleteHandler(Broker broker) {
         this.broker = broker;
         this.coordination = new Coordination(broker.groups());
+    }
+
+    @Override
+    public CompletionStage<List<GroupRecord.CommittedOffset>> offsetsBefore(OffsetDeleteRequestData request) {
+        return broker.groups().offsetsSoFar(request.groupId());
     }
 
     @Override

@@ -1,13 +1,20 @@
 package io.barnabas.net.broker.api.transaction;
 
 import io.barnabas.metadata.ProducerIds;
+import io.barnabas.metadata.rules.group.GroupError;
+import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.metadata.rules.transaction.Producer;
+import io.barnabas.metadata.rules.transaction.TransactionPhase;
 import io.barnabas.metadata.rules.transaction.TransactionRequest;
 import io.barnabas.metadata.rules.transaction.TransactionResponse;
+import io.barnabas.metadata.rules.transaction.TransactionSummary;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.connection.ApiHandler;
+import io.barnabas.net.broker.connection.ChangeLog;
 import io.barnabas.net.broker.connection.CutOffNode;
 import io.barnabas.net.broker.connection.RequestContext;
+import io.barnabas.net.common.text.Controls;
+import io.barnabas.tasks.Callbacks;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -62,16 +69,40 @@ public final class InitProducerIdHandler implements ApiHandler<InitProducerIdReq
         Optional<Producer> known = request.producerId() < 0
                 ? Optional.empty()
                 : Optional.of(new Producer(request.producerId(), request.producerEpoch()));
-        return broker.groups()
-                .submit(new TransactionRequest.Begin(request.transactionalId(), request.transactionTimeoutMs(), known))
-                .thenApply(response -> switch (response) {
-                    case TransactionResponse.Identity(Producer producer) ->
-                        new InitProducerIdResponseData()
-                                .setProducerId(producer.id())
-                                .setProducerEpoch(producer.epoch());
-                    default ->
-                        failed(TransactionErrors.of(response, context.apiVersion() >= FIRST_VERSION_WITH_FENCED));
-                });
+        // A tool that aborts a transaction sends the same request as a producer that has restarted.
+        Optional<CompletableFuture<TransactionResponse>> before = known.isPresent()
+                ? Optional.empty()
+                : Optional.of(broker.groups().submit(new TransactionRequest.Describe(request.transactionalId())));
+        CompletableFuture<TransactionResponse> begun = broker.groups()
+                .submit(new TransactionRequest.Begin(request.transactionalId(), request.transactionTimeoutMs(), known));
+        before.ifPresent(described ->
+                Callbacks.watch(described.thenAcceptBoth(begun, (state, answer) -> logAbort(context, state, answer))));
+        return begun.thenApply(response -> switch (response) {
+            case TransactionResponse.Identity(Producer producer) ->
+                new InitProducerIdResponseData().setProducerId(producer.id()).setProducerEpoch(producer.epoch());
+            default -> failed(TransactionErrors.of(response, context.apiVersion() >= FIRST_VERSION_WITH_FENCED));
+        });
+    }
+
+    private void logAbort(RequestContext context, TransactionResponse before, TransactionResponse answer) {
+        boolean isRefused = answer instanceof TransactionResponse.Failed failed
+                && failed.error() != GroupError.CONCURRENT_TRANSACTIONS;
+        if (before instanceof TransactionResponse.Described(TransactionSummary open)
+                && open.phase() == TransactionPhase.ONGOING
+                && !isRefused) {
+            ChangeLog.changed(
+                    context.login().principal(),
+                    context.remote(),
+                    Controls.line("Aborted the open transaction of " + open.transactionalId() + " in "
+                            + open.partitions().stream()
+                                    .flatMap(one -> broker.image().topic(one.topicId()).stream())
+                                    .map(TopicInfo::name)
+                                    .distinct()
+                                    .sorted()
+                                    .toList()
+                            + ", and fenced its producer"),
+                    broker.events());
+        }
     }
 
     private static InitProducerIdResponseData failed(Errors error) {
