@@ -8,6 +8,7 @@ import io.barnabas.cli.ClusterFixture;
 import io.barnabas.cli.Run;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.net.common.kafkaclient.KafkaConnection;
+import io.barnabas.net.common.text.PropertiesText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -22,6 +23,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -30,6 +32,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
@@ -40,6 +44,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData;
@@ -145,6 +150,19 @@ class SharedClusterTest {
                 .contains("space 'pay.'", "unlimited");
         assertThat(anna.apply("config unset topic:pay.orders retention.ms").out())
                 .contains("keeps its space's default");
+        CLUSTER.succeed("space alter pay. --max-partitions 1");
+        CLUSTER.succeed("space alter secret. --max-partitions 1");
+        CLUSTER.create("secret.plans", 1);
+        await().untilAsserted(() -> assertThat(anna.apply("status").out())
+                .contains("pay. (1 of 1 partitions)")
+                .doesNotContain("secret."));
+        Properties login = PropertiesText.read(directory.resolve("anna"));
+        login.put("bootstrap.servers", CLUSTER.secureAddress());
+        try (var stray = new KafkaProducer<>(login, new StringSerializer(), new StringSerializer())) {
+            assertThatThrownBy(() -> stray.partitionsFor("secret.plans")).isInstanceOf(AuthorizationException.class);
+        }
+        assertThat(CLUSTER.succeed("client list --topic secret.plans"))
+                .contains("User:anna", "TOPIC_AUTHORIZATION_FAILED");
         assertThat(anna.apply("space list").out()).contains("pay.").doesNotContain("secret.");
         assertThat(anna.apply("client list").out())
                 .contains("User:anna", "pay.orders:")
@@ -161,7 +179,7 @@ class SharedClusterTest {
         await("the deletion is in the trail")
                 .until(() ->
                         CLUSTER.succeed("audit --user anna --topic pay.orders").contains("Deleted"));
-        assertThat(CLUSTER.succeed("audit")).contains("anna").doesNotContain("a-Secret");
+        assertThat(CLUSTER.succeed("audit")).contains("anna").doesNotContain("a-Secret", "retention.ms unset");
     }
 
     /** Only a leader that has all listeners takes all groups, and that is node 1. */
@@ -249,6 +267,29 @@ class SharedClusterTest {
     }
 
     @Test
+    void aDeletionMakesRoomWhileANodeIsDown() throws Exception {
+        CLUSTER.succeed("space create away. --max-bytes 250KB");
+        CLUSTER.succeed("topic create away.old --partitions 1 --replication-factor 3");
+        try (var producer = producer(Map.of())) {
+            producer.send(new ProducerRecord<>("away.old", "x".repeat(102_400))).get();
+        }
+        await().untilAsserted(() ->
+                assertThat(CLUSTER.succeed("space list")).containsPattern("away\\..* 30\\d(\\.\\d)? KB of"));
+        CLUSTER.nodes().stop(3);
+        try {
+            await().untilAsserted(() ->
+                    assertThat(CLUSTER.succeed("space list")).containsPattern("away\\..* 30\\d(\\.\\d)? KB of"));
+
+            CLUSTER.succeed("topic delete away.old");
+
+            await().untilAsserted(
+                            () -> assertThat(CLUSTER.succeed("space list")).containsPattern("away\\..* 0 B\\w* of"));
+        } finally {
+            CLUSTER.nodes().start(3);
+        }
+    }
+
+    @Test
     void theTrailHasOldAndNewValuesAfterARestart() throws Exception {
         CLUSTER.succeed("topic create traced --config retention.ms=1000001");
         CLUSTER.succeed("config set topic:traced retention.ms=2000002");
@@ -264,6 +305,54 @@ class SharedClusterTest {
     }
 
     @Test
+    void theTrailHasOldOffsetsOldLimitsAndAborts() throws Exception {
+        CLUSTER.create("rewound", 2);
+        TopicPartition first = new TopicPartition("rewound", 0);
+        CLUSTER.write(first, 0, 9);
+        CLUSTER.succeed("group reset-offsets readers --topic rewound:0 --to-offset 7");
+        CLUSTER.succeed("group reset-offsets readers --topic rewound --to-offset 0");
+        CLUSTER.admin()
+                .deleteConsumerGroupOffsets("readers", Set.of(first))
+                .all()
+                .get();
+        try (var open = producer(Map.of("transactional.id", "stuck"))) {
+            open.initTransactions();
+            open.beginTransaction();
+            open.send(new ProducerRecord<>("rewound", "x")).get();
+            CLUSTER.succeed("transaction abort stuck");
+        }
+        CLUSTER.succeed("space create grown. --owner eve --max-groups 3");
+        CLUSTER.succeed("space alter grown. --max-groups 4");
+
+        await().untilAsserted(() -> assertThat(CLUSTER.succeed("audit"))
+                .contains(
+                        "Reset offsets in rewound of group readers: partition 0 to 7 (was not set)",
+                        "partition 0 to 0 (was 7)",
+                        "Aborted the open transaction of stuck in [rewound]",
+                        "Deleted offsets in rewound of group readers: partition 0 (was 0)",
+                        "grown. is changed, with max-groups 4 (had max-groups 3)"));
+    }
+
+    @Test
+    void aUserHasNoMoreConnectionsThanItsQuotaAllows() throws Exception {
+        Function<String, Run> carl = user("carl");
+        CLUSTER.succeed("quota set user:carl max-connections=8");
+        Properties login = PropertiesText.read(directory.resolve("carl"));
+        login.putAll(Map.of("bootstrap.servers", CLUSTER.secureAddress(), "client.id", "greedy"));
+        List<Admin> clients =
+                Stream.generate(() -> Admin.create(login)).limit(12).toList();
+        try {
+            await().untilAsserted(() -> assertThat(CLUSTER.succeed("client list"))
+                    .contains("Last error of greedy (User:carl)", "allows User:carl 8 connections to each node"));
+            assertThat(user("dora").apply("topic list").exit()).isZero();
+        } finally {
+            clients.forEach(client -> client.close(Duration.ZERO));
+        }
+
+        assertThat(carl.apply("topic list").exit()).isZero();
+    }
+
+    @Test
     void aNodeThatHasLostItsUnsentEntriesShowsAGap() throws Exception {
         CLUSTER.create("earlier", 1);
         await().until(() -> CLUSTER.succeed("audit --topic earlier").contains("User:"));
@@ -272,6 +361,22 @@ class SharedClusterTest {
         CLUSTER.nodes().start(2);
 
         await().until(() -> CLUSTER.succeed("audit").contains("GAP: Node 2 has started with an empty disk"));
+    }
+
+    @Test
+    void aFileWhoseTopicsFitOnlyOneByOneChangesNothing() throws Exception {
+        CLUSTER.succeed("space create shop. --max-partitions 4");
+        CLUSTER.create("shop.a", 1);
+        Path file = Files.writeString(directory.resolve("shop.yaml"), """
+        topics:
+          shop.a: {partitions: 3}
+          shop.b: {partitions: 2}
+        ...
+        """);
+
+        assertThat(CLUSTER.fail("apply " + file)).contains("may have 4 partitions, has 1, and would have 5");
+
+        assertThat(CLUSTER.succeed("space list")).containsPattern("shop\\. +1 of 4");
     }
 
     @Test

@@ -319,7 +319,7 @@ final class RestoredSettings {
             return;
         }
         SpaceClient client = new SpaceClient(new AdminApiClient(target.cluster(), target.admin()));
-        Map<String, SpaceMessages.Definition> present = client.find().stream()
+        Map<String, SpaceMessages.Definition> present = client.find(false).stream()
                 .flatMap(all -> all.definitions().stream())
                 .collect(Collectors.toMap(SpaceMessages.Definition::prefix, space -> space));
         for (String prefix : lacking(old, present, "these spaces already exist and keep their current limits")) {

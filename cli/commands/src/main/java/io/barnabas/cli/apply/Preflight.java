@@ -12,6 +12,7 @@ import io.barnabas.cli.apply.rules.Lockout;
 import io.barnabas.cli.apply.rules.Mistake;
 import io.barnabas.cli.apply.rules.Resource;
 import io.barnabas.cli.apply.rules.Section;
+import io.barnabas.cli.apply.rules.SpaceRoom;
 import io.barnabas.cli.apply.rules.Stage;
 import io.barnabas.cli.apply.rules.Unmanaged;
 import io.barnabas.cli.registry.RegistryClient;
@@ -74,6 +75,7 @@ final class Preflight {
         });
         checkKeysOfNodes(plan.changes());
         checkReplicas(plan.changes());
+        checkRoom(SpaceRoom.growth(plan.changes()));
         checkDeletions(plan.stages().getOrDefault(Stage.DELETED_TOPICS, List.of()));
         checkRegistry(plan.changes());
         for (Stage stage : List.of(Stage.DELETED_SPACES, Stage.SPACES)) {
@@ -85,6 +87,15 @@ final class Preflight {
             checkGroups(plan.changes());
         }
         return mistakes;
+    }
+
+    private void checkRoom(List<Change> growth) {
+        if (!growth.isEmpty()) {
+            clients.spaces().find(true).stream()
+                    .flatMap(all -> all.spaces().stream())
+                    .flatMap(use -> SpaceRoom.excess(use, growth).stream())
+                    .forEach(excess -> refuse(excess.getKey().resource(), "partitions", excess.getValue()));
+        }
     }
 
     private void checkGroups(List<Change> changes) {

@@ -287,7 +287,7 @@ final class StateReader {
 
     /** Topics have the defaults of their spaces, and some ACLs belong to spaces. */
     private void readSpaces() {
-        Optional<SpaceMessages.All> found = clients.spaces().find();
+        Optional<SpaceMessages.All> found = clients.spaces().find(false);
         found.ifPresent(all -> all.definitions().forEach(space -> into.spaces().put(space.prefix(), space)));
         if (found.isEmpty() && into.sections().remove(Section.SPACES)) {
             state.absent().put(Section.SPACES, "the cluster has no spaces");

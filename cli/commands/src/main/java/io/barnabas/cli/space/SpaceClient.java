@@ -7,9 +7,7 @@ import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.admin.message.SpaceMessages;
 import io.barnabas.net.admin.message.SpaceMessages.Definition;
 import io.barnabas.net.common.text.Causes;
-import io.barnabas.net.common.text.Controls;
 import io.barnabas.net.common.text.Spelling;
-import io.barnabas.net.common.text.Words;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Objects;
@@ -20,10 +18,10 @@ import org.jspecify.annotations.Nullable;
 /** Reads and changes the spaces of a cluster. */
 public record SpaceClient(AdminApiClient client) {
 
-    /** Returns the spaces without their use; empty for a cluster that does not support them. */
-    public Optional<SpaceMessages.All> find() {
+    /** Returns the spaces; empty for a cluster that does not support them. */
+    public Optional<SpaceMessages.All> find(boolean withUse) {
         try {
-            return Optional.of(client.ask(AdminApis.SPACE_LIST, new SpaceMessages.Query(false)));
+            return Optional.of(client.ask(AdminApis.SPACE_LIST, new SpaceMessages.Query(withUse)));
         } catch (CommandFailedException e) {
             if (e.getCause() instanceof AdminException refusal && refusal.isUnsupported()
                     || e.isCausedBy(UnsupportedVersionException.class)) {
@@ -72,13 +70,6 @@ public record SpaceClient(AdminApiClient client) {
 
     /** Prints a line for each part of a space. */
     static void print(PrintWriter out, Definition space) {
-        space.owners().forEach(owner -> out.println("  owner " + Controls.line(owner)));
-        space.totals().forEach((total, limit) -> out.println("  max-" + total + " " + amount(total, limit)));
-        space.defaults().forEach((key, value) -> out.println("  default " + key + "=" + Controls.line(value)));
-        space.ranges().forEach((key, range) -> out.println("  range " + key + "=" + range));
-    }
-
-    static String amount(String total, long amount) {
-        return total.equals(SpaceMessages.BYTES) ? Words.size(amount) : Long.toString(amount);
+        space.parts().forEach(part -> out.println("  " + part));
     }
 }

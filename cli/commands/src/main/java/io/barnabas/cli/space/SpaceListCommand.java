@@ -35,7 +35,7 @@ final class SpaceListCommand extends ClientCommand implements Runnable {
             spec.commandLine()
                     .getErr()
                     .println("warning: nodes " + all.silentNodes()
-                            + " have not answered, so their bytes are out of date or missing");
+                            + " have not answered, so their bytes are estimated from the other replicas");
         }
     }
 
@@ -46,8 +46,8 @@ final class SpaceListCommand extends ClientCommand implements Runnable {
             Long limit = use.space().totals().get(total);
             row.put(
                     total.replace('-', ' '),
-                    SpaceClient.amount(total, use.used().getOrDefault(total, 0L))
-                            + (limit == null ? "" : " of " + SpaceClient.amount(total, limit)));
+                    SpaceMessages.amount(total, use.used().getOrDefault(total, 0L))
+                            + (limit == null ? "" : " of " + SpaceMessages.amount(total, limit)));
         }
         row.put(
                 "owners",
