@@ -59,14 +59,9 @@ final class SteadyTeam implements AutoCloseable {
         }
     }
 
-    /** Returns the 99th percentile of the time to write a record since the last call. */
-    double takeP99Ms() {
-        long[] sorted = Stream.generate(latenciesNs::poll)
-                .takeWhile(Objects::nonNull)
-                .mapToLong(Long::longValue)
-                .sorted()
-                .toArray();
-        return sorted[sorted.length * 99 / 100] / 1e6;
+    /** Returns the times to write a record since the last call. */
+    List<Long> takeLatenciesNs() {
+        return Stream.generate(latenciesNs::poll).takeWhile(Objects::nonNull).toList();
     }
 
     List<Exception> failures() {

@@ -11,31 +11,24 @@ import io.barnabas.cli.local.LocalNode;
 import io.barnabas.cli.local.ReservedPorts;
 import io.barnabas.net.common.text.PropertiesText;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
-import java.util.UUID;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.AlterConfigOp;
-import org.apache.kafka.clients.admin.ConfigEntry;
-import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.serialization.StringDeserializer;
-import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -52,11 +45,16 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 class ThreeTeamsIT {
 
-    private static final Duration WARM_UP = Duration.ofSeconds(60);
-    private static final Duration PHASE = Duration.ofSeconds(20);
-    private static final int ROUNDS = 3;
+    private static final Duration PHASE = Duration.ofSeconds(6);
+    private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final int WARM_UP_ROUNDS = 3;
+    private static final int ROUNDS = 5;
+
+    /** What a flood writes in two thirds of its phase. */
+    private static final int ROOM_MB = 35;
+
     private static final int MAX_GROUPS = 20;
-    private static final TopicPartition HOT = new TopicPartition("rogue.logs", 1);
+    private static final TopicPartition HOT = RogueTeam.HOT;
 
     @AutoClose
     private final ReservedPorts ports = ReservedPorts.forCluster(3);
@@ -64,7 +62,7 @@ class ThreeTeamsIT {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path scratch;
 
-    private final AtomicInteger groups = new AtomicInteger();
+    private int limitMb;
 
     @BeforeEach
     void start() {
@@ -86,7 +84,7 @@ class ThreeTeamsIT {
             operator("user add " + team + " --save " + scratch.resolve(team));
             operator("topic create " + team + ".logs --partitions 3");
         }
-        operator("quota set user:rogue produce=1MB request=10 max-connections=20");
+        operator("quota set user:rogue produce=1MB request=10 max-connections=" + RogueTeam.MAX_CONNECTIONS);
     }
 
     @AfterEach
@@ -97,77 +95,74 @@ class ThreeTeamsIT {
 
     @Test
     void theOthersHaveNoFailedRequest() throws Exception {
+        Map<RogueTeam.Phase, List<Long>> latenciesNs = new EnumMap<>(RogueTeam.Phase.class);
+        String groups = "";
+        Process rogue = startRogue();
         try (SteadyTeam pay = new SteadyTeam("pay.logs", login("pay", "pay"));
-                SteadyTeam shop = new SteadyTeam("shop.logs", login("shop", "shop"))) {
-            // The first round only warms the code up.
-            Thread.sleep(WARM_UP);
-            for (int round = 0; round <= ROUNDS; round++) {
-
-                Thread.sleep(PHASE.dividedBy(4));
-                List.of(pay, shop).forEach(SteadyTeam::takeP99Ms);
-                Thread.sleep(PHASE);
-                double quietMs = Math.max(pay.takeP99Ms(), shop.takeP99Ms());
-                abuse();
-                double abusedMs = Math.max(pay.takeP99Ms(), shop.takeP99Ms());
-                System.out.printf(
-                        Locale.ROOT,
-                        "round %d: p99 %.1f ms when quiet, %.1f ms during the abuse, ratio %.2f; %s%n",
-                        round,
-                        quietMs,
-                        abusedMs,
-                        abusedMs / quietMs,
-                        operator("space list")
-                                .lines()
-                                .filter(line -> line.startsWith("rogue."))
-                                .findFirst()
-                                .orElseThrow());
+                SteadyTeam shop = new SteadyTeam("shop.logs", login("shop", "shop"));
+                PrintWriter orders = new PrintWriter(rogue.outputWriter(), true)) {
+            // Short phases take turns, because the machine's own noise changes from minute to minute.
+            for (int round = -WARM_UP_ROUNDS; round < ROUNDS; round++) {
+                makeRoom();
+                for (RogueTeam.Phase phase : RogueTeam.Phase.values()) {
+                    Thread.sleep(PAUSE);
+                    List.of(pay, shop).forEach(SteadyTeam::takeLatenciesNs);
+                    orders.println(phase + " " + PHASE.toMillis());
+                    groups = rogue.inputReader().readLine();
+                    assertThat(groups)
+                            .as(Files.readString(scratch.resolve("rogue.log")))
+                            .isNotNull();
+                    if (round >= 0) {
+                        List<Long> all = latenciesNs.computeIfAbsent(phase, _ -> new ArrayList<>());
+                        List.of(pay, shop).forEach(team -> all.addAll(team.takeLatenciesNs()));
+                    }
+                }
             }
             assertThat(pay.failures()).isEmpty();
             assertThat(shop.failures()).isEmpty();
-        }
-        assertThat(groups).hasValue(MAX_GROUPS);
-    }
-
-    private void abuse() throws Exception {
-        long endNs = System.nanoTime() + PHASE.toNanos();
-        KafkaProducer<String, String> flood = producer("flood");
-        try (Admin admin = Admin.create(login("rogue", "script"))) {
-            var forever = new AlterConfigOp(new ConfigEntry("retention.ms", "-1"), AlterConfigOp.OpType.SET);
-            assertThatThrownBy(() -> admin.incrementalAlterConfigs(Map.of(
-                                    new ConfigResource(ConfigResource.Type.TOPIC, HOT.topic()), List.of(forever)))
-                            .all()
-                            .get())
-                    .hasCauseInstanceOf(PolicyViolationException.class);
-            assertThatThrownBy(() -> admin.createTopics(List.of(new NewTopic("rogue.wide", 20_000, (short) 3)))
-                            .all()
-                            .get())
-                    .hasCauseInstanceOf(PolicyViolationException.class);
-            Thread writer = Thread.ofPlatform().start(() -> writeUntil(flood, endNs));
-            while (System.nanoTime() < endNs) {
-                createGroup(admin);
-            }
-            writer.join();
         } finally {
-            flood.close(Duration.ZERO);
+            rogue.destroyForcibly();
         }
+        latenciesNs.forEach(ThreeTeamsIT::report);
+        assertThat(groups).isEqualTo(Integer.toString(MAX_GROUPS));
+        assertThat(operator("client list"))
+                .containsPattern("flood .*KAFKA_STORAGE_ERROR")
+                .containsPattern("leak .*max_connections");
     }
 
-    private static void writeUntil(KafkaProducer<String, String> flood, long endNs) {
-        String value = "x".repeat(10_000);
-        while (System.nanoTime() < endNs) {
-            var _ = flood.send(new ProducerRecord<>(HOT.topic(), Long.toString(System.nanoTime()), value));
-        }
+    /** The team's clients would run on its own machines, so here they get only the CPU time that the nodes and the others leave. */
+    private Process startRogue() throws IOException {
+        return new ProcessBuilder(
+                        "nice",
+                        "-n",
+                        "19",
+                        ProcessHandle.current().info().command().orElseThrow(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-XX:+UseSerialGC",
+                        "-Xmx256m",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        RogueTeam.class.getName(),
+                        scratch.resolve("rogue").toString())
+                .redirectError(scratch.resolve("rogue.log").toFile())
+                .start();
     }
 
-    private void createGroup(Admin admin) throws InterruptedException {
-        try {
-            admin.alterConsumerGroupOffsets("rogue." + UUID.randomUUID(), Map.of(HOT, new OffsetAndMetadata(0)))
-                    .partitionResult(HOT)
-                    .get();
-            groups.incrementAndGet();
-        } catch (ExecutionException e) {
-            assertThat(e).hasCauseInstanceOf(PolicyViolationException.class);
-        }
+    /** Lets the next flood write as much as the first. */
+    private void makeRoom() {
+        limitMb += ROOM_MB;
+        operator("space alter rogue. --max-bytes " + limitMb + "MB");
+    }
+
+    private static void report(RogueTeam.Phase phase, List<Long> latenciesNs) {
+        List<Long> sorted = latenciesNs.stream().sorted().toList();
+        System.out.printf(
+                Locale.ROOT,
+                "phase %s: median %.1f ms, p99 %.1f ms of %d records%n",
+                phase,
+                sorted.get(sorted.size() / 2) / 1e6,
+                sorted.get(sorted.size() * 99 / 100) / 1e6,
+                sorted.size());
     }
 
     @Test
@@ -218,15 +213,7 @@ class ThreeTeamsIT {
     }
 
     private KafkaProducer<String, String> producer(String id) throws IOException {
-        Properties settings = login("rogue", id);
-        settings.putAll(Map.of(
-                "max.request.size",
-                3_000_000,
-                "buffer.memory",
-                4_000_000,
-                "max.block.ms",
-                id.equals("flood") ? 1_000 : 60_000));
-        return new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
+        return new RogueTeam(login("rogue", id)).producer(id, Duration.ofMinutes(1));
     }
 
     private Properties login(String team, String clientId) throws IOException {
