@@ -76,12 +76,17 @@ public final class ClientQuotas {
                         + Words.count((long) limit.value(), "connection") + " to each node");
     }
 
-    /** Counts a new connection; returns for how many milliseconds its client should have waited. */
+    /**
+     * Counts a new connection, or returns for how many milliseconds its client should have waited. A refused one is not counted, or
+     * clients that try again would keep their address locked out.
+     */
     public long connect(InetAddress address) {
-        return use(
-                QuotaKey.CONNECTIONS,
-                quotas.get().of(QuotaKey.CONNECTIONS.kafkaName(), HostText.spellings(address)),
-                1);
+        long nowNs = System.nanoTime();
+        return quotas.get()
+                .of(QuotaKey.CONNECTIONS.kafkaName(), HostText.spellings(address))
+                .map(limit -> allowance(QuotaKey.CONNECTIONS, limit, nowNs).useUnlessInDebt(1, limit.value(), nowNs))
+                .map(TimeUnit.NANOSECONDS::toMillis)
+                .orElse(0L);
     }
 
     private long use(QuotaKey key, Optional<Quotas.Limit> limit, double amount) {
