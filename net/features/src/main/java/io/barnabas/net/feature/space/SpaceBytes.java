@@ -28,6 +28,7 @@ final class SpaceBytes {
 
     private static final Duration PAUSE = Duration.ofMillis(500);
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
+    private static final long SHARED_NS = PAUSE.dividedBy(2).toNanos();
 
     private final ReplicaAccess broker;
     private final Map<Integer, Map<String, Long>> byNode = new ConcurrentHashMap<>();
@@ -36,12 +37,29 @@ final class SpaceBytes {
     /** Why each full space refuses producers, by its prefix. */
     private volatile Map<String, String> full = Map.of();
 
+    private final Object measuring = new Object();
+    private @Nullable Measured measured;
+
+    private record Measured(long index, long timeNs, SpaceMessages.Sizes sizes) {}
+
     SpaceBytes(ReplicaAccess broker) {
         this.broker = broker;
     }
 
+    /** The nodes that ask at about the same time share one measurement, so its cost does not grow with their number. */
     SpaceMessages.Sizes ofThisNode() {
-        MetadataImage image = broker.image();
+        synchronized (measuring) {
+            MetadataImage image = broker.image();
+            if (measured == null
+                    || measured.index() != image.index()
+                    || System.nanoTime() - measured.timeNs() >= SHARED_NS) {
+                measured = new Measured(image.index(), System.nanoTime(), measure(image));
+            }
+            return measured.sizes();
+        }
+    }
+
+    private SpaceMessages.Sizes measure(MetadataImage image) {
         Map<String, Long> sizes = new HashMap<>();
         for (Space space : image.spaces().all()) {
             sizes.put(
