@@ -56,10 +56,19 @@ public final class MetadataRules {
             case MetadataCommand.ReserveNodeId reserve -> NodeIdRules.reserve(image, reserve);
             case MetadataCommand.PrepareOffsetsTopic prepare -> prepareOffsetsTopic(image, prepare);
             case MetadataCommand.CreateTopic create ->
-                afterChange(
-                        image, create.name(), createTopic(image, SpaceRules.withDefaults(image, create), index), index);
+                SpaceRules.beforePlacement(
+                                image, create.name(), create.assignments().isEmpty() ? create.partitions() : 0)
+                        .filter(_ -> image.topic(create.name()).isEmpty())
+                        .orElseGet(() -> afterChange(
+                                image,
+                                create.name(),
+                                createTopic(image, SpaceRules.withDefaults(image, create), index),
+                                index));
             case MetadataCommand.CreatePartitions create ->
-                changeTopic(image, create.topic(), createPartitions(image, create, index), index);
+                SpaceRules.beforePlacement(image, create.topic(), create.total())
+                        .filter(_ -> image.topic(create.topic()).isPresent())
+                        .orElseGet(() ->
+                                changeTopic(image, create.topic(), createPartitions(image, create, index), index));
             case MetadataCommand.DeleteTopic delete -> deleteTopic(image, delete.topicId(), index);
             case KeptTopicCommand keeping -> KeptTopicRules.apply(image, keeping, index);
             case MetadataCommand.AppendAudit _ -> done(image);

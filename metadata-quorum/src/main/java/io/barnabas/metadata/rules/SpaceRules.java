@@ -183,6 +183,22 @@ public final class SpaceRules {
                         .isPresent();
     }
 
+    /**
+     * Refuses a number of partitions that alone exceeds the total of the topic's space. Placing them first would hold up the metadata of
+     * all nodes, and a team could ask again and again.
+     */
+    static Optional<Outcome> beforePlacement(MetadataImage image, String name, int partitions) {
+        int had = image.topic(name).map(topic -> topic.partitions().size()).orElse(0);
+        return image.spaces()
+                .ofTopic(name)
+                .filter(space ->
+                        partitions > Math.max(had, space.limit(Total.PARTITIONS).orElse(Long.MAX_VALUE)))
+                .map(space -> {
+                    long used = space.partitions(image.topics());
+                    return refuse(space.refusal(Total.PARTITIONS, used, used + partitions - had));
+                });
+    }
+
     /** Refuses the outcome of a command that has created or changed a topic, if its space does not allow it. */
     static Outcome afterChange(MetadataImage image, String name, Outcome outcome) {
         Optional<Space> space = image.spaces().ofTopic(name);

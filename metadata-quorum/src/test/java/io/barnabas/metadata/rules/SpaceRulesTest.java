@@ -79,6 +79,17 @@ class SpaceRulesTest {
     }
 
     @Test
+    void aHugeTopicIsRefusedBeforeItIsPlacedAndAnExistingOneIsReportedAsSuch() {
+        cluster.accept(cluster.creation("a.old", 5, 1, Map.of()));
+        cluster.accept(put(cluster, withPartitions("a.", 2)));
+
+        // The placement would have refused this replication factor.
+        assertThat(cluster.refuse(cluster.creation("a.wide", 20_000, 99, Map.of())))
+                .contains("has 5, and would have 20005");
+        assertThat(cluster.refuse(cluster.creation("a.old", 6, 1, Map.of()))).contains("already exists");
+    }
+
+    @Test
     void aUserWhoLosesAnAclOfTheSpaceIsNoOwnerUntilItIsNamedAgain() {
         for (AccessRule rule : RANGED.rules()) {
             cluster.accept(put(cluster, RANGED));
