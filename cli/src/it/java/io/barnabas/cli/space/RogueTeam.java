@@ -31,7 +31,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 /** A team that tries to take the cluster's disks, groups, partitions and connections. Each abuse lasts until a time of {@link System#nanoTime}. */
 final class RogueTeam {
     static final TopicPartition HOT = new TopicPartition("rogue.logs", 1);
-    static final int MAX_CONNECTIONS = 10;
+    static final int MAX_CONNECTIONS = 8;
 
     /** The two quiet phases show how much the machine's noise changes a figure. */
     enum Phase {

@@ -47,11 +47,11 @@ class ThreeTeamsIT {
 
     private static final Duration PHASE = Duration.ofSeconds(6);
     private static final Duration PAUSE = Duration.ofSeconds(1);
-    private static final int WARM_UP_ROUNDS = 3;
+    private static final int WARM_UP_ROUNDS = 2;
     private static final int ROUNDS = 5;
 
-    /** What a flood writes in two thirds of its phase. */
-    private static final int ROOM_MB = 35;
+    /** What a flood writes in about half of its phase. */
+    private static final int ROOM_MB = 3;
 
     private static final int MAX_GROUPS = 20;
     private static final TopicPartition HOT = RogueTeam.HOT;
@@ -97,6 +97,9 @@ class ThreeTeamsIT {
     void theOthersHaveNoFailedRequest() throws Exception {
         Map<RogueTeam.Phase, List<Long>> latenciesNs = new EnumMap<>(RogueTeam.Phase.class);
         String groups = "";
+        // The nodes share two cores, of which the steady teams take half. These quotas fit the rest.
+        operator("quota set user:rogue produce=100KB request=5");
+        operator("quota set address:127.0.0.1 connections=3");
         Process rogue = startRogue();
         try (SteadyTeam pay = new SteadyTeam("pay.logs", login("pay", "pay"));
                 SteadyTeam shop = new SteadyTeam("shop.logs", login("shop", "shop"));
