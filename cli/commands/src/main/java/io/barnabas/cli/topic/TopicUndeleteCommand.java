@@ -51,8 +51,7 @@ final class TopicUndeleteCommand extends ClientCommand implements Runnable {
         try (Admin admin = cluster.admin()) {
             AdminApiClient client = new AdminApiClient(cluster, admin);
             Deleted topic = choose(DeletedTopics.of(client).named(name));
-            // A name that is taken is the more useful reason.
-            if (topic.obstacle() == null && !ignoresClients) {
+            if (!ignoresClients) {
                 requireNoConsumers(client);
             }
             int unready = client.ask(
@@ -78,8 +77,10 @@ final class TopicUndeleteCommand extends ClientCommand implements Runnable {
                         // A producer may hold records that it still retries.
                         .filter(one -> one.use().bytesIn() == 0 || one.use().bytesOut() > 0)
                         .map(ClientMessages.Client::name)
-                        // This command's own connections count under that id.
-                        .filter(one -> !one.clientId().equals(ClusterClient.CLIENT_ID))
+                        // This command's own connections count under the first id, and a link commits no positions
+                        // here.
+                        .filter(one -> !one.clientId().equals(ClusterClient.CLIENT_ID)
+                                && !one.clientId().startsWith(ClientMessages.ID_OF_LINKS))
                         .map(one -> one.clientId() + " of " + one.user() + " at " + one.address())
                         .toList();
         if (!consumers.isEmpty()) {

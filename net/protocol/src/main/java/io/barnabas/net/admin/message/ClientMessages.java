@@ -22,6 +22,9 @@ public final class ClientMessages {
             .thenComparingLong(client -> -(client.use().bytesIn() + client.use().bytesOut()))
             .thenComparing(client -> client.name().toString());
 
+    /** With the link's name, the client id under which a standby reads its source. */
+    public static final String ID_OF_LINKS = "barnabas-link-";
+
     private ClientMessages() {}
 
     /** Selects clients; null selects all. With a topic, the bytes and errors are those of that topic or partition. */

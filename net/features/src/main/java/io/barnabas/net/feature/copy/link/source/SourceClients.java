@@ -2,6 +2,7 @@ package io.barnabas.net.feature.copy.link.source;
 
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.LinkSource;
+import io.barnabas.net.admin.message.ClientMessages;
 import io.barnabas.net.common.kafkaclient.BoundedClients;
 import io.barnabas.net.common.kafkaclient.KafkaConnection;
 import java.io.IOException;
@@ -37,7 +38,7 @@ public final class SourceClients {
             settings.put(SslConfigs.SSL_KEYSTORE_TYPE_CONFIG, DefaultSslEngineFactory.PEM_TYPE);
         }
         settings.put(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, String.join(",", source.addresses()));
-        settings.put(CommonClientConfigs.CLIENT_ID_CONFIG, "barnabas-link-" + link);
+        settings.put(CommonClientConfigs.CLIENT_ID_CONFIG, ClientMessages.ID_OF_LINKS + link);
         // Several clients have the same id, which their JMX names cannot share.
         settings.put(CommonClientConfigs.METRIC_REPORTER_CLASSES_CONFIG, "");
         settings.put(CommonClientConfigs.ENABLE_METRICS_PUSH_CONFIG, false);
