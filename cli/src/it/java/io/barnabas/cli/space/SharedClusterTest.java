@@ -326,7 +326,7 @@ class SharedClusterTest {
 
         await().untilAsserted(() -> assertThat(CLUSTER.succeed("audit"))
                 .contains(
-                        "Reset offsets in rewound of group readers: partition 0 to 7 (was not set)",
+                        "Set offsets in rewound of group readers: partition 0 to 7 (was not set)",
                         "partition 0 to 0 (was 7)",
                         "Aborted the open transaction of stuck in [rewound]",
                         "Deleted offsets in rewound of group readers: partition 0 (was 0)",

@@ -374,7 +374,8 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
 
     @Override
     public CompletableFuture<List<GroupRecord.CommittedOffset>> offsetsSoFar(String group) {
-        return CompletableFuture.supplyAsync(() -> committedOffsets(group), thread);
+        // In this form, a closed coordinator fails the future instead of the caller.
+        return CompletableFuture.completedFuture(group).thenApplyAsync(this::committedOffsets, thread);
     }
 
     private <T> List<T> collect(Function<Shard, List<T>> listed) {

@@ -200,7 +200,6 @@ final class SpaceTotals {
 
     private static long count(@Nullable Shard shard, int number, Question question, GroupRecords records) {
         boolean ofTransactions = question.total() == Total.TRANSACTIONAL_IDS;
-
         return shard == null || shard.isLoading()
                 ? records.count(number, question.prefix(), ofTransactions)
                 : shard.count(question.prefix(), ofTransactions);

@@ -218,7 +218,7 @@ public final class ProduceCommand extends ClientCommand implements Runnable {
                 spec.commandLine()
                         .getErr()
                         .println(
-                                "waiting for the cluster to store the records; run 'barnabas status' to check for problems, such as a full disk or space");
+                                "waiting for the cluster to store the records; run 'barnabas status' to check for problems, such as a full disk or a space at its limit");
             } catch (InterruptedException e) {
                 // All are stored in time.
             }

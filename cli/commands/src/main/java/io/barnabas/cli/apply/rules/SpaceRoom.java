@@ -7,7 +7,6 @@ import java.util.Optional;
 
 /** Adds up the partitions that a plan gives each space. The cluster validates each topic as if it were the only one. */
 public final class SpaceRoom {
-
     private SpaceRoom() {}
 
     /** Returns the changes that add partitions. */

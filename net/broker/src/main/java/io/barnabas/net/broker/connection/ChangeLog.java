@@ -6,7 +6,6 @@ import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.broker.events.AuditQueue;
 import io.barnabas.net.broker.events.EventLog;
-import io.barnabas.net.common.text.Controls;
 import io.barnabas.net.common.text.PropertiesText;
 import io.barnabas.tasks.Callbacks;
 import java.net.InetSocketAddress;
@@ -204,8 +203,7 @@ public final class ChangeLog {
                         context.login().principal(),
                         address(context),
                         order + ", rejected",
-                        ((description.equals(order) ? "" : "for " + description + " ") + "("
-                                + Controls.line(failure.reason()) + ")"));
+                        description.equals(order) ? "" : "for " + description);
     }
 
     /** Logs a request without adding it to the trail. */

@@ -84,7 +84,6 @@ final class ClientMeter {
         // A client without an ACL gets no further than FindCoordinator, which has an error for each name.
         short code = switch (body) {
             case null -> 0;
-
             case FindCoordinatorResponseData found
             when !found.coordinators().isEmpty() ->
                 rejection(found.coordinators().stream().map(one -> one.errorCode()));

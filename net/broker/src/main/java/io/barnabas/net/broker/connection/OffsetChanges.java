@@ -52,7 +52,7 @@ final class OffsetChanges {
                                 + was(topic.name(), partition.partitionIndex()));
                     }
                 }
-                lines("Reset", asked.groupId(), topic.name(), changes.stream()).forEach(lines::add);
+                lines("Set", asked.groupId(), topic.name(), changes.stream()).forEach(lines::add);
             }
             return Optional.of(lines);
         } else if (request instanceof OffsetDeleteRequestData asked
