@@ -29,6 +29,7 @@ class TablesMatchTest {
     private final List<LogContent.Entry> rows = new ArrayList<>(log);
     private final List<TableContent.Gap> gaps = new ArrayList<>();
     private long firstOffset;
+private boolean keepsLatest;
     private String problem = "";
 
     private static Write write(long number, int transaction, Write.Outcome outcome) {
@@ -58,8 +59,7 @@ class TablesMatchTest {
                 .anyMatch(fact -> fact instanceof Excuse excuse && excuse.kind().isDamage());
         all.add(LogContent.of(LogContent.Role.PRIMARY, !hasDamage, log, Map.of(ORDERS, 5L)));
         all.add(new TableContent(
-                "orders",
-                problem,
+                "orders", keepsLatest, problem,
                 List.of(new TableContent.Partition(0, firstOffset, 5, gaps, LogContent.records(rows)))));
         return Journals.judge(Journals.finished(all)).stream()
                 .filter(judgement -> judgement.promise().equals(new TablesMatch().promise()))
@@ -180,5 +180,36 @@ class TablesMatchTest {
         assertThat(violations()).isEmpty();
         rows.remove(entry(1));
         assertViolation("lacks r1");
+    }
+
+    /** Makes the records 1, 3 and 4 changes of one key. */
+    private void changeOneKey(Write.Kind last) {
+        keepsLatest = true;
+        facts.replaceAll(fact -> fact instanceof Write write && !write.isAborted()
+                ? new Write(
+                        write.number(), new Write.Content(write.number() == 4 ? last : Write.Kind.ROW, "orders", "row"), write.origin(),
+                        0, write.offset(), write.outcome(), write.sentMs(), write.changedMs())
+                : fact);
+        rows.clear();
+    }
+
+    @Test
+    void aKeyHasTheRowOfItsLastRecord() {
+        changeOneKey(Write.Kind.ROW);
+        assertViolation("lacks row");
+        rows.add(entry(4));
+        assertThat(violations()).isEmpty();
+        rows.add(entry(3));
+        assertViolation("has replaced");
+    }
+
+    @Test
+    void aDeletedKeyHasNoRowAlsoWhenItsTombstoneIsGone() {
+        changeOneKey(Write.Kind.TOMBSTONE);
+        assertThat(violations()).isEmpty();
+        rows.add(entry(3));
+        assertViolation("has replaced");
+        log.clear();
+        assertViolation("which the log does not have there");
     }
 }

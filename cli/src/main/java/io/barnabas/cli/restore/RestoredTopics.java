@@ -181,7 +181,7 @@ final class RestoredTopics {
     }
 
     private boolean losesTable(RestorePlan.Topic topic, boolean canTier) {
-        return "append".equals(topic.settings().get(TABLE_MODE))
+        return !TopicConfigs.TABLE_MODE.in(topic.settings()).equals(TopicConfigs.TABLE_OFF)
                 && !(canTier && hasSetting(DynamicKeys.TABLE_URL.name()));
     }
 

@@ -5,7 +5,7 @@ import static io.barnabas.metadata.rules.image.ScheduleTopics.ENABLE;
 import static io.barnabas.metadata.rules.image.ScheduleTopics.MARK;
 
 import io.barnabas.metadata.rules.image.FeatureLevels;
-import io.barnabas.metadata.rules.image.GivenUpOffsets;
+import io.barnabas.metadata.rules.image.OffsetMarks;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.ScheduleTopics;
@@ -87,7 +87,7 @@ public final class ScheduleTopicRules {
         }
         Map<String, String> old = before.orElseThrow().configs();
         return Stream.concat(old.keySet().stream(), after.configs().keySet().stream())
-                .filter(key -> !CHANGEABLE.contains(key) && !GivenUpOffsets.isKey(key))
+                .filter(key -> !CHANGEABLE.contains(key) && !OffsetMarks.isKey(key))
                 .filter(key -> !Objects.equals(old.get(key), after.configs().get(key)))
                 .sorted()
                 .findFirst()

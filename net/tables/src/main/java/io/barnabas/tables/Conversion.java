@@ -1,11 +1,17 @@
 package io.barnabas.tables;
 
+import java.util.Set;
+import java.util.HashMap;
+import io.barnabas.tables.rules.ErasedRecords;
+import io.barnabas.net.feature.table.shared.Notice;
+import java.util.EnumSet;
+import io.barnabas.tables.rules.MissedTombstones;
+
 import io.barnabas.log.store.ObjectStore;
 import io.barnabas.log.tier.DamagedObjectException;
 import io.barnabas.log.tier.StoreCalls;
 import io.barnabas.log.tier.rules.Manifest;
 import io.barnabas.log.tier.rules.TransferWindow;
-import io.barnabas.net.admin.message.TableMessages.Totals;
 import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.feature.table.shared.TableState;
 import io.barnabas.net.feature.table.shared.TableState.Position;
@@ -26,12 +32,10 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
-import org.apache.iceberg.AppendFiles;
-import org.apache.iceberg.DataFile;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.StructLike;
 
-/** Appends the records that were uploaded since a version. Rows, columns and offsets are published together, or not at all. */
+/** Converts the records that were uploaded since a version. Rows, columns and offsets are published together, or not at all. */
 final class Conversion {
     /** After this time the rows are published, and other tables get their turn. */
     private static final Duration MAX_TIME = Duration.ofSeconds(15);
@@ -45,13 +49,17 @@ final class Conversion {
     private final TableVersion table;
     private final TableState before;
     private final SortedMap<Integer, Position> positions;
-    private final Columns columns;
-    private final RecordRows rows;
-    private final NewFiles files;
+    private final ErasedRecords erased;
+private final long expiredBeforeMs;
+private final Columns columns;
+private final RecordRows rows;
+private final RowSink sink;
+private final Map<Integer, Long> readFrom = new HashMap<>();
+private final Set<Notice> notices = EnumSet.noneOf(Notice.class);
     private final List<String> problems = new ArrayList<>();
     private Schema schema;
     private int schemaVersion;
-    private long badRows;
+    
     private long deadlineNs;
     private boolean hasAdvanced;
     private boolean hasMore;
@@ -61,21 +69,24 @@ final class Conversion {
      *
      * @param problems why partitions wait
      * @param hasMore whether it has left records that it could read
-     * @param offsetsLeft the uploaded offsets that it has not reached
+     * @param needsSorting see {@link RowSink#needsSorting}
+ * @param offsetsLeft the uploaded offsets that it has not reached
      */
-    record Result(List<String> problems, boolean hasMore, int files, long offsetsLeft) {}
+    record Result(List<String> problems, boolean hasMore, int files, boolean needsSorting, long offsetsLeft) {}
 
     /** The uploaded records of a partition, and how they relate to the table's position. */
     private record Opened(UploadedLog log, Position position, UploadedLog.Agreement agreement) {}
 
-    Conversion(ConversionContext context, TableVersion table) {
+    Conversion(ConversionContext context, TableVersion table, ErasedRecords erased) {
         this.context = context;
         this.table = table;
         this.before = table.state();
         this.positions = new TreeMap<>(before.positions());
-        this.columns = new Columns(before.columns());
-        this.rows = new RecordRows(context, columns);
-        this.files = new NewFiles(table.io(), context.today());
+        this.erased = erased;
+        this.expiredBeforeMs = context.expiredBeforeMs(before);
+        this.rows = new RecordRows(context, before);
+        this.columns = rows.columns();
+        this.sink = before.keepsLatest() ? new LatestRows(context, table) : new AppendedRows(table, context.today());
         this.schema = ColumnTypes.schemaOf(before.columns());
     }
 
@@ -98,17 +109,14 @@ final class Conversion {
                 noteWaiting(partition, Causes.message(e));
             }
             if (hasDiverged) {
-                table.publish(before.diverged("partition " + partition + " has other records than those that were"
-                        + " converted, as after a recovery; 'barnabas table rebuild " + before.topic()
-                        + "' begins a new table"));
-                return new Result(List.of(), false, 0, 0);
+                String reason = "partition " + partition + " has other records than those that were converted, as after a"
+                        + " recovery; 'barnabas table rebuild " + before.topic() + "' begins a new table";
+                table.publish(before.with(next -> next.divergence = reason));
+                return new Result(List.of(), false, 0, false, 0);
             }
         }
-        List<DataFile> added = files.finish();
-        if (!positions.equals(before.positions())) {
-            publish(added);
-        }
-        return new Result(problems, hasMore, added.size(), offsetsLeft(ends));
+        boolean hasChanged = !positions.equals(before.positions()) && publish();
+        return new Result(problems, hasMore, Math.max(sink.files().size(), hasChanged ? 1 : 0), sink.needsSorting(), offsetsLeft(ends));
     }
 
     private long offsetsLeft(Map<Integer, Long> ends) {
@@ -159,7 +167,7 @@ final class Conversion {
 
     /** However slow the stores are, each round advances. */
     private boolean goesOn() {
-        hasMore |= hasAdvanced && (System.nanoTime() - deadlineNs > 0 || files.count() >= MAX_FILES);
+        hasMore |= hasAdvanced && (System.nanoTime() - deadlineNs > 0 || sink.files().size() >= MAX_FILES);
         return !hasMore;
     }
 
@@ -170,11 +178,16 @@ final class Conversion {
         Position position = before.positions().get(partition);
         if (position == null) {
             // Records that were deleted before the table was made never enter it.
-            position = Cursor.at(manifest.asOf(before.createdMs()).startOffset(), manifest.cleanedTo());
+            long start = Math.max(manifest.asOf(before.createdMs()).startOffset(), Math.min(trimmedBelow(partition), manifest.endOffset()));
+            position = Position.at(start, manifest.cleanedTo()).withChecks(before.keepsLatest() ? before.createdMs() : 0, null);
         }
-        UploadedLog.Agreement agreement = log.compareWith(position);
+        UploadedLog.Agreement agreement = log.compareWith(position, context.settings().compacts());
         log.preload(position.nextOffset());
         return new Opened(log, position, agreement);
+    }
+
+    private long trimmedBelow(int partition) {
+        return context.order().topic().trimmedBelow().getOrDefault(partition, 0L);
     }
 
     /** Returns false if the partition has diverged. */
@@ -192,50 +205,74 @@ final class Conversion {
         }
         Cursor cursor = new Cursor(position, context.order().nowMs());
         long from = cursor.next();
-        cursor.compactedTo(manifest.cleanedTo());
+        // The remote storage keeps trimmed records for a restore, but no reader may get them again.
+        cursor.skipTo(Math.min(trimmedBelow(partition), manifest.endOffset()), "trimmed before the conversion");
+        
+        if (!before.keepsLatest()) {
+            cursor.compactedTo(manifest.cleanedTo());
+        }
         try {
             log.read(cursor, Math.min(end, manifest.endOffset()), record -> add(partition, record), () -> {
                 hasAdvanced |= cursor.next() > from;
                 return goesOn();
             });
         } finally {
-            positions.put(partition, cursor.position(manifest.stamp().leaderEpoch()));
+            Position reached = cursor.position(manifest.stamp().leaderEpoch());
+            positions.put(partition, before.keepsLatest() ? checked(position, reached, cursor.hasSeenHole(), manifest, end) : reached);
         }
         return true;
     }
 
+    /** Notes the changes that a table of mode latest may have missed between two positions. */
+    private Position checked(Position from, Position reached, boolean hasSeenHole, Manifest manifest, long end) {
+        long nowMs = context.order().nowMs();
+        MissedTombstones.Risk risk = hasSeenHole
+                ? MissedTombstones.risk(from, manifest.startOffset(), context.settings().deleteRetentionMs(), nowMs)
+                : MissedTombstones.Risk.NONE;
+        boolean hasNewGap = !reached.gaps().equals(from.gaps()) && reached.gaps().getLast().fromOffset() > from.firstOffset();
+        if (hasNewGap || risk == MissedTombstones.Risk.BEYOND_LOG) {
+            notices.add(Notice.UNREAD_CHANGES);
+        }
+        return reached.withChecks(
+                reached.nextOffset() >= end ? nowMs : from.readMs(),
+                risk == MissedTombstones.Risk.NONE ? from.recheckFrom() : Long.valueOf(from.firstOffset()));
+    }
+
     private void add(int partition, LogRecord record) throws IOException {
-        StructLike row = rows.of(partition, record);
-        try {
-            if (schemaVersion != columns.version()) {
-                files.finish();
-                schemaVersion = columns.version();
-                schema = ColumnTypes.schemaOf(columns.all());
-            }
-            files.add(schema, row);
-            if (files.isFull()) {
-                files.finish();
-            }
+        long timestampMs = KafkaColumn.timestampMs(record);
+        boolean isForgotten = erased.has(partition, record) || (timestampMs >= 0 && timestampMs < expiredBeforeMs);
+        StructLike row = isForgotten ? null : rows.of(partition, record);
+        if (row == null) {
+            return;
+        } else if (schemaVersion != columns.version()) {
+            schemaVersion = columns.version();
+            schema = ColumnTypes.schemaOf(columns.all());
+        }
+        readFrom.putIfAbsent(partition, record.offset());
+try {
+            sink.add(schema, row);
         } catch (IOException e) {
             // Rows of other partitions are lost with the file, so this must end the whole conversion.
             throw new UncheckedIOException(e);
         }
-        if (row.get(0, StructLike.class).get(KafkaColumn.ERROR, Object.class) != null) {
-            badRows++;
-        }
     }
 
-    private void publish(List<DataFile> added) throws IOException {
+    /** Returns whether rows have changed. */
+    private boolean publish() throws IOException {
         table.setColumns(columns.all());
-        if (!added.isEmpty()) {
-            AppendFiles append = table.table().newAppend();
-            added.forEach(append::appendFile);
-            table.apply(append);
-        }
-        table.publish(before.advanced(
-                added.isEmpty() ? before.updatedMs() : context.nowMs(),
-                new Totals(0, before.totals().badRows() + badRows, 0, 0, 0),
-                positions,
-                columns.all()));
+        boolean hasChanged = sink.apply();
+        notices.addAll(sink.notices());
+        long nowMs = context.nowMs();
+        table.publish(
+                before.with(next -> {
+                    next.updatedMs = hasChanged ? nowMs : before.updatedMs();
+                    next.positions = positions;
+                    next.columns = columns.all();
+                    next.remarks = rows.addTo(before.remarks(), nowMs).with(notices, nowMs);
+                    next.forgotten = before.forgotten().expiring(expiredBeforeMs);
+                    next.addBadRows(sink.files().stream().mapToLong(TableFiles::badRows).sum());
+                }),
+                readFrom);
+        return hasChanged;
     }
 }

@@ -1,124 +1,152 @@
 package io.barnabas.tables;
 
-import io.barnabas.log.store.ObjectStore;
-import io.barnabas.net.feature.table.shared.ConverterMessages.Outcome;
-import io.barnabas.net.feature.table.shared.ConverterMessages.Topic;
-import io.barnabas.net.feature.table.shared.TableState;
+import io.barnabas.net.feature.table.shared.Stage;
+
+import java.util.Set;
 import io.barnabas.net.feature.table.shared.TableStore;
-import io.barnabas.net.feature.table.shared.TableStore.StoredBuild;
+import io.barnabas.net.feature.table.shared.ConverterMessages.Outcome;
+import io.barnabas.net.feature.table.shared.TableState.Position;
+import io.barnabas.net.common.config.TopicConfigs;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Optional;
+import io.barnabas.tables.rules.KafkaColumn;
+import io.barnabas.net.feature.table.shared.TableState;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import io.barnabas.net.feature.table.shared.Notice;
+import java.util.EnumSet;
+import io.barnabas.net.feature.table.shared.TableStore.StoredBuild;
 
-/** One round for a table: it finds or creates it, sweeps it, appends the new records, and merges small files. */
+import io.barnabas.net.feature.table.shared.TableStore.Lineup;
+
+/**
+ * One round for a topic. It finds or creates the build that serves, and the one that is to replace it, and converts both. The second
+ * replaces the first when it has caught up, unless it lacks rows and nobody has confirmed that.
+ */
 record ConversionRound(ConversionContext context, UpkeepSchedule schedule) {
+
     Outcome run() throws IOException {
-        TableVersion table = open();
-        if (context.order().ownership().hasDiscarded()) {
-            table = withoutDiscardedRows(table);
-        }
-        String directory = table.build().directory();
-        List<String> problems = new ArrayList<>();
-        // The sweep comes first, so that rounds that keep failing do not fill the store.
-        if (schedule.takeSweep(directory, context.order().nowMs())) {
-            try {
-                new Sweeper(context, table).run();
-            } catch (IOException | RuntimeException e) {
-                problems.add("old files cannot be deleted: " + Work.problem(e));
-                schedule.sweepSoon(directory);
-                table = open();
-            }
-        }
-        boolean hasMore = false;
-        boolean isComplete = false;
-        long offsetsLeft = 0;
-        if (table.state().divergence().isEmpty()) {
-            Conversion.Result converted = new Conversion(context, table).run();
-            problems.addAll(0, converted.problems());
-            hasMore = converted.hasMore();
-            offsetsLeft = converted.offsetsLeft();
-            isComplete = !hasMore && converted.problems().isEmpty();
-            schedule.added(directory, converted.files());
-        }
-        TableState state = table.state();
-        if (!state.divergence().isEmpty()) {
-            return new Outcome(state.divergence(), false, false, 0, state.totals(), state.lastGapMs(), null);
-        } else if (schedule.takeMerge(directory)) {
-            hasMore |= merge(table, problems);
-        }
-        String problem = problems.isEmpty()
-                ? ""
-                : problems.getFirst() + (problems.size() > 1 ? " (and " + (problems.size() - 1) + " more)" : "");
-        return new Outcome(
-                problem, isComplete, hasMore, offsetsLeft, table.state().totals(), state.lastGapMs(), null);
-    }
-
-    /** Returns whether more files are due. */
-    private boolean merge(TableVersion table, List<String> problems) {
-        int before = problems.size();
-        boolean hasMore = false;
-        try {
-            hasMore = new Merger(context, table).run(problems);
-        } catch (IOException | RuntimeException e) {
-            problems.add("small files cannot be merged: " + Work.problem(e));
-        }
-        if (hasMore || problems.size() > before) {
-            schedule.mergeSoon(table.build().directory());
-        }
-        return hasMore;
-    }
-
-    /** Returns the newest build of the topic, or a new one if that was made from another log. */
-    private TableVersion open() throws IOException {
-        Topic topic = context.order().topic();
         TableStore store = context.tables();
-        List<StoredBuild> builds = store.builds(topic.name());
-        if (builds.isEmpty()) {
-            return TableVersion.create(context, store.unused(topic.name(), 1));
+        Lineup lineup = store.lineup(context.topic());
+        StoredBuild unused = store.unused(context.topic(), lineup.nextNumber());
+        Optional<StoredBuild> build = lineup.serving().filter(found -> !found.hint().equals(TableStore.DELETING));
+        TableVersion serving = null;
+        IOException failure = null;
+        try {
+            serving = build.isEmpty() ? null : open(build.get(), Set.of());
+        } catch (IOException e) {
+            failure = e;
         }
-        StoredBuild newest = builds.getFirst();
-        if (newest.hint().equals(TableStore.REQUESTED)) {
-            return TableVersion.create(context, newest);
-        } else if (!newest.hint().equals(TableStore.DELETING)) {
-            TableVersion table = TableVersion.read(context, newest);
-            if (!table.state().topic().equals(topic.name())) {
-                throw new IOException("topic '" + table.state().topic() + "' has the same directory in table.url, whose"
-                        + " file system ignores case");
-            } else if (table.state().source().equals(topic.source())) {
-                return table;
-            }
+        Set<Notice> inherited = EnumSet.noneOf(Notice.class);
+        if (serving != null && isOfLog(serving) && context.settings().mode().equals(TopicConfigs.TABLE_LATEST)) {
+            inherited.addAll(serving.state().noticesSince(0));
+            inherited.retainAll(Set.of(Notice.MOVED_KEYS, Notice.KEY_FORMS));
         }
-        return TableVersion.create(context, store.unused(topic.name(), newest.number() + 1));
+        TableVersion staged;
+try {
+            staged = lineup.staged().isEmpty() ? null : open(lineup.staged().get(), inherited);
+        } catch (IOException e) {
+            return alone(serving, "its rebuild cannot be read: " + Work.problem(e));
+        }
+        if (staged != null && isOfLog(staged) && staged.state().hasMode(context.settings().mode())) {
+            return withRebuild(serving, failure, staged);
+        } else if (failure != null) {
+            throw failure;
+        } else if (serving == null || !isOfLog(serving)) {
+            store.changeStage(unused, _ -> Stage.SERVING);
+            serving = TableVersion.create(context, unused, Set.of());
+        } else if (!serving.state().hasMode(context.settings().mode())) {
+            store.changeStage(unused, _ -> Stage.BUILDING);
+            return withRebuild(serving, null, TableVersion.create(context, unused, inherited));
+        }
+        return new BuildRound(context, schedule, serving).run();
     }
 
-    /** Returns to the last version without the records of a clone, whose uploads were discarded. */
-    private TableVersion withoutDiscardedRows(TableVersion table) throws IOException {
-        if (table.state().checkpoints().isEmpty() || agreesWithLog(table.state())) {
-            return table;
-        }
-        for (TableState.Checkpoint checkpoint : table.state().checkpoints().reversed()) {
-            TableVersion earlier = TableVersion.read(context, table.build(), checkpoint.version());
-            if (agreesWithLog(earlier.state())) {
-                earlier.publish(earlier.state());
-                return earlier;
-            }
-        }
-        return table;
+    private Outcome alone(@Nullable TableVersion serving, String problem) throws IOException {
+        return serving == null || !isOfLog(serving) ? Outcome.failed(problem) : new BuildRound(context, schedule, serving).run().withProblem(problem);
     }
 
-    private boolean agreesWithLog(TableState state) throws IOException {
-        for (Map.Entry<Integer, TableState.Position> position :
-                state.positions().entrySet()) {
-            var stored = context.partition(position.getKey());
-            boolean agrees = stored.manifestWithoutSegments().isEmpty()
-                    ? position.getValue().nextOffset() == 0
-                    : new UploadedLog(stored).compareWith(position.getValue()) == UploadedLog.Agreement.SAME;
-            if (!agrees) {
-                ObjectStore.requireMarker(stored.store());
-                return false;
+    private TableVersion open(StoredBuild build, Set<Notice> inherited) throws IOException {
+        return build.hint().equals(TableStore.REQUESTED) ? TableVersion.create(context, build, inherited) : TableVersion.read(context, build);
+    }
+
+    private boolean isOfLog(TableVersion table) {
+        return table.state().source().equals(context.order().topic().source());
+    }
+
+    /** @param failure why the serving build cannot be read, which a rebuild may be the remedy for */
+    private Outcome withRebuild(@Nullable TableVersion serving, @Nullable IOException failure, TableVersion staged) throws IOException {
+        Outcome old = Outcome.failed(failure == null ? "" : Work.problem(failure));
+        TableVersion replaced = null;
+        if (serving != null && isOfLog(serving)) {
+            // It comes first, so the rebuild then reads at least as far.
+            try {
+                BuildRound round = new BuildRound(context, schedule, serving);
+                old = round.run();
+                replaced = round.table();
+            } catch (IOException | RuntimeException e) {
+                old = Outcome.failed(Work.problem(e));
             }
         }
-        return state.divergence().isEmpty();
+        BuildRound round = new BuildRound(context, schedule, staged);
+        Outcome rebuilt = round.run();
+        Stage stage = context.tables().stage(staged.build());
+        if (rebuilt.isComplete() && !rebuilt.notices().contains(Notice.RECHECKING) && (stage.step() != Stage.Step.UNCONFIRMED || round.hadUpkeep())) {
+            long lacking = stage.equals(Stage.CONFIRMED) || (replaced == null && old.problem().isEmpty())
+                    ? 0
+                    : lackingRows(replaced, round.table().state());
+            context.node().requirePermission(false, Map.of());
+            context.tables().changeStage(
+                    staged.build(),
+                    present -> lacking == 0 || present.equals(Stage.CONFIRMED) || present.equals(Stage.SERVING)
+                            ? Stage.SERVING
+                            : new Stage(Stage.Step.UNCONFIRMED, lacking));
+            stage = context.tables().stage(staged.build());
+        }
+        if (stage.equals(Stage.SERVING)) {
+            return rebuilt;
+        }
+        Set<Notice> notices = EnumSet.noneOf(Notice.class);
+        notices.addAll(old.notices());
+        if (stage.step() == Stage.Step.UNCONFIRMED) {
+            notices.add(Notice.UNCONFIRMED_REBUILD);
+        }
+        return new Outcome(
+                rebuilt.problem().isEmpty() ? old.problem() : "its rebuild has a problem: " + rebuilt.problem(),
+                old.isComplete(),
+                old.hasMore() || rebuilt.hasMore(),
+                old.offsetsLeft(),
+                old.totals() == null ? rebuilt.totals() : old.totals(),
+                old.lastGapMs(),
+                notices,
+                null,
+                null);
+    }
+
+    /** Counts the rows whose offsets a rebuild has not read; -1 if that is not known. */
+    private long lackingRows(@Nullable TableVersion old, TableState rebuilt) {
+        try {
+            if (old == null || !old.agreesWithLog()) {
+                return -1;
+            }
+            if (old.state().positions().entrySet().stream().allMatch(one -> rebuilt.positions().get(one.getKey()) instanceof Position position
+                    && position.gaps().isEmpty()
+                    && position.firstOffset() <= one.getValue().firstOffset()
+                    && position.nextOffset() >= one.getValue().nextOffset())) {
+                return 0;
+            }
+            long expiredBeforeMs = rebuilt.forgotten().expiredBeforeMs();
+            long[] lacking = {0};
+            context.filesOf(old).readLive(KafkaColumn.OWN_FIELDS, row -> {
+                Position position = rebuilt.positions().get(KafkaColumn.partition(row));
+                long timestampMs = KafkaColumn.timestampMs(row);
+                boolean isKept = position != null && position.covers(KafkaColumn.offset(row));
+                lacking[0] += isKept || (timestampMs >= 0 && timestampMs < expiredBeforeMs) ? 0 : 1;
+            });
+            return lacking[0];
+        } catch (IOException | RuntimeException _) {
+            // The old table is damaged, which may be the reason for the rebuild.
+            return -1;
+        }
     }
 }

@@ -1,57 +1,76 @@
 package io.barnabas.tables;
 
-import io.barnabas.net.feature.table.shared.TableStore;
-import io.barnabas.tables.parquet.RowWriter;
-import io.barnabas.tables.rules.MergeRule;
-import java.io.IOException;
-import java.time.LocalDate;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.UUID;
-import org.apache.iceberg.DataFile;
-import org.apache.iceberg.DataFiles;
-import org.apache.iceberg.FileFormat;
-import org.apache.iceberg.PartitionSpec;
 import org.apache.iceberg.Schema;
+import java.util.HexFormat;
 import org.apache.iceberg.StructLike;
+import java.util.Objects;
+import java.util.ArrayList;
+import io.barnabas.tables.rules.FileFacts;
+import java.io.IOException;
+import org.apache.iceberg.DataFile;
+import org.apache.iceberg.FileFormat;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.apache.iceberg.DataFiles;
+import io.barnabas.tables.parquet.RowWriter;
+import io.barnabas.tables.rules.FileName;
+import org.apache.iceberg.PartitionSpec;
+
+import io.barnabas.tables.parquet.RowWriter.Layout;
 
 /** Writes and uploads data files, one at a time. No reader sees them until a version has them. */
 final class NewFiles {
-    private static final int DATE_LENGTH = "2000-01-01".length();
-
-    private final StoreFileIO io;
+    private final TableVersion table;
+    private final Layout layout;
     private final long day;
+    private final String run;
     private final List<DataFile> finished = new ArrayList<>();
+    private int part;
+    private long rows;
     private @Nullable RowWriter writer;
+    private @Nullable FileName name;
 
-    /** @param day when the rows were first converted, in days since 1970 */
-    NewFiles(StoreFileIO io, long day) {
-        this.io = io;
-        this.day = day;
+    /** Begins a new run, if the layout is sorted. See {@link FileName} for the day. */
+    NewFiles(TableVersion table, Layout layout, long day) {
+        this(table, layout, day, layout == Layout.UNSORTED ? "" : HexFormat.of().toHexDigits(UUID.randomUUID().getLeastSignificantBits()), 0);
     }
 
-    /** Returns the day with which a file's name begins. */
-    static long dayOf(DataFile file) {
-        int name = file.location().lastIndexOf('/') + 1;
-        return LocalDate.parse(file.location().substring(name, name + DATE_LENGTH))
-                .toEpochDay();
+    NewFiles(TableVersion table, Layout layout, long day, String run, int firstPart) {
+        this.table = table;
+        this.layout = layout;
+        this.day = day;
+        this.run = run;
+        this.part = firstPart;
     }
 
     /** Adds a row to the open file, which has the same schema, or else to a new one. */
     void add(Schema schema, StructLike row) throws IOException {
         if (writer == null) {
-            writer = new RowWriter(schema);
+            writer = new RowWriter(schema, layout);
+            name = new FileName(day, UUID.randomUUID(), run, part++);
+            rows = 0;
         }
         writer.add(row);
+        rows++;
     }
 
-    boolean isFull() {
-        return writer != null && MergeRule.size(writer.bytes(), writer.rowGroups()) >= MergeRule.TARGET_BYTES;
+    /** The address of the open file. */
+    String location() {
+        return table.locationOf(Objects.requireNonNull(name));
     }
 
-    int count() {
-        return finished.size();
+    /** The rows of the open file. */
+    long rows() {
+        return writer == null ? 0 : rows;
+    }
+
+    long size() {
+        return writer == null ? 0 : FileFacts.size(writer.bytes(), writer.rowGroups());
+    }
+
+    List<DataFile> finished() {
+return finished;
     }
 
     /** Uploads the open file, and returns all files so far. */
@@ -59,11 +78,9 @@ final class NewFiles {
         if (writer != null) {
             RowWriter.Written file = writer.finish();
             writer = null;
-            String path = io.location() + "/" + TableStore.DATA + LocalDate.ofEpochDay(day) + "-" + UUID.randomUUID()
-                    + ".parquet";
-            io.store().put(io.keyOf(path), file.content());
+            table.upload(location(), file.content());
             finished.add(DataFiles.builder(PartitionSpec.unpartitioned())
-                    .withPath(path)
+                    .withPath(location())
                     .withFormat(FileFormat.PARQUET)
                     .withFileSizeInBytes(file.content().size())
                     .withMetrics(file.metrics())

@@ -1,5 +1,7 @@
 package io.barnabas.tables;
 
+import java.util.Map;
+
 import io.barnabas.log.store.ObjectStore;
 import io.barnabas.net.feature.table.shared.TableStore;
 import java.io.IOException;
@@ -7,9 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.apache.iceberg.ManifestFile;
-import org.apache.iceberg.ManifestFiles;
 import org.apache.iceberg.Snapshot;
-import org.apache.iceberg.io.CloseableIterable;
 
 /**
  * Deletes the files that no snapshot reaches. It lists them, publishes a version, and only then deletes. A writer whose file was
@@ -20,7 +20,19 @@ record Sweeper(ConversionContext context, TableVersion table) {
     private static final int DELETED_AT_ONCE = 1_000;
 
     void run() throws IOException {
-        boolean hasExpired = table.expireSnapshots();
+        sweep(table.expireSnapshots());
+    }
+
+    /** Leaves only the files of the present snapshot. Queries that read an earlier one may fail. */
+    void runAtOnce() throws IOException {
+        context.node().requirePermission(true, Map.of());
+        for (String name : List.of(TableStore.DATA, TableStore.METADATA)) {
+            context.tables().objects().discardUnfinished(table.build().directory() + name);
+        }
+        sweep(table.forgetRemovedFiles());
+    }
+
+    private void sweep(boolean hasExpired) throws IOException {
         Set<String> garbage = context.order().ownership().allowsDeletion() ? unreached() : new HashSet<>();
         // A reader may be between the hint and the version that it names.
         String present = table.build().metadataKey();
@@ -31,7 +43,7 @@ record Sweeper(ConversionContext context, TableVersion table) {
         table.publish(table.state());
         List<String> keys = List.copyOf(garbage);
         for (int from = 0; from < keys.size(); from += DELETED_AT_ONCE) {
-            context.node().requirePermission(true);
+            context.node().requirePermission(true, Map.of());
             context.tables().objects().delete(keys.subList(from, Math.min(keys.size(), from + DELETED_AT_ONCE)));
         }
     }
@@ -61,24 +73,10 @@ record Sweeper(ConversionContext context, TableVersion table) {
             for (ManifestFile manifest : snapshot.allManifests(io)) {
                 if (read.add(manifest.path())) {
                     keys.remove(io.keyOf(manifest.path()));
-                    removeFilesOf(manifest, keys);
-                }
-            }
-        }
-        return keys;
-    }
-
-    private void removeFilesOf(ManifestFile manifest, Set<String> keys) throws IOException {
-        long count = 0;
-        try (CloseableIterable<String> paths =
-                ManifestFiles.readPaths(manifest, table.io(), table.current().specsById())) {
-            for (String path : paths) {
-                keys.remove(table.io().keyOf(path));
-                count++;
-            }
-        }
-        if (count != manifest.addedFilesCount() + manifest.existingFilesCount()) {
-            throw new IOException(manifest.path() + " is damaged: it lists only " + count + " files");
-        }
-    }
+                    table.forEachFile(List.of(manifest), file -> keys.remove(io.keyOf(file.location())));
+}
+}
+}
+return keys;
+}
 }

@@ -1,5 +1,22 @@
 package io.barnabas.tables;
 
+import org.apache.iceberg.LocationProviders;
+
+import java.util.Set;
+import io.barnabas.net.common.config.TopicConfigs;
+import io.barnabas.net.feature.table.shared.TableState.Position;
+import java.util.Optional;
+import io.barnabas.tables.parquet.RowReader;
+import org.jspecify.annotations.Nullable;
+import io.barnabas.tables.rules.EarlierStates;
+import io.barnabas.net.feature.table.shared.Notice;
+import org.apache.iceberg.RowDelta;
+import org.apache.iceberg.ContentFile;
+import io.barnabas.log.tier.StoredPartition;
+import io.barnabas.tables.rules.FileName;
+
+import org.apache.iceberg.ManifestContent;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.ByteBufferBackedInputStream;
@@ -24,7 +41,6 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.apache.iceberg.BaseTable;
-import org.apache.iceberg.DataFile;
 import org.apache.iceberg.ExpireSnapshots;
 import org.apache.iceberg.ManifestFile;
 import org.apache.iceberg.ManifestFiles;
@@ -72,10 +88,15 @@ final class TableVersion implements TableOperations {
         this.state = state;
     }
 
-    /** Creates and publishes a table without rows. */
-    static TableVersion create(ConversionContext context, StoredBuild build) throws IOException {
+    /**
+     * Creates and publishes a table without rows.
+     *
+     * @param inherited the notices that the topic's records may no longer give rise to, although they apply
+     */
+    static TableVersion create(ConversionContext context, StoredBuild build, Set<Notice> inherited) throws IOException {
         ConverterMessages.Topic topic = context.order().topic();
-        Schema schema = ColumnTypes.schemaOf(KafkaColumn.ONLY);
+        Column columns = KafkaColumn.only(context.settings().mode().equals(TopicConfigs.TABLE_LATEST));
+        Schema schema = ColumnTypes.schemaOf(columns);
         TableMetadata empty = TableMetadata.buildFromEmpty(2)
                 .assignUUID()
                 .setLocation(context.tables().locationOf(build.directory()))
@@ -89,7 +110,7 @@ final class TableVersion implements TableOperations {
                 build,
                 empty,
                 new TableState(
-                        TableState.VERSION,
+                        context.order().format(),
                         topic.name(),
                         topic.source(),
                         context.order().nowMs(),
@@ -98,7 +119,7 @@ final class TableVersion implements TableOperations {
                         new TreeMap<>(),
                         "",
                         List.of(),
-                        KafkaColumn.ONLY));
+                        columns, context.settings().mode(), TableState.Remarks.NONE.with(inherited, context.nowMs()), TableState.Forgotten.NOTHING));
         table.publish(table.state);
         return table;
     }
@@ -124,7 +145,12 @@ final class TableVersion implements TableOperations {
             throw new IOException("the table was copied from " + metadata.location() + ", to which its files refer; set"
                     + " table.url back, or run 'barnabas table rebuild " + build.topic() + "'");
         }
-        return new TableVersion(context, build, metadata, TableState.of(metadata.properties()));
+        TableState state = TableState.of(metadata.properties());
+        if (!state.topic().equals(build.topic())) {
+            throw new IOException("topic '" + state.topic() + "' has the same directory in table.url, whose file system ignores case");
+        }
+        return new TableVersion(
+                context, build, metadata, EarlierStates.converted(state, !context.settings().valueSubject().isEmpty(), context.nowMs()));
     }
 
     /** Iceberg refuses a commit that is older than the last one, so a clock that was ahead once would stop the table. */
@@ -157,6 +183,28 @@ final class TableVersion implements TableOperations {
         }
     }
 
+    String locationOf(FileName file) {
+        return metadata.location() + "/" + TableStore.DATA + file;
+    }
+
+    RowReader reader(ContentFile<?> file) {
+        return new RowReader(files.store(), files.keyOf(file.location()), file.fileSizeInBytes());
+    }
+
+    /** Stores a file, unless this version is outdated: its rows may have been erased since. */
+    void upload(String location, ObjectStore.Content content) throws IOException {
+        if (!context.tables().build(build.topic(), build.number()).map(StoredBuild::hint).equals(Optional.of(build.hint()))) {
+            throw new IOException("another process has changed the table at the same time");
+        }
+        files.store().put(files.keyOf(location), content);
+    }
+
+    /** Begins a change of rows. No other snapshot can come before it, so Iceberg need not read the earlier ones. */
+    RowDelta newDelta() {
+        RowDelta delta = table().newRowDelta();
+        return metadata.currentSnapshot() == null ? delta : delta.validateFromSnapshot(metadata.currentSnapshot().snapshotId());
+    }
+
     /** Adds a snapshot. */
     void apply(SnapshotUpdate<?> update) throws IOException {
         update.set(COMMITTED_MS, Long.toString(context.nowMs()));
@@ -166,36 +214,55 @@ final class TableVersion implements TableOperations {
 
     /** Avro takes a file that is cut off for a shorter one. The files behind the cut would be dropped, and then deleted. */
     void requireWhole(Snapshot snapshot) throws IOException {
-        long listed = snapshot.dataManifests(files).stream()
-                .mapToLong(manifest -> manifest.addedFilesCount() + manifest.existingFilesCount())
-                .sum();
-        String expected = snapshot.summary().get(SnapshotSummary.TOTAL_DATA_FILES_PROP);
-        if (!Long.toString(listed).equals(expected)) {
+        long listed = snapshot.allManifests(files).stream().mapToLong(TableVersion::filesIn).sum();
+        long expected = total(snapshot, SnapshotSummary.TOTAL_DATA_FILES_PROP) + total(snapshot, SnapshotSummary.TOTAL_DELETE_FILES_PROP);
+        if (listed != expected) {
             throw new IOException("the manifests of the table are damaged: they list " + listed + " of " + expected
-                    + " data files; 'barnabas table rebuild " + state.topic() + "' begins a new table");
+                    + " files; 'barnabas table rebuild " + state.topic() + "' begins a new table");
         }
     }
 
-    /** Passes on the data files of the present snapshot, without their statistics. */
-    void forEachFile(Consumer<DataFile> action) throws IOException {
-        Snapshot snapshot = metadata.currentSnapshot();
-        for (ManifestFile manifest : snapshot == null ? List.<ManifestFile>of() : snapshot.dataManifests(files)) {
-            try (ManifestReader<DataFile> reader = ManifestFiles.read(manifest, files, metadata.specsById())
-                    .select(List.of(
-                            "content",
-                            "file_path",
-                            "file_format",
-                            "partition",
-                            "file_size_in_bytes",
-                            "record_count",
-                            "split_offsets"))) {
-                reader.forEach(action);
+    private static long filesIn(ManifestFile manifest) {
+        return manifest.addedFilesCount() + manifest.existingFilesCount();
+    }
+
+    private static long total(@Nullable Snapshot snapshot, String name) {
+        return snapshot == null ? 0 : Long.parseLong(snapshot.summary().getOrDefault(name, "0"));
+    }
+
+    /** Passes on the files that some manifests list. */
+    void forEachFile(List<ManifestFile> manifests, Consumer<ContentFile<?>> action) throws IOException {
+        for (ManifestFile manifest : manifests) {
+            long count = 0;
+            try (ManifestReader<? extends ContentFile<?>> reader = manifest.content() == ManifestContent.DATA
+                    ? ManifestFiles.read(manifest, files, metadata.specsById())
+                    : ManifestFiles.readDeleteManifest(manifest, files, metadata.specsById())) {
+                for (ContentFile<?> file : reader) {
+                    action.accept(file);
+                    count++;
+                }
+            }
+            if (count != filesIn(manifest)) {
+                throw new IOException(manifest.path() + " is damaged: it lists only " + count + " files");
             }
         }
     }
 
     /** Removes the snapshots that no query uses any more, but not their files. Returns whether there were any. */
     boolean expireSnapshots() {
+        return expireSnapshots(context.order().expiryMs());
+    }
+
+    /** Removes all earlier snapshots, and the entries of removed files from the manifests, whose statistics have keys and values. */
+    boolean forgetRemovedFiles() throws IOException {
+        Snapshot snapshot = metadata.currentSnapshot();
+        if (snapshot != null && snapshot.dataManifests(files).stream().anyMatch(ManifestFile::hasDeletedFiles)) {
+            apply(table().rewriteManifests().clusterBy(_ -> 0).rewriteIf(ManifestFile::hasDeletedFiles));
+        }
+        return expireSnapshots(Long.MAX_VALUE);
+    }
+
+    private boolean expireSnapshots(long expiryMs) {
         List<Snapshot> all = metadata.snapshots().stream()
                 .sorted(Comparator.comparingLong(Snapshot::sequenceNumber))
                 .toList();
@@ -203,7 +270,7 @@ final class TableVersion implements TableOperations {
                 .map(snapshot -> Long.parseLong(
                         snapshot.summary().getOrDefault(COMMITTED_MS, Long.toString(snapshot.timestampMillis()))))
                 .toList();
-        int expired = VersionRules.expired(times, context.order().expiryMs());
+        int expired = VersionRules.expired(times, expiryMs);
         if (expired > 0) {
             ExpireSnapshots expiry = table().expireSnapshots()
                     .expireOlderThan(0)
@@ -217,12 +284,19 @@ final class TableVersion implements TableOperations {
 
     /** Stores all changes with a state as the next version. If this fails, they may have been stored all the same. */
     void publish(TableState given) throws IOException {
+        publish(given, Map.of());
+    }
+
+    /** @param readFrom the first offsets of the new rows, by partition */
+    void publish(TableState given, Map<Integer, Long> readFrom) throws IOException {
         expireSnapshots();
-        TableState next = given.withTotals(totals(given));
-        if (build.isReadable()) {
-            next = next.withCheckpoints(VersionRules.checkpoints(
-                    next.checkpoints(), context.order().ownership().undoPeriod(), build.hint()));
-        }
+        TableState next = given.with(changed -> {
+            changed.format = Math.max(given.format(), context.order().format());
+            changed.totals = totals(given);
+            if (build.isReadable()) {
+                changed.checkpoints = VersionRules.checkpoints(given.checkpoints(), context.order().ownership().undoPeriod(), build.hint());
+            }
+        });
         metadata = TableMetadata.buildFrom(metadata)
                 .setProperties(Map.of(TableState.PROPERTY, ReportJson.write(next)))
                 .discardChanges()
@@ -230,9 +304,27 @@ final class TableVersion implements TableOperations {
         String version = String.format(Locale.ROOT, "%05d-%s", number() + 1, UUID.randomUUID());
         byte[] json = TableMetadataParser.toJson(metadata).getBytes(StandardCharsets.UTF_8);
         context.tables().objects().put(build.at(version).metadataKey(), ObjectStore.Content.of(json));
-        context.node().requirePermission(false);
+        context.node().requirePermission(false, readFrom);
         build = context.tables().commit(build, version);
         state = next;
+    }
+
+    /** Whether the log still has the records of this version at their offsets, or has forgotten them. */
+    boolean agreesWithLog() throws IOException {
+        if (!state.source().equals(context.order().topic().source())) {
+            return false;
+        }
+        for (Map.Entry<Integer, Position> position : state.positions().entrySet()) {
+            StoredPartition stored = context.partition(position.getKey());
+            boolean agrees = stored.manifestWithoutSegments().isEmpty()
+                    ? position.getValue().nextOffset() == 0
+                    : new UploadedLog(stored).compareWith(position.getValue(), context.settings().compacts()) == UploadedLog.Agreement.SAME;
+            if (!agrees) {
+                ObjectStore.requireMarker(stored.store());
+                return false;
+            }
+        }
+        return state.divergence().isEmpty();
     }
 
     /** The number of the published version; 0 before the first. */
@@ -247,16 +339,15 @@ final class TableVersion implements TableOperations {
 
     private Totals totals(TableState next) {
         Snapshot snapshot = metadata.currentSnapshot();
-        Map<String, String> summary = snapshot == null ? Map.of() : snapshot.summary();
         return new Totals(
-                Long.parseLong(summary.getOrDefault(SnapshotSummary.TOTAL_RECORDS_PROP, "0")),
+                total(snapshot, SnapshotSummary.TOTAL_RECORDS_PROP) - total(snapshot, SnapshotSummary.TOTAL_POS_DELETES_PROP),
                 next.totals().badRows(),
                 next.positions().values().stream()
                         .flatMap(position -> position.gaps().stream())
                         .mapToLong(gap -> gap.toOffset() - gap.fromOffset())
                         .sum(),
-                Long.parseLong(summary.getOrDefault(SnapshotSummary.TOTAL_DATA_FILES_PROP, "0")),
-                Long.parseLong(summary.getOrDefault(SnapshotSummary.TOTAL_FILE_SIZE_PROP, "0")));
+                total(snapshot, SnapshotSummary.TOTAL_DATA_FILES_PROP) + total(snapshot, SnapshotSummary.TOTAL_DELETE_FILES_PROP),
+                total(snapshot, SnapshotSummary.TOTAL_FILE_SIZE_PROP));
     }
 
     @Override
@@ -286,6 +377,7 @@ final class TableVersion implements TableOperations {
 
     @Override
     public LocationProvider locationProvider() {
-        throw new UnsupportedOperationException("NewFiles names the data files");
+        // Iceberg asks for it, but uses it only for deletion vectors, which format 2 does not have.
+return LocationProviders.locationsFor(metadata.location(), Map.of());
     }
 }

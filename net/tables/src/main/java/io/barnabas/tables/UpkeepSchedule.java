@@ -11,14 +11,18 @@ final class UpkeepSchedule {
     /** Looking for files to merge reads all manifests. */
     private static final int FILES_PER_MERGE = 8;
 
-    private final Map<String, Long> sweptMs = new HashMap<>();
+    /** @param retentionMs the table's {@code table.retention.ms} at that time */
+private record Sweep(long ms, long retentionMs) {}
+
+private final Map<String, Sweep> sweeps = new HashMap<>();
     private final Map<String, Integer> addedFiles = new HashMap<>();
 
     /** Returns whether a sweep is due, and if so, counts it as done and makes a merge due. */
-    boolean takeSweep(String table, long nowMs) {
-        sweptMs.values().removeIf(ms -> Math.abs(nowMs - ms) >= INTERVAL.toMillis());
-        addedFiles.keySet().retainAll(sweptMs.keySet());
-        boolean isDue = sweptMs.putIfAbsent(table, nowMs) == null;
+    boolean takeSweep(String table, long retentionMs, long nowMs) {
+        sweeps.values().removeIf(sweep -> Math.abs(nowMs - sweep.ms()) >= INTERVAL.toMillis());
+        sweeps.computeIfPresent(table, (_, sweep) -> sweep.retentionMs() == retentionMs ? sweep : null);
+        addedFiles.keySet().retainAll(sweeps.keySet());
+        boolean isDue = sweeps.putIfAbsent(table, new Sweep(nowMs, retentionMs)) == null;
         if (isDue) {
             mergeSoon(table);
         }
@@ -27,7 +31,7 @@ final class UpkeepSchedule {
 
     /** Makes a sweep due again, so that its failure stays visible until one succeeds. */
     void sweepSoon(String table) {
-        sweptMs.remove(table);
+        sweeps.remove(table);
     }
 
     void mergeSoon(String table) {

@@ -23,7 +23,9 @@ import java.util.function.BooleanSupplier;
 
 /** The committed records of one partition in the remote storage, as one manifest lists them. It includes expired segments. */
 final class UploadedLog {
-    private final StoredPartition stored;
+    private static final int ATTEMPTS = 5;
+
+private final StoredPartition stored;
     private final Manifest manifest;
     private final boolean hasLostPages;
     private final RemoteBatches batches;
@@ -61,10 +63,15 @@ final class UploadedLog {
         return manifest;
     }
 
-    Agreement compareWith(Position position) throws IOException {
+    /** @param isCompacted whether compaction may change a batch at any time, so that only its leader epoch identifies it */
+    Agreement compareWith(Position position, boolean isCompacted) throws IOException {
         Mark last = position.last();
+        if (last != null && last.epoch() != null && manifest.epochOf(last.offset()) > last.epoch()
+                && last.offset() < manifest.endOffset() && (isCompacted || manifest.cleanedTo() > 0)) {
+            return Agreement.DIFFERENT;
+        }
         Optional<RemoteSegment> segment = Optional.ofNullable(last)
-                .filter(mark -> mark.offset() >= manifest.cleanedTo())
+                .filter(mark -> !isCompacted && mark.offset() >= manifest.cleanedTo())
                 .flatMap(mark -> manifest.segmentAt(mark.offset()))
                 .filter(found -> !found.isPlaceholder());
         // No name is used for two contents, so only a segment that was uploaded again is downloaded.
@@ -106,9 +113,25 @@ final class UploadedLog {
                 } else if (chunk.get().hasRemaining()) {
                     readChunk(chunk.get(), new AbortedLookup(batches.aborted()), segment, cursor, end, records, goesOn);
                 } else if (segment.toOffset() == segment.name().nextOffset()) {
-                    cursor.advanceTo(Math.min(segment.toOffset(), end));
+                    cursor.noteHole();
+cursor.advanceTo(Math.min(segment.toOffset(), end));
                 } else {
                     seek = segment.toOffset();
+                }
+            }
+        }
+    }
+
+    /** As {@link #read}, for a long time, during which the leader replaces segments. */
+    static void readAll(StoredPartition stored, Cursor cursor, long end, Records records) throws IOException {
+        for (int failures = 0; cursor.next() < end; ) {
+            long before = cursor.next();
+            try {
+                new UploadedLog(stored).read(cursor, end, records, () -> true);
+            } catch (IOException e) {
+                failures = cursor.next() > before ? 1 : failures + 1;
+                if (failures == ATTEMPTS) {
+                    throw new IOException(stored.directory() + " cannot be read: " + e.getMessage(), e);
                 }
             }
         }
@@ -157,6 +180,9 @@ final class UploadedLog {
             BatchHeader header = BatchHeader.parse(chunk, at);
             long before = cursor.next();
             long to = Math.min(header.nextOffset(), end);
+            if (header.baseOffset() > before || header.recordCount() < header.nextOffset() - header.baseOffset()) {
+                cursor.noteHole();
+            }
             try {
                 boolean hasRows = !header.isControl() && aborted.of(header).isEmpty();
                 Records wanted = record -> {
@@ -176,7 +202,7 @@ final class UploadedLog {
                 cursor.skipTo(to, e.isOverLimit() ? "the batch is too large to unpack" : "the batch is malformed");
             } finally {
                 if (cursor.next() > Math.max(before, header.baseOffset())) {
-                    cursor.mark(name, header.crc());
+                    cursor.mark(name, header.crc(), header.partitionLeaderEpoch());
                 }
             }
             at += header.sizeInBytes();

@@ -1,5 +1,7 @@
 package io.barnabas.tables;
 
+import io.barnabas.net.feature.table.shared.ConverterMessages;
+
 import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.common.text.Words;
 import io.barnabas.net.feature.table.shared.ConverterMessages.Outcome;
@@ -22,7 +24,8 @@ final class Work {
     private final Node node;
     private final Function<Places, Stores> opener;
     private final Parsers parsers = new ParserCache();
-    private final UpkeepSchedule schedule = new UpkeepSchedule();
+    private final FileCache cache = new FileCache();
+private final UpkeepSchedule schedule = new UpkeepSchedule();
     private @Nullable Places places;
     private @Nullable Stores stores;
 
@@ -36,11 +39,14 @@ final class Work {
             places = order.places();
             stores = opener.apply(places);
         }
-        ConversionContext context = new ConversionContext(order, stores, node, parsers);
+        ConversionContext context = new ConversionContext(order, stores, node, parsers, cache);
         try {
-            return order.verifiedBuild() == 0
-                    ? new ConversionRound(context, schedule).run()
-                    : new Outcome("", false, false, 0, null, 0, new Verification(context).run());
+            return switch (order.job()) {
+                case ConverterMessages.Convert _ -> new ConversionRound(context, schedule).run();
+                case ConverterMessages.Compare(int build) -> Outcome.of(new Verification(context, build).run(), null);
+                case ConverterMessages.Search search -> Outcome.of(null, new KeySearch(context, search).run());
+                case ConverterMessages.Erase _ -> Erasure.finishAll(context);
+            };
         } catch (IOException | RuntimeException e) {
             return Outcome.failed(problem(e));
         }

@@ -1,5 +1,7 @@
 package io.barnabas.tables;
 
+import io.barnabas.tables.rules.FileFacts;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -48,10 +50,14 @@ class MappingTest {
         List<String> before = rig.values();
         rig.nowMs += 86_400_000;
         rig.convert();
-        assertThat(rig.state().totals().files()).isOne();
+        assertThat(rig.state().totals().files()).isLessThanOrEqualTo(days());
         assertThat(rig.values()).isEqualTo(before);
         assertThat(rig.verify().differences()).isEmpty();
         return before;
+    }
+
+    private long days() throws IOException {
+        return rig.rows().stream().map(row -> FileFacts.dayOf(row.at("/_kafka/timestamp").asLong(-1000) / 1000)).distinct().count();
     }
 
     private String columns() throws IOException {
@@ -108,9 +114,9 @@ class MappingTest {
 
         assertThat(values())
                 .containsExactly(
-                        "{'in':{'n':1,'gone':0.5},'d':1.5,'old':'a','u':{'int':1}}",
-                        "{'in':{'n':9000000000,'N_2':2},'d':12345678901234567890.5,'old':'b','u':{'boolean':true}}",
-                        "{'in':{'n':3,'gone':2.0},'d':2.5,'old':'c','u':{'string':'s'}}",
+                        "{'in':{'n':1,'gone':0.5},'d':1.5,'new_2':'a','u':{'int':1}}",
+                        "{'in':{'n':9000000000,'N_2':2},'d':12345678901234567890.5,'new_2':'b','u':{'boolean':true}}",
+                        "{'in':{'n':3,'gone':2.0},'d':2.5,'new_2':'c','u':{'string':'s'}}",
                         "{'new':1.5,'_kafka_2':4,'_file_2':5}");
     }
 
@@ -130,11 +136,11 @@ class MappingTest {
 
         assertThat(values())
                 .containsExactly(
-                        "{'a':1,'big':18446744073709551615,'at':1000000,'m':{'3':'ONE'},'empty':'{}','w':0,'b':'a'}",
-                        "{'a':2,'a_2':'text'}");
+                        "{'renamed':1,'big':18446744073709551615,'at':1000000,'m':{'3':'ONE'},'empty':'{}','w':0,'b':'a'}",
+                        "{'renamed':2,'a':'text'}");
         assertThat(columns()).isEqualTo("""
-                a long, big decimal(20,0), at timestamptz, m map, m.key int, m.value string, self json, empty json, \
-                w int, s string, b binary, a_2 string""");
+                renamed long, big decimal(20,0), at timestamptz, m map, m.key int, m.value string, self json, empty json, \
+                w int, s string, b binary, a string""");
         assertThat(rig.raws())
                 .as("the nanosecond is kept")
                 .satisfiesExactly(
@@ -280,7 +286,7 @@ class MappingTest {
     @Test
     void badRecordsBecomeRowsWithTheirBytes() throws Exception {
         int id = schema(SchemaType.AVRO, "'string'");
-        byte[] large = Rig.utf8("{" + " ".repeat(RecordRows.MAX_DECODED_BYTES) + "}");
+        byte[] large = Rig.utf8("{" + " ".repeat(Decoded.MAX_BYTES) + "}");
         Header[] headers = {new RecordHeader("h", null), new RecordHeader("h", Rig.utf8("v"))};
         rig.upload(0, new SimpleRecord(Long.MAX_VALUE, Rig.utf8("key"), null, headers));
         List<byte[]> bad = List.of(
@@ -310,10 +316,10 @@ class MappingTest {
     @Test
     void aComparisonAcceptsRowsThatTheWidenedColumnWouldTakeNow() throws Exception {
         send(avro("{'name':'id','type':'int'},{'name':'s','type':'string'}"), "{'id':1,'s':'a'}");
-        sendPlain("{'id':2,'s':'b'}");
+        sendPlain("{'id':2.5,'s':'b'}");
         send(avro("{'name':'id','type':'long'}"), "{'id':3}");
 
-        assertThat(values()).containsExactly("{'id':1,'s':'a'}", "{'s':'b','id_2':2.0}", "{'id':3}");
+        assertThat(values()).containsExactly("{'id':1,'s':'a'}", "{'s':'b','id_2':2.5}", "{'id':3}");
     }
 
     @Test
@@ -322,7 +328,7 @@ class MappingTest {
         sendPlain("{'c':'plain'}");
         send(schema(SchemaType.PROTOBUF, "syntax = 'proto3'; message M { string c = 1; }"), "{'c':'renamed'}");
 
-        assertThat(values()).containsExactly("{'a':'first'}", "{'c':'plain'}", "{'a':'renamed'}");
+        assertThat(values()).containsExactly("{'c':'first'}", "{'c_2':'plain'}", "{'c':'renamed'}");
     }
 
     @Test

@@ -1,5 +1,14 @@
 package io.barnabas.tables;
 
+import java.util.stream.IntStream;
+import java.util.Set;
+import io.barnabas.net.feature.table.shared.Notice;
+
+import org.apache.iceberg.expressions.Expression;
+import org.apache.iceberg.Table;
+import org.apache.iceberg.Schema;
+import com.google.common.collect.Streams;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -22,7 +31,6 @@ import io.barnabas.net.schema.format.Candidates;
 import io.barnabas.net.schema.format.SchemaId;
 import io.barnabas.net.schema.rules.Resolver;
 import io.barnabas.net.schema.rules.SchemaType;
-import io.barnabas.tables.parquet.RowReader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -36,7 +44,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.apache.iceberg.DataFile;
 import org.apache.iceberg.StructLike;
 import org.apache.iceberg.types.Type;
 import org.apache.kafka.common.compress.Compression;
@@ -54,6 +61,11 @@ final class Rig implements Node {
     String source = "topics/orders/first/";
     String valueSubject = "";
     String refusal = "";
+    String mode = "append";
+    String columns = "";
+    long retentionMs = -1;
+    boolean compacts;
+    final Map<Integer, Long> trimmedBelow = new HashMap<>();
     boolean isStandby;
     Ownership ownership = new Ownership(0, false, true);
 
@@ -77,12 +89,15 @@ final class Rig implements Node {
 
     /** Gives an id a second meaning, as another context does. */
     void registerNamesake(int id, String text) {
-        namesakes.put(id, new Resolver.Source(id, SchemaType.AVRO, text, new LinkedHashMap<>()));
+        namesakes.put(id, new Resolver.Source(id, id, SchemaType.AVRO, text, new LinkedHashMap<>()));
     }
 
     @Override
     public Answer ask(ConverterMessages.Report question) {
-        if (!(question instanceof ConverterMessages.SchemaQuestion(var _, Integer id, var _, int back))
+        if (question instanceof ConverterMessages.Permission(boolean deletes, var _) && deletes && !ownership.allowsDeletion()) {
+            return Answer.refused("deletions are held");
+        }
+        if (!(question instanceof ConverterMessages.SchemaQuestion(var _, var _, Integer id, var _, int back))
                 || !refusal.isEmpty()) {
             return Answer.refused(refusal);
         }
@@ -93,7 +108,7 @@ final class Rig implements Node {
                 "",
                 new Candidates<>(found, List.of(), true, "two schemas"),
                 "no such schema",
-                isStandby && found.isEmpty());
+                isStandby && found.isEmpty(), true);
     }
 
     UploadedPartition partition(int partition) {
@@ -102,7 +117,7 @@ final class Rig implements Node {
 
     int register(SchemaType type, String text) {
         int id = schemas.size() + 1;
-        schemas.put(id, new Resolver.Source(id, type, text, new LinkedHashMap<>()));
+        schemas.put(id, new Resolver.Source(id, id, type, text, new LinkedHashMap<>()));
         return id;
     }
 
@@ -141,18 +156,43 @@ final class Rig implements Node {
         return upload(Stream.of(values).map(Rig::utf8).toArray(byte[][]::new));
     }
 
-    TableWork order(int verifiedBuild) {
+    /** Returns a record of the present time. A null value makes a tombstone. */
+    SimpleRecord record(String key, String json) {
+        return new SimpleRecord(nowMs, key == null ? null : utf8(key), json == null ? null : utf8(json.replace('\'', '"')));
+    }
+
+    TableWork order(ConverterMessages.Job job) {
         return new TableWork(
                 new ConverterMessages.Places("", "", "id"),
-                new ConverterMessages.Topic("orders", source, partitions, valueSubject),
-                ownership,
-                verifiedBuild,
-                nowMs,
-                nowMs);
+                new ConverterMessages.Topic(
+                        "orders", source, partitions,
+                        new ConverterMessages.Settings(mode, valueSubject, columns, retentionMs, compacts, Duration.ofDays(1).toMillis()),
+                        trimmedBelow),
+                ownership, job, TableState.VERSION, nowMs, nowMs);
+    }
+
+    Outcome run(ConverterMessages.Job job) {
+        return work.carryOut(order(job));
     }
 
     Outcome round() {
-        return work.carryOut(order(0));
+        return run(new ConverterMessages.Convert());
+    }
+
+    /** Searches a key and stores its records as erased, as a node does. Returns their number; -1 if the search has failed. */
+    long beginErasure(String key) {
+        Map<Integer, Long> ends = new HashMap<>();
+        IntStream.range(0, partitions).forEach(id -> ends.put(id, partition(id).manifest().endOffset()));
+        ConverterMessages.Found found = run(new ConverterMessages.Search(utf8(key), ends, false)).found();
+        if (found == null) {
+            return -1;
+        }
+        log.objects.put(ConverterMessages.ERASED + "orders", found.erased());
+        return found.records();
+    }
+
+    Set<Notice> notices() throws IOException {
+        return state().noticesSince(0);
     }
 
     /** Runs rounds until the table has all records, and fails for a problem. */
@@ -166,13 +206,13 @@ final class Rig implements Node {
     }
 
     Comparison verify() throws IOException {
-        Outcome outcome = work.carryOut(order(build().number()));
+        Outcome outcome = run(new ConverterMessages.Compare(build().number()));
         assertThat(outcome.problem()).isEmpty();
         return outcome.comparison();
     }
 
     TableStore.StoredBuild build() throws IOException {
-        return tables.builds("orders").getFirst();
+        return tables.lineup("orders").serving().orElseThrow();
     }
 
     TableState state() throws IOException {
@@ -181,7 +221,7 @@ final class Rig implements Node {
 
     TableVersion version(TableStore.StoredBuild build) throws IOException {
         return TableVersion.read(
-                new ConversionContext(order(0), new Stores(log, tables), this, new ParserCache()), build);
+                new ConversionContext(order(new ConverterMessages.Convert()), new Stores(log, tables), this, new ParserCache(), new FileCache()), build);
     }
 
     /** Returns the rows of the newest version by partition and offset. Nulls are left out, and bytes are shown as text. */
@@ -190,16 +230,9 @@ final class Rig implements Node {
     }
 
     List<ObjectNode> rows(TableVersion table) throws IOException {
-        List<DataFile> data = new ArrayList<>();
-        table.forEachFile(file -> data.add(file.copy()));
         List<ObjectNode> rows = new ArrayList<>();
-        for (DataFile file : data) {
-            new RowReader(files, table.io().keyOf(file.location()), file.fileSizeInBytes())
-                    .read(
-                            table.current().schema(),
-                            row -> rows.add(
-                                    (ObjectNode) json(table.current().schema().asStruct(), row)));
-        }
+        Schema schema = table.current().schema();
+        new TableFiles(table, new FileCache()).readLive(schema, row -> rows.add((ObjectNode) json(schema.asStruct(), row)));
         rows.sort(Comparator.comparingLong(
                         (ObjectNode row) -> row.at("/_kafka/partition").asLong())
                 .thenComparingLong(row -> row.at("/_kafka/offset").asLong()));
@@ -211,6 +244,15 @@ final class Rig implements Node {
         return rows().stream()
                 .map(row -> row.without("_kafka").toString().replace('"', '\''))
                 .toList();
+    }
+
+    /** Returns the part of the table's bytes that Iceberg plans to read for a filter. */
+    double plannedShare(Expression filter) throws IOException {
+        Table table = version(build()).table();
+        try (var some = table.newScan().filter(filter).planFiles(); var all = table.newScan().planFiles()) {
+            return (double) Streams.stream(some).mapToLong(task -> task.file().fileSizeInBytes()).sum()
+                    / Streams.stream(all).mapToLong(task -> task.file().fileSizeInBytes()).sum();
+        }
     }
 
     List<String> raws() throws IOException {

@@ -1,5 +1,7 @@
 package io.barnabas.tables;
 
+import io.barnabas.net.feature.table.shared.ConverterMessages;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
@@ -87,7 +89,7 @@ class RoundTest {
                     // Another node converts and sweeps while this converter stands still.
                     isFrozen[0] = true;
                     faulty.nowMs += 61 * MINUTE_MS;
-                    rival.carryOut(faulty.order(0));
+                    rival.carryOut(faulty.order(new ConverterMessages.Convert()));
                     isFrozen[0] = false;
                 }
                 failNowAndThen(random);
@@ -413,5 +415,23 @@ class RoundTest {
                 .isInstanceOf(UnsupportedOperationException.class);
         assertThatThrownBy(() -> log.put("a", ObjectStore.Content.of(new byte[1])))
                 .isInstanceOf(UnsupportedOperationException.class);
+    }
+
+    @Test
+    void trimmedRecordsNeverBecomeRows() throws Exception {
+        rig.uploadText("before");
+        rig.convert();
+        rig.uploadText("secret", "after");
+        rig.trimmedBelow.put(0, 2L);
+        rig.convert();
+        assertThat(rig.raws()).containsExactly("before", "after");
+        assertThat(rig.state().positions().get(0).gaps())
+                .extracting(Gap::fromOffset, Gap::toOffset, Gap::reason)
+                .containsExactly(tuple(1L, 2L, "trimmed before the conversion"));
+
+        // The manifest does not show the trim yet.
+        rig.tables.commit(rig.tables.unused("orders", 2), TableStore.REQUESTED);
+        rig.convert();
+        assertThat(rig.raws()).containsExactly("after");
     }
 }

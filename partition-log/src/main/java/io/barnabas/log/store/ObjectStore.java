@@ -103,6 +103,9 @@ public interface ObjectStore {
     /** Deletes objects; those that do not exist are no error. */
     void delete(Collection<String> keys) throws IOException;
 
+    /** Removes the files of writes into a directory that have not ended, if the store shows such files. Those writes then fail. */
+    default void discardUnfinished(String directory) throws IOException {}
+
     /** Fails unless the store shows now that this cluster owns the objects, if they have an owner. */
     default void requireOwner() throws IOException {}
 

@@ -19,7 +19,7 @@ import org.apache.kafka.common.TopicPartition;
  */
 public final class TablesMatch extends FactChecker {
     public TablesMatch() {
-        super("a table catches up, and has one row for each committed record and no other row");
+        super("a table catches up, and has one row for each committed record or each key, and no other row");
     }
 
     @Override
@@ -27,7 +27,7 @@ public final class TablesMatch extends FactChecker {
         for (TableContent table : facts.all(TableContent.class)) {
             require(table.problem().isEmpty(), () -> "the table of " + table.topic() + " " + table.problem());
             facts.log(LogContent.Role.PRIMARY).ifPresent(log -> {
-                table.partitions().forEach(partition -> new Comparison(facts, log, table.topic(), partition).run());
+                table.partitions().forEach(partition -> new Comparison(facts, log, table, partition).run());
                 findings.measured("the table of " + table.topic() + " has "
                         + table.partitions().stream()
                                 .mapToLong(partition -> partition.rows().size())
@@ -48,16 +48,27 @@ public final class TablesMatch extends FactChecker {
         private final TopicPartition partition;
         private final TableContent.Partition table;
         private final Set<Excuse.Kind> topicExcuses;
+private final boolean keepsLatest;
         private final Map<Long, Long> logged = new HashMap<>();
         private final Map<Long, Long> rows = new HashMap<>();
 
-        Comparison(Facts facts, LogContent log, String topic, TableContent.Partition table) {
+/** In mode latest, the offset of each key's last record. */
+private final Map<String, Long> lastOffsets = new HashMap<>();
+
+        Comparison(Facts facts, LogContent log, TableContent content, TableContent.Partition table) {
+String topic = content.topic();
             this.facts = facts;
             this.log = log;
             this.partition = new TopicPartition(topic, table.number());
             this.table = table;
             this.topicExcuses = facts.excuses(topic, 0);
             log.entries(partition).forEach(entry -> logged.put(entry.offset(), entry.number()));
+            if (content.keepsLatest()) {
+                logged.forEach((offset, number) -> facts.write(number)
+                        .filter(write -> !write.isAborted())
+                        .ifPresent(write -> lastOffsets.merge(write.key(), offset, Math::max)));
+            }
+            this.keepsLatest = content.keepsLatest();
         }
 
         void run() {
@@ -77,7 +88,8 @@ public final class TablesMatch extends FactChecker {
                         && write.topicPartition().equals(partition)
                         && !logged.containsKey(write.offset())
                         && isCertain(write)
-                        && facts.excuses(write).equals(Set.of(Excuse.Kind.EXPIRED))) {
+&& !write.isRow()
+&& facts.excuses(write).equals(Set.of(Excuse.Kind.EXPIRED))) {
                     requireRow(write, write.offset());
                 }
             }
@@ -93,6 +105,12 @@ public final class TablesMatch extends FactChecker {
                 return Optional.of("has a row that nobody has sent to the topic");
             } else if (write.isAborted() && log.isCommitted()) {
                 return Optional.of("has the aborted record " + write);
+            } else if (keepsLatest && write.is(Write.Kind.TOMBSTONE)) {
+                return Optional.of("has a row for " + write);
+            }
+            long last = lastOffsets.getOrDefault(write.key(), offset);
+            if (last > offset && last < table.nextOffset() && !table.omits(last) && log.isCommitted()) {
+                return Optional.of("has " + write + ", which the record at offset " + last + " has replaced");
             }
             Long inLog = logged.get(offset);
             boolean agrees = inLog == null
@@ -104,6 +122,9 @@ public final class TablesMatch extends FactChecker {
         private void requireRow(Write write, long offset) {
             // The table's problem reports that it ends too early.
             if (offset >= table.nextOffset()) {
+                return;
+            }
+            if (keepsLatest && (write.is(Write.Kind.TOMBSTONE) || lastOffsets.getOrDefault(write.key(), offset) > offset)) {
                 return;
             }
             boolean isRow = rows.getOrDefault(offset, 0L) == write.number();

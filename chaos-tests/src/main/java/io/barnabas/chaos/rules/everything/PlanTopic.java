@@ -27,7 +27,7 @@ public record PlanTopic(
         LATE,
         /** Its queue has {@code share.order=key}, and two workers. Keys repeat only with {@link #COMPACTION}. */
         ORDER,
-        /** It has {@code table.mode=append}. */
+        /** It has {@code table.mode=append}, or with {@link #COMPACTION}, {@code latest}. */
         TABLE
     }
 
@@ -37,8 +37,8 @@ public record PlanTopic(
             throw new IllegalArgumentException("the feature 'order' needs the feature 'queue'");
         }
         if (features.contains(Feature.TABLE)
-                && (!features.contains(Feature.TIERING) || features.contains(Feature.COMPACTION))) {
-            throw new IllegalArgumentException("the feature 'table' needs 'tiering', and excludes 'compaction'");
+                && !features.contains(Feature.TIERING)) {
+throw new IllegalArgumentException("the feature 'table' needs 'tiering'");
         }
         RandomPlan.requireWithin("partitions", partitions, 1, 1_000);
         replicas.ifPresent(count -> RandomPlan.requireWithin("replicas", count, 1, RandomPlan.FIRST_NODES));

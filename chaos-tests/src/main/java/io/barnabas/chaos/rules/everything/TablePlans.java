@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 
 /**
- * Gives a table to each tiered topic without compaction, and adds a fault of the tables to three quarters of such plans. It has
+ * Gives a table to each tiered topic, and adds a fault of the tables to three quarters of such plans. It has
  * its own random numbers, so a seed's other steps do not depend on it.
  */
 final class TablePlans {
@@ -31,7 +31,7 @@ final class TablePlans {
     }
 
     private static PlanTopic withTable(PlanTopic topic) {
-        if (!topic.has(PlanTopic.Feature.TIERING) || topic.has(PlanTopic.Feature.COMPACTION)) {
+        if (!topic.has(PlanTopic.Feature.TIERING) ) {
             return topic;
         }
         Set<PlanTopic.Feature> more = EnumSet.of(PlanTopic.Feature.TABLE);

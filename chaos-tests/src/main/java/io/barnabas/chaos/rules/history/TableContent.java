@@ -5,9 +5,10 @@ import java.util.List;
 /**
  * The newest table of a topic in the primary cluster, after all faults have ended.
  *
+ * @param keepsLatest whether it has one row for each key
  * @param problem why the table has not caught up, or cannot be read; empty if neither is the case
  */
-public record TableContent(String topic, String problem, List<Partition> partitions) implements Fact {
+public record TableContent(String topic, boolean keepsLatest, String problem, List<Partition> partitions) implements Fact {
     /**
      * The offsets that {@code table describe} reports for a partition, and the rows in the table's files.
      *

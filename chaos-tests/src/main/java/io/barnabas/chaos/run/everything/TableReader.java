@@ -1,5 +1,16 @@
 package io.barnabas.chaos.run.everything;
 
+import java.util.function.Function;
+import io.barnabas.net.feature.table.shared.Notice;
+
+import org.apache.iceberg.ContentFile;
+import org.apache.iceberg.BaseTable;
+import org.apache.iceberg.StaticTableOperations;
+import org.apache.iceberg.FileScanTask;
+import org.apache.iceberg.DeleteFile;
+import org.roaringbitmap.RoaringBitmap;
+import io.barnabas.tables.PositionDeletes;
+
 import io.barnabas.chaos.cluster.ChaosNode;
 import io.barnabas.chaos.rules.history.Excuse;
 import io.barnabas.chaos.rules.history.LogContent;
@@ -26,11 +37,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
-import org.apache.iceberg.DataFile;
-import org.apache.iceberg.ManifestFile;
-import org.apache.iceberg.ManifestFiles;
-import org.apache.iceberg.ManifestReader;
-import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.StructLike;
 import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.TableMetadataParser;
@@ -45,12 +51,12 @@ import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 
 /** Waits until the table of a topic has caught up, and records the rows of its files. */
-record TableReader(PlanSite site, PlanLedger ledger, String topic) {
+record TableReader(PlanSite site, PlanLedger ledger, String topic, boolean keepsLatest) {
     /** After failed rounds, a node pauses for up to 30 s. It may then have to start a converter. */
     private static final Duration TIMEOUT = Duration.ofSeconds(150);
 
     private static final Duration PAUSE = Duration.ofSeconds(1);
-    private static final int KEY = 3;
+    
 
     void read(LogReader log) throws InterruptedException, ExecutionException {
         Map<Integer, Long> ends = stableEnds(log);
@@ -65,11 +71,8 @@ record TableReader(PlanSite site, PlanLedger ledger, String topic) {
                     site.terminal().run("table describe " + topic + " --output json", Terminal.Wait.USUAL);
             if (result.exit() == 0 && result.json().isObject()) {
                 Description table = ReportJson.mapper().convertValue(result.json(), Description.class);
-                if (mayRebuild && table.summary().problem().contains("barnabas table rebuild")) {
-                    mayRebuild = site.terminal()
-                                    .run("table rebuild --yes " + topic, Terminal.Wait.USUAL)
-                                    .exit()
-                            != 0;
+                if (mayRebuild && asksForRebuild(table)) {
+                    site.terminal().run("table rebuild --yes " + topic, Terminal.Wait.USUAL);
                 } else if (hasReached(table, ends)) {
                     ledger.note(content(table));
                     return;
@@ -77,11 +80,17 @@ record TableReader(PlanSite site, PlanLedger ledger, String topic) {
             }
             if (ledger.nowMs() > deadlineMs) {
                 String output = result.output().strip().replaceAll("\\s+", " ");
-                ledger.note(new TableContent(topic, "does not reach the offsets " + ends + ": " + output, List.of()));
+                ledger.note(new TableContent(topic, keepsLatest, "does not reach the offsets " + ends + ": " + output, List.of()));
                 return;
             }
             Thread.sleep(PAUSE);
         }
+    }
+
+    private static boolean asksForRebuild(Description table) {
+        return table.details() instanceof TableMessages.Details details && details.rebuild() instanceof TableMessages.Summary rebuild
+                ? rebuild.state().equals("unconfirmed")
+                : table.summary().problem().contains("barnabas table rebuild");
     }
 
     /** Returns the last stable offsets, since a transaction may stay open after a recovery. */
@@ -100,6 +109,9 @@ record TableReader(PlanSite site, PlanLedger ledger, String topic) {
     /** The table of a deleted topic has no log end offsets. */
     private static boolean hasReached(Description table, Map<Integer, Long> ends) {
         return table.summary().state().equals("converting")
+                && table.details() instanceof TableMessages.Details details
+                && details.rebuild() == null
+                && !details.notices().contains(Notice.RECHECKING.text(table.summary().name()))
                 && table.partitions().size() >= ends.size()
                 && table.partitions().stream().allMatch(partition -> {
                     Long logEnd = partition.logEndOffset();
@@ -115,7 +127,7 @@ record TableReader(PlanSite site, PlanLedger ledger, String topic) {
             rows = rows(table.location()).stream()
                     .collect(Collectors.groupingBy(row -> row.partition().partition()));
         } catch (IOException | UncheckedIOException | NotFoundException e) {
-            return new TableContent(topic, "cannot be read: " + e, List.of());
+            return new TableContent(topic, keepsLatest, "cannot be read: " + e, List.of());
         }
         List<TableContent.Partition> partitions = new ArrayList<>();
         for (TableMessages.Partition partition : table.partitions()) {
@@ -129,8 +141,7 @@ record TableReader(PlanSite site, PlanLedger ledger, String topic) {
                     LogContent.records(rows.getOrDefault(partition.partition(), List.of()))));
             rows.remove(partition.partition());
         }
-        return new TableContent(
-                topic, rows.isEmpty() ? "" : "has rows of the unknown partitions " + rows.keySet(), partitions);
+        return new TableContent(topic, keepsLatest, rows.isEmpty() ? "" : "has rows of the unknown partitions " + rows.keySet(), partitions);
     }
 
     private List<LogContent.Entry> rows(String location) throws IOException {
@@ -138,37 +149,45 @@ record TableReader(PlanSite site, PlanLedger ledger, String topic) {
         String version = Files.readString(directory.resolve("version-hint.text"));
         TableMetadata metadata =
                 TableMetadataParser.fromJson(Files.readString(directory.resolve(version + ".metadata.json")));
-        Snapshot snapshot = metadata.currentSnapshot();
+        
         var store = StorageUrl.parse(site.tables().url()).open();
         Path root = LocalFiles.pathOf(site.tables().url());
         FileIO io = new LocalFiles();
+        Function<ContentFile<?>, RowReader> readerOf = file ->
+                new RowReader(store, root.relativize(LocalFiles.pathOf(file.location())).toString(), file.fileSizeInBytes());
         List<LogContent.Entry> rows = new ArrayList<>();
-        for (ManifestFile manifest : snapshot == null ? List.<ManifestFile>of() : snapshot.dataManifests(io)) {
-            try (ManifestReader<DataFile> files = ManifestFiles.read(manifest, io, metadata.specsById())) {
-                for (DataFile file : files) {
-                    String key =
-                            root.relativize(LocalFiles.pathOf(file.location())).toString();
-                    new RowReader(store, key, file.fileSizeInBytes())
-                            .read(metadata.schema(), row -> rows.add(entry(row.get(0, StructLike.class))));
+        // Iceberg decides which delete files apply to a data file, as it does for any reader.
+        try (var tasks = new BaseTable(new StaticTableOperations(metadata, io, null), topic).newScan().planFiles()) {
+            for (FileScanTask task : tasks) {
+                RoaringBitmap deleted = new RoaringBitmap();
+                for (DeleteFile file : task.deletes()) {
+                    deleted.or(PositionDeletes.read(readerOf.apply(file)).getOrDefault(task.file().location(), new RoaringBitmap()));
+                }
+                RowReader.Rows reader = readerOf.apply(task.file()).open(metadata.schema());
+                int position = 0;
+                for (StructLike row = reader.next(); row != null; row = reader.next()) {
+                    if (!deleted.contains(position++)) {
+                        rows.add(entry(row));
+                    }
                 }
             }
         }
         return rows;
     }
 
-    private LogContent.Entry entry(StructLike kafka) {
-        ByteBuffer keyBytes = kafka.get(KEY, ByteBuffer.class);
+    private LogContent.Entry entry(StructLike row) {
+ByteBuffer keyBytes = KafkaColumn.key(row);
         String key = keyBytes == null
                 ? ""
                 : StandardCharsets.UTF_8.decode(keyBytes.duplicate()).toString();
-        ByteBuffer raw = kafka.get(KafkaColumn.RAW, ByteBuffer.class);
+        ByteBuffer raw = row.get(0, StructLike.class).get(KafkaColumn.RAW, ByteBuffer.class);
         // Random bytes may be JSON, which becomes columns. Only the key identifies such a row.
         long number = raw == null && key.matches(".*r\\d+")
                 ? ledger.writeOf(key).map(Write::number).orElse(0L)
                 : ledger.numberOf(key, ByteBuffers.toByteArray(raw));
         return new LogContent.Entry(
-                new TopicPartition(topic, kafka.get(KafkaColumn.PARTITION, Integer.class)),
-                kafka.get(KafkaColumn.OFFSET, Long.class),
+                new TopicPartition(topic, KafkaColumn.partition(row)),
+                KafkaColumn.offset(row),
                 number,
                 0);
     }

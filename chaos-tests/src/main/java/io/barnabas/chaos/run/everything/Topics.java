@@ -191,7 +191,7 @@ final class Topics {
                     Map.of("remote.storage.enable", "true", "local.retention.ms", "3000", "segment.ms", "5000"));
         }
         if (topic.has(PlanTopic.Feature.TABLE)) {
-            settings.put("table.mode", "append");
+            settings.put("table.mode", topic.has(PlanTopic.Feature.COMPACTION) ? "latest" : "append");
         }
         if (topic.has(PlanTopic.Feature.COMPACTION) && plan.aging().isScaled()) {
             settings.put(

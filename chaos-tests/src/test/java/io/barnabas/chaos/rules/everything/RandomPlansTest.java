@@ -153,12 +153,11 @@ class RandomPlansTest {
     }
 
     @Test
-    void tieredTopicsWithoutCompactionHaveTablesExceptInAnUpgrade() {
+    void tieredTopicsHaveTablesExceptInAnUpgrade() {
         for (RandomPlan plan : plans(300)) {
             assertThat(plan.topicsWith(PlanTopic.Feature.TABLE))
                     .isEqualTo(plan.topicsWith(PlanTopic.Feature.TIERING).stream()
-                            .filter(topic ->
-                                    !topic.has(PlanTopic.Feature.COMPACTION) && !plan.has(RandomPlan.Feature.UPGRADE))
+                            .filter(_ -> !plan.has(RandomPlan.Feature.UPGRADE))
                             .toList());
         }
     }

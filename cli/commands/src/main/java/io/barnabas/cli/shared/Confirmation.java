@@ -88,6 +88,11 @@ public final class Confirmation {
         return yes;
     }
 
+    /** Whether {@code --yes} is given, or the user has agreed to a question. */
+    public boolean isConfirmed() {
+        return yes || (!dryRun && shownLosses != null);
+    }
+
     public boolean isDryRun() {
         return dryRun;
     }

@@ -8,8 +8,8 @@ import picocli.CommandLine.Command;
 @Command(
         name = "table",
         description = {
-            "Show, check, rebuild and delete the Iceberg tables of topics.",
-            "A tiered topic gets one with table.mode=append."
+            "Show, check, rebuild and delete the Iceberg tables of topics, and erase keys from them.",
+"A tiered topic gets one with table.mode=append or table.mode=latest."
         },
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND",
@@ -18,10 +18,11 @@ import picocli.CommandLine.Command;
             TableDescribeCommand.class,
             TableVerifyCommand.class,
             TableRebuildCommand.class,
+TableEraseCommand.class,
             TableDeleteCommand.class
         })
 public final class TableCommand {
-    static final String NAME = "The table: the topic's name, or TOPIC@N for an earlier build.";
+    static final String NAME = "The table: the topic's name, or TOPIC@N for another build.";
 
     /** A table whose metadata cannot be read has no totals, but may have rows. */
     static String rowsOf(Summary table) {

@@ -45,14 +45,14 @@ final class TableDeleteCommand extends ClientCommand implements Runnable {
             if (table.build() == 0) {
                 throw new CommandFailedException("topic " + topic + " has no table yet");
             }
-            client.ask(AdminApis.TABLE_DELETE, new Order(topic, table.build(), true));
+            client.ask(AdminApis.TABLE_DELETE, new Order(topic, table.build(), true, false));
             boolean hasEarlier = name.equals(topic)
                     && client.ask(AdminApis.TABLE_LIST, Nothing.INSTANCE).tables().stream()
                             .anyMatch(other -> other.name().startsWith(topic + "@"));
             // The plain name would then mean an earlier build, which a repeated command would delete too.
             if (hasEarlier) {
                 throw new CommandFailedException("topic " + topic + " has several tables; name one as TOPIC@N. The"
-                        + " newest is " + topic + "@" + table.build());
++ " present one is " + topic + "@" + table.build());
             }
             List<String> losses = List.of("This deletes table " + name + " with " + TableCommand.rowsOf(table)
                     + ". Queries that are running will fail.");
@@ -61,7 +61,7 @@ final class TableDeleteCommand extends ClientCommand implements Runnable {
                 return;
             }
             confirmation.demand(() -> losses);
-            Order order = new Order(topic, table.build(), false);
+            Order order = new Order(topic, table.build(), false, false);
             boolean isGone = false;
             while (!isGone) {
                 isGone = client.ask(AdminApis.TABLE_DELETE, order);

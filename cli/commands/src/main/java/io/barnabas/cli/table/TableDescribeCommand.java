@@ -1,5 +1,7 @@
 package io.barnabas.cli.table;
 
+import io.barnabas.net.admin.message.TableMessages.Details;
+
 import io.barnabas.cli.shared.AdminApiClient;
 import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.Counts;
@@ -45,6 +47,10 @@ final class TableDescribeCommand extends ClientCommand implements Runnable {
             return;
         }
         output.one(out, fields(table));
+        if (table.details() instanceof Details details && !details.notices().isEmpty()) {
+            out.println();
+            details.notices().forEach(notice -> out.println("The table " + Controls.line(notice) + "."));
+        }
         for (List<Map<String, Object>> rows : List.of(gaps(table), columns(table))) {
             if (!rows.isEmpty()) {
                 out.println();
@@ -63,6 +69,14 @@ final class TableDescribeCommand extends ClientCommand implements Runnable {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("name", summary.name());
         fields.put("state", summary.state());
+        Details details = table.details();
+        if (details != null && !details.mode().isEmpty()) {
+            fields.put("mode", details.mode());
+        }
+        if (details != null && details.rebuild() instanceof Summary rebuild) {
+            fields.put("rebuild", rebuild.name() + " has " + Counts.of(rebuild.totals().rows(), "row")
+                    + (rebuild.problem().isEmpty() ? " so far" : ", and waits for 'barnabas table rebuild': " + rebuild.problem()));
+        }
         if (table.isOfDeletedTopic()) {
             fields.put("topic", "deleted");
         }
@@ -72,7 +86,7 @@ final class TableDescribeCommand extends ClientCommand implements Runnable {
         fields.put(
                 "rows",
                 totals.rows()
-                        + (totals.badRows() > 0 ? ", of which " + totals.badRows() + " have a _kafka.error" : ""));
+                        + (totals.badRows() > 0 ? ", of which " + Math.min(totals.badRows(), totals.rows()) + " have a _kafka.error" : ""));
         fields.put("size", Sizes.inWords(totals.bytes()) + " in " + Counts.of(totals.files(), "file"));
         fields.put("last rows", time(summary.updatedMs()));
         if (!summary.state().equals("off")) {
@@ -123,10 +137,17 @@ final class TableDescribeCommand extends ClientCommand implements Runnable {
 
     private static List<Map<String, Object>> columns(Description table) {
         List<Map<String, Object>> rows = new ArrayList<>();
-        table.columns().forEach((path, type) -> {
+        Map<String, String> types = new LinkedHashMap<>(table.columns());
+        if (table.details() instanceof Details details) {
+            details.fields().keySet().forEach(path -> types.putIfAbsent(path, "struct"));
+        }
+        types.forEach((path, type) -> {
             Map<String, Object> row = new LinkedHashMap<>();
             row.put("column", path);
             row.put("type", type);
+            if (table.details() instanceof Details details && !details.fields().isEmpty()) {
+                row.put("field", details.fields().getOrDefault(path, ""));
+            }
             rows.add(row);
         });
         return rows;

@@ -1,5 +1,11 @@
 package io.barnabas.cli.table;
 
+import java.io.PrintWriter;
+import org.jspecify.annotations.Nullable;
+
+import io.barnabas.net.admin.message.TableMessages.Description;
+import io.barnabas.net.admin.message.TableMessages.Details;
+
 import io.barnabas.cli.shared.AdminApiClient;
 import io.barnabas.cli.shared.ChangeReport;
 import io.barnabas.cli.shared.ClientCommand;
@@ -19,7 +25,8 @@ import picocli.CommandLine.Parameters;
         name = "rebuild",
         description = {
             "Begin a new table from the records that the topic has now.",
-            "The present table stays under the name TOPIC@N."
+            "The present table serves until the new one has caught up, and then stays under the name TOPIC@N. If the new one"
+                    + " lacks rows whose records have left the log, it waits until this command confirms that."
         },
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas table rebuild orders"})
@@ -41,7 +48,8 @@ final class TableRebuildCommand extends ClientCommand implements Runnable {
     private void rebuild() {
         try (Admin admin = cluster.admin()) {
             AdminApiClient client = new AdminApiClient(cluster, admin);
-            Summary table = client.ask(AdminApis.TABLE_DESCRIBE, topic).summary();
+            Description described = client.ask(AdminApis.TABLE_DESCRIBE, topic);
+Summary table = described.summary();
             if (table.state().equals("off") || table.build() == 0) {
                 throw new CommandFailedException(
                         table.build() == 0
@@ -49,14 +57,39 @@ final class TableRebuildCommand extends ClientCommand implements Runnable {
                                 : "a table is rebuilt from its topic, which must exist and have the setting: 'barnabas topic alter "
                                         + topic + " --config table.mode=append'");
             }
-            client.ask(AdminApis.TABLE_REBUILD, new Order(table.name(), table.build(), true));
-            String old = table.name() + "@" + table.build();
-            if (confirmation.proceed(() -> List.of("Table " + table.name()
-                    + " starts empty, and gets only the records that the topic still has. The present one, with "
-                    + TableCommand.rowsOf(table) + ", stays as " + old + "."))) {
-                client.ask(AdminApis.TABLE_REBUILD, new Order(table.name(), table.build(), false));
-                report.messages().println("Rebuilding " + table.name() + "; the present table is now " + old);
+            client.ask(AdminApis.TABLE_REBUILD, new Order(table.name(), table.build(), true, false));
+            Details details = described.details();
+            Summary running = details == null ? null : details.rebuild();
+            List<String> losses = losses(table, details, running);
+            if (confirmation.isDryRun()) {
+                confirmation.proceed(() -> losses);
+                return;
+            } else if (running == null) {
+                confirmation.ask(() -> losses);
+            } else {
+                confirmation.demand(() -> losses);
+            }
+            boolean accepts = !losses.isEmpty() && confirmation.isConfirmed();
+            String name = table.name() + "@" + client.ask(AdminApis.TABLE_REBUILD, new Order(table.name(), table.build(), false, accepts));
+            PrintWriter out = report.messages();
+            if (running != null && !accepts) {
+                out.println(name + " is already being built. To begin again, first run 'barnabas table delete " + name + "'");
+            } else if (accepts || losses.isEmpty()) {
+                out.println(name + " replaces table " + table.name() + " when it has caught up; the present one then stays as " + table.name() + "@" + table.build());
+            } else {
+                out.println("Building " + name + ". If it lacks rows of table " + table.name() + ", it replaces that only after"
+                        + " 'barnabas table rebuild " + table.name() + " --yes'");
             }
         }
+    }
+
+    private static List<String> losses(Summary table, @Nullable Details details, @Nullable Summary running) {
+        String stays = " The present table, with " + TableCommand.rowsOf(table) + ", stays as " + table.name() + "@" + table.build() + ".";
+        if (running != null && running.state().equals("unconfirmed")) {
+            return List.of(running.name() + " has caught up, but " + running.problem() + "." + stays);
+        }
+        return details == null || details.rebuildLacksRows()
+                ? List.of("The new table will lack the rows whose records are no longer in the log." + stays)
+                : List.of();
     }
 }

@@ -1,5 +1,8 @@
 package io.barnabas.cli.table;
 
+import io.barnabas.net.admin.message.TableMessages.Summary;
+import io.barnabas.net.admin.message.TableMessages.Details;
+
 import io.barnabas.cli.shared.AdminApiClient;
 import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.CommandFailedException;
@@ -29,7 +32,7 @@ import picocli.CommandLine.Parameters;
         name = "verify",
         description = {
             "Compare a table with the records of its topic, and exit with 1 if they differ.",
-            "It first waits until the table has the records that the topic has now."
+            "It first waits for a rebuild, and until the table has the records that the topic has now."
         },
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas table verify orders"})
@@ -81,11 +84,13 @@ final class TableVerifyCommand extends ClientCommand implements Runnable {
                         .println("The table does not follow a topic, so records after its last one are not compared");
                 output.messages().flush();
             }
-            if (!state.equals("converting") && !state.equals("waiting")) {
-                return problem;
+            Summary rebuild = table.details() instanceof Details details ? details.rebuild() : null;
+            boolean isRebuilding = rebuild != null && rebuild.state().equals("rebuilding");
+            if (!isRebuilding && !state.equals("converting") && !state.equals("waiting")) {
+                return state.equals("unconfirmed") ? "" : problem;
             }
-            boolean isThere = !table.partitions().isEmpty();
-            long sum = 0;
+            boolean isThere = !isRebuilding && !table.partitions().isEmpty();
+            long sum = rebuild == null ? 0 : rebuild.totals().bytes();
             for (Partition partition : table.partitions()) {
                 Long end = ends.computeIfAbsent(partition.partition(), _ -> partition.logEndOffset());
                 isThere &= end != null && partition.nextOffset() >= end;
@@ -100,7 +105,8 @@ final class TableVerifyCommand extends ClientCommand implements Runnable {
                 if (table.columns().isEmpty()) {
                     throw new CommandFailedException("table " + name + " does not exist yet: " + problem);
                 }
-                return problem.isEmpty() ? "they are not uploaded yet, or a transaction is open" : problem;
+                String cause = isRebuilding ? "its rebuild does not advance" : "they are not uploaded yet, or a transaction is open";
+return problem.isEmpty() ? cause : problem;
             }
             if (shownProblems.add(problem)) {
                 String cause = problem.isEmpty() ? "" : ": " + Controls.line(problem);

@@ -92,7 +92,7 @@ public final class FeatureLevels {
         NETWORK_PROBES(9, "detection of failed routes between nodes"),
         /** A leader stores when it last compared the replicas of its partition. */
         COMPARISON_TIMES(10, "comparisons of replicas that are not repeated after each restart"),
-        /** Topics store their {@link GivenUpOffsets}, and links the position of their source's metadata. */
+        /** Topics store their {@link OffsetMarks#GIVEN_UP} offsets, and links the position of their source's metadata. */
         SOURCE_LOSSES(10, "standbys that keep what their source has lost"),
         /** The manifest of a tiered partition keeps its older segments in separate objects. */
         MANIFEST_PAGES(10, "manifests in pages"),
@@ -140,7 +140,9 @@ public final class FeatureLevels {
         /** The metadata has the {@link Spaces}. */
         SPACES(11, "spaces, which limit teams"),
         /** The group store has the audit trail, and a node a file with the entries that it has yet to add. */
-        AUDIT_TRAIL(11, "the audit trail");
+        AUDIT_TRAIL(11, "the audit trail"),
+        /** Earlier releases would convert erased, expired and trimmed records, and cannot read position deletes. */
+        FORGETTING_TABLES(11, "tables that keep the latest row of each key, drop old rows and erase keys");
 
         private final int level;
         private final String words;

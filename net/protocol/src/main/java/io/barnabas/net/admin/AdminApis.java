@@ -382,6 +382,21 @@ public final class AdminApis {
     public static final AdminApi<TableMessages.Order, Boolean> TABLE_DELETE =
             tableOrder("delete", 10_354, Boolean.class);
 
+    public static final AdminApi<TableMessages.Erase, TableMessages.EraseStatus> TABLE_ERASE = row(
+            "table erase",
+            carrier(DESCRIBE_LOG_DIRS, 4, 10_356, "the erasure of keys in tables"),
+            ALTER_CLUSTER,
+            ANY_NODE,
+            new TableEraseEnvelope());
+
+    /** Takes the id of an erasure that is stored. */
+    public static final AdminApi<UUID, TableMessages.ErasureProgress> TABLE_ERASURE = row(
+            "table erasure",
+            carrier(DESCRIBE_LOG_DIRS, 4, 10_357, "the erasure of keys in tables"),
+            DESCRIBE_CLUSTER,
+            ANY_NODE,
+            new JsonEnvelope<>(UUID.class, TableMessages.ErasureProgress.class));
+
     public static final AdminApi<Nothing, TableMessages.Conditions> TABLE_CONDITIONS = row(
             "table conditions",
             carrier(DESCRIBE_LOG_DIRS, 4, 10_355, "tables"),
@@ -566,7 +581,7 @@ public final class AdminApis {
                 new JsonEnvelope<>(TableMessages.Order.class, answer) {
                     @Override
                     public String arguments(TableMessages.Order order) {
-                        return order.topic() + "@" + order.build();
+                        return order.topic() + "@" + order.build() + (order.acceptsLoss() ? ", accepting a loss of rows" : "");
                     }
 
                     @Override

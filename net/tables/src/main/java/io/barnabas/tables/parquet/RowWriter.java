@@ -1,5 +1,10 @@
 package io.barnabas.tables.parquet;
 
+import java.util.stream.Stream;
+import org.apache.iceberg.TableProperties;
+import io.barnabas.tables.rules.KafkaColumn;
+import java.util.HashMap;
+
 import com.github.luben.zstd.Zstd;
 import com.google.common.collect.Maps;
 import io.barnabas.log.store.ObjectStore;
@@ -34,8 +39,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes one Parquet file into the heap. Its buffers are bounded for any number of columns and any sizes of values. */
 public final class RowWriter {
-    /** The {@link #weight} of a row group. Parquet itself checks sizes too seldom for rows whose sizes differ much. */
-    private static final long ROW_GROUP_WEIGHT = 24 << 20;
+    /** A search in mode latest unpacks one page for each key. */
+    private static final int SEARCHED_PAGE_ROWS = 1_024;
+
+    /** Above the length of a sort key, so that the index of its pages is exact. */
+    private static final int INDEXED_BYTES = 128;
 
     /** All columns share these. An entry of a dictionary takes about ten times its bytes in the heap. */
     private static final int DICTIONARY_BYTES = 2 << 20;
@@ -44,6 +52,8 @@ public final class RowWriter {
     private static final int PAGE_VALUES = 1 << 20;
 
     private final Schema schema;
+private final Layout layout;
+private final TextBounds bounds;
     private final MessageType type;
     private final ParquetProperties properties;
     private final ParquetValueWriter<StructLike> values;
@@ -55,6 +65,24 @@ public final class RowWriter {
 
     private @Nullable RowGroup group;
     private int rowGroups;
+
+    /** The use of a file. */
+    public enum Layout {
+        /** Rows in the order of their conversion. Of their texts, only the key has bounds, since those cost time. */
+        UNSORTED(24 << 20),
+        /** Rows by key. A merge has a row group of several such files in the heap. */
+        SORTED(8 << 20),
+        /** Rows by their sort key, which can be searched. */
+        SEARCHED(8 << 20),
+        DELETES(24 << 20);
+
+        /** The {@link RowWriter#weight} of a row group. Parquet itself checks sizes too seldom for rows whose sizes differ much. */
+        private final long groupWeight;
+
+        Layout(long groupWeight) {
+            this.groupWeight = groupWeight;
+        }
+    }
 
     /** A finished file. */
     public record Written(ObjectStore.Content content, Metrics metrics, List<Long> splitOffsets) {}
@@ -82,10 +110,12 @@ public final class RowWriter {
         public void release() {}
     }
 
-    public RowWriter(Schema schema) throws IOException {
-        this.schema = schema;
+    public RowWriter(Schema schema, Layout layout) throws IOException {
+this.schema = schema;
+this.layout = layout;
+this.bounds = new TextBounds(schema, layout);
         this.type = ParquetSchemaUtil.convert(schema, "table");
-        this.properties = propertiesFor(type.getColumns());
+        this.properties = propertiesFor(type.getColumns(), layout == Layout.SEARCHED);
         this.elementWeight = 1
                 + type.getColumns().stream()
                                 .filter(column -> column.getMaxRepetitionLevel() > 0)
@@ -96,18 +126,19 @@ public final class RowWriter {
                 buffer,
                 type,
                 ParquetFileWriter.Mode.CREATE,
-                ROW_GROUP_WEIGHT,
+                layout.groupWeight,
                 0,
                 (FileEncryptionProperties) null,
                 properties);
         file.start();
     }
 
-    private static ParquetProperties propertiesFor(List<ColumnDescriptor> columns) {
+    private static ParquetProperties propertiesFor(List<ColumnDescriptor> columns, boolean isSearched) {
         ParquetProperties.Builder builder = ParquetProperties.builder()
                 .withDictionaryPageSize(Math.min(DICTIONARY_BYTES / columns.size(), 32 << 10))
                 .withPageSize(Math.min(PAGE_BYTES / columns.size(), 512 << 10))
-                .withPageRowCountLimit(Math.min(PAGE_VALUES / columns.size(), 20_000))
+                .withPageRowCountLimit(Math.min(PAGE_VALUES / columns.size(), isSearched ? SEARCHED_PAGE_ROWS : 20_000))
+.withColumnIndexTruncateLength(INDEXED_BYTES)
                 .withSizeStatisticsEnabled(false);
         for (ColumnDescriptor column : columns) {
             // Parquet would keep the smallest and the largest value of each row group, however long they are.
@@ -115,12 +146,15 @@ public final class RowWriter {
                 builder.withStatisticsEnabled(String.join(".", column.getPath()), false);
             }
         }
+        if (isSearched) {
+            builder.withStatisticsEnabled(KafkaColumn.SORT_KEY_PATH, true).withDictionaryEncoding(KafkaColumn.SORT_KEY_PATH, false);
+        }
         return builder.build();
     }
 
     public void add(StructLike row) throws IOException {
         long weight = weight(row);
-        if (group != null && group.weight + weight > ROW_GROUP_WEIGHT) {
+        if (group != null && group.weight + weight > layout.groupWeight) {
             endRowGroup();
         }
         if (group == null) {
@@ -128,6 +162,7 @@ public final class RowWriter {
             values.setColumnStore(group.columns);
         }
         values.write(0, row);
+bounds.add(row);
         group.columns.endRecord();
         group.rows++;
         group.weight += weight;
@@ -187,9 +222,22 @@ public final class RowWriter {
     public Written finish() throws IOException {
         endRowGroup();
         file.end(Map.of("iceberg.schema", SchemaParser.toJson(schema)));
-        Metrics metrics = ParquetUtil.footerMetrics(
-                file.getFooter(), values.metrics(), MetricsConfig.from(Map.of(), schema, null));
+        Metrics metrics = ParquetUtil.footerMetrics(file.getFooter(), Stream.concat(values.metrics(), bounds.metrics()), metricsConfig());
         return new Written(buffer, withoutNarrowBounds(metrics), ParquetUtil.getSplitOffsets(file.getFooter()));
+    }
+
+    /** Iceberg keeps statistics for 100 columns. Those of the record's place and key must be among them. */
+    private MetricsConfig metricsConfig() {
+        Map<String, String> modes = new HashMap<>();
+        for (String column : schema.idToName().values()) {
+            if (column.startsWith("_kafka.") || column.startsWith("_key")) {
+                modes.put(
+                        TableProperties.METRICS_MODE_COLUMN_CONF_PREFIX + column,
+                        column.equals(KafkaColumn.SORT_KEY_PATH) ? "full" : TextBounds.MODE);
+            }
+        }
+        bounds.columns().forEach(column -> modes.put(TableProperties.METRICS_MODE_COLUMN_CONF_PREFIX + column, TextBounds.MODE));
+        return MetricsConfig.from(modes, schema, null);
     }
 
     /** PyIceberg 0.11 fails on the bounds of an int or a float once its column has been widened. */

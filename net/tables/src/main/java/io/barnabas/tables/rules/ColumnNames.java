@@ -1,13 +1,14 @@
 package io.barnabas.tables.rules;
 
-import java.util.Collection;
+import java.util.Collections;
+
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import org.apache.iceberg.avro.AvroSchemaUtil;
 
-/** Gives columns names that every reader can use. */
+/** Gives the columns of one struct names that every reader can use. */
 final class ColumnNames {
     /** The column of a struct that holds, as a JSON object, the fields for which the table has no room. */
     static final String OTHER = "_other";
@@ -28,20 +29,29 @@ final class ColumnNames {
 
     private static final int MAX_LENGTH = 128;
 
-    private ColumnNames() {}
+    private final Set<String> taken = new HashSet<>(RESERVED);
 
-    /** Returns a name of letters, digits and underscores. Spark ignores case, so it differs from the others in more than that. */
-    static String unused(String field, Collection<String> others) {
+    /** Returns a name of letters, digits and underscores. */
+    static String plain(String field) {
         StringBuilder plain = new StringBuilder();
         field.chars().limit(MAX_LENGTH).forEach(c -> plain.append(isPartOfWord(c) ? (char) c : '_'));
         if (plain.isEmpty() || Character.isDigit(plain.charAt(0))) {
             plain.insert(0, '_');
         }
-        Set<String> taken = new HashSet<>(RESERVED);
-        others.forEach(other -> taken.addAll(forms(other)));
-        String name = plain.toString();
-        for (int suffix = 2; forms(name).stream().anyMatch(taken::contains); suffix++) {
-            name = plain + "_" + suffix;
+        return plain.toString();
+    }
+
+    /** Takes a name if it is free. Spark ignores case, so it must differ from the others in more than that. */
+    boolean take(String name) {
+        List<String> forms = forms(name);
+        return Collections.disjoint(taken, forms) && taken.addAll(forms);
+    }
+
+    /** Takes the first free name for a field. */
+    String takeAny(String field) {
+        String name = plain(field);
+        for (int suffix = 2; !take(name); suffix++) {
+            name = plain(field) + "_" + suffix;
         }
         return name;
     }

@@ -41,8 +41,10 @@ public final class ColumnTypes {
     /** Returns the type that a column needs to hold values of a type without parts too; empty if it cannot be widened to one. */
     static Optional<String> widened(String column, DataType type) {
         String wanted = of(type);
-        if (wanted.equals(column) || (type == Scalar.WHOLE_NUMBER && column.equals("long"))) {
+        if (wanted.equals(column) || (type == Scalar.INT && column.equals("double"))) {
             return Optional.of(column);
+        } else if (type == Scalar.WHOLE_NUMBER && (column.equals("long") || column.equals("int"))) {
+            return Optional.of("long");
         } else if (type instanceof DataType.Decimal decimal && column.startsWith("decimal")) {
             Types.DecimalType present = (Types.DecimalType) Types.fromPrimitiveString(column);
             return present.scale() == decimal.scale()
@@ -55,6 +57,29 @@ public final class ColumnTypes {
             }
         }
         return Optional.empty();
+    }
+
+    /** Whether a column can hold the values of a type, perhaps after it is widened. */
+    static boolean fits(DataType type, ColumnNode column) {
+        return switch (type) {
+            // The fields of a record would otherwise stand beside the branch that has them in newer rows.
+            case DataType.Struct struct ->
+                column.type.equals(Column.STRUCT)
+                        && column.children.stream()
+                                .flatMap(child -> child.sources.stream())
+                                .limit(1)
+                                .allMatch(source -> isUnion(source.struct()) == isUnion(struct.name()));
+            case DataType.ListOf list -> column.type.equals(Column.LIST) && fits(list.element(), column.children.getFirst());
+            case DataType.MapOf map ->
+                column.type.equals(Column.MAP)
+                        && column.children.getFirst().type.equals(of(map.key()))
+                        && fits(map.value(), column.children.getLast());
+            default -> type == Scalar.NOTHING || widened(column.type, type).isPresent();
+        };
+    }
+
+    private static boolean isUnion(String struct) {
+        return struct.equals(DataType.Struct.UNION);
     }
 
     /** Whether a value of a type can be anything but null or empty. A column cannot be made for any other. */

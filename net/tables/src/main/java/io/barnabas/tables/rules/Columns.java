@@ -1,5 +1,10 @@
 package io.barnabas.tables.rules;
 
+import java.util.Set;
+import java.util.EnumSet;
+import io.barnabas.net.schema.format.typed.DataType.Origin;
+import io.barnabas.net.feature.table.shared.Notice;
+
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.barnabas.net.feature.table.shared.Column;
@@ -18,31 +23,42 @@ import org.apache.iceberg.StructLike;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Maps values to the columns of a table, and adds or widens the columns that they need. A field goes to the first column that has
- * one of its keys and can hold its type. No column is ever renamed or dropped, so no order of schemas loses a value.
+ * Maps values to the columns of a table, and adds, widens or renames the columns that they need. {@link FieldMatching} chooses
+ * them. No column is ever dropped, so no order of schemas loses a value.
  */
 public final class Columns {
     /** Each column takes buffers while a file is written, in the converter and in every reader. */
     public static final int MAX_COLUMNS = 500;
 
-    /** Keys are stored with every commit. */
-    private static final int MAX_KEY_LENGTH = 256;
-
-    private static final int MAX_KEYS = 8;
+    
 
     /** JSON has a type for each combination of its fields. */
     private static final int MAX_CACHED_FIELDS = 60_000;
 
     private static final Mapper UNCHANGED = value -> value;
 
-    private final Node root;
-    private final Map<DataType, Mapper> mappers = new HashMap<>();
+    private final ColumnNode root;
+    private final Map<Shape, Mapper> mappers = new HashMap<>();
     private final ValueJson otherFields = new ValueJson();
+    private final Set<Notice> notices = EnumSet.noneOf(Notice.class);
+    private final Recent values = new Recent(false);
+    private final Recent keys = new Recent(true);
     private int lastId;
     private int version;
     private int cachedFields;
-    private @Nullable DataType lastType;
-    private Mapper lastMapper = UNCHANGED;
+
+    /** The rank of the schema whose mapper is being made. */
+    private long rank;
+
+    /**
+     * The schema of a value.
+     *
+     * @param id null if it is not in the registry
+     * @param rank is higher for a newer schema
+     */
+    public record Version(@Nullable Integer id, long rank) {}
+
+    private record Shape(DataType type, @Nullable Integer schemaId, boolean isKey) {}
 
     /** A value whose row would not fit into the heap. */
     public static final class TooLargeException extends RuntimeException {
@@ -62,34 +78,39 @@ public final class Columns {
         }
     }
 
-    private final class Node {
-        private final int id;
-        private final String name;
-        private final List<String> keys;
-        private final List<Node> children = new ArrayList<>();
-        private String type;
+    /** The mapper of the last key or value. Most records have the very same type as the one before. */
+    private final class Recent {
+        private final boolean isKey;
+        private @Nullable DataType lastType;
+        private @Nullable Integer lastSchemaId;
+        private int lastVersion;
+        private Mapper lastMapper = UNCHANGED;
 
-        Node(Column column) {
-            this.id = column.id();
-            this.name = column.name();
-            this.type = column.type();
-            this.keys = new ArrayList<>(column.keys());
-            lastId = Math.max(lastId, id);
-            column.children().forEach(child -> children.add(new Node(child)));
+        Recent(boolean isKey) {
+            this.isKey = isKey;
         }
 
-        Column column() {
-            return new Column(
-                    id,
-                    name,
-                    type,
-                    List.copyOf(keys),
-                    children.stream().map(Node::column).toList());
+        @SuppressWarnings("ReferenceEquality")
+        StructLike map(DataType type, Object value, Version schema) {
+            if (type != lastType || !Objects.equals(schema.id(), lastSchemaId) || lastVersion != version) {
+                lastMapper = mapperOf(new Shape(type, schema.id(), isKey), schema.rank());
+                lastType = type;
+                lastSchemaId = schema.id();
+                lastVersion = version;
+            }
+            otherFields.reset();
+            return (StructLike) lastMapper.map(value);
         }
     }
 
     public Columns(Column stored) {
-        this.root = new Node(stored);
+        this.root = new ColumnNode(stored, null);
+        this.lastId = root.highestId();
+    }
+
+    /** Returns what the values so far have made necessary to report. */
+    public Set<Notice> notices() {
+        return notices;
     }
 
     /** Returns the present columns. */
@@ -107,25 +128,31 @@ public final class Columns {
      *
      * @throws TooLargeException after which other values can still be mapped
      */
-    @SuppressWarnings("ReferenceEquality") // Most records have the very same type as the one before.
-    public StructLike map(DataType type, Object value) {
-        if (type != lastType) {
-            Mapper mapper = mappers.get(type);
-            if (mapper == null) {
-                int before = version;
-                mapper = type instanceof DataType.Struct struct ? fields(struct, root) : single(type);
-                if (version != before || cachedFields > MAX_CACHED_FIELDS) {
-                    mappers.clear();
-                    cachedFields = 0;
-                }
-                mappers.put(type, mapper);
-                cachedFields += sizeOf(type);
+    public StructLike map(DataType type, Object value, Version schema) {
+        return values.map(type, value, schema);
+    }
+
+    /** As {@link #map}, for a row that has only the column {@code _key}. */
+    public StructLike mapKey(DataType type, Object key, Version schema) {
+        return keys.map(type, key, schema);
+    }
+
+    private Mapper mapperOf(Shape shape, long schemaRank) {
+        Mapper mapper = mappers.get(shape);
+        if (mapper == null) {
+            int before = version;
+            rank = schemaRank;
+            mapper = shape.type() instanceof DataType.Struct struct && !shape.isKey()
+                    ? fields(struct, root)
+                    : single(shape.isKey() ? Column.KEY_FIELD : "value", shape.type());
+            if (version != before || cachedFields > MAX_CACHED_FIELDS) {
+                mappers.clear();
+                cachedFields = 0;
             }
-            lastType = type;
-            lastMapper = mapper;
+            mappers.put(shape, mapper);
+            cachedFields += sizeOf(shape.type());
         }
-        otherFields.reset();
-        return (StructLike) lastMapper.map(value);
+        return mapper;
     }
 
     /** Returns about the heap that a type takes, counted in fields. */
@@ -142,29 +169,15 @@ public final class Columns {
         };
     }
 
-    private Mapper single(DataType type) {
-        Mapper mapper = fields(new DataType.Struct(List.of(new Field("value", type))), root);
+    private Mapper single(String name, DataType type) {
+        Field field = new Field(name, rank == 0 ? Origin.VALUE : Origin.SCHEMA, type);
+        Mapper mapper = fields(new DataType.Struct("", List.of(field)), root);
         return value -> mapper.map(new Object[] {value});
     }
 
-    private static boolean fits(DataType type, Node column) {
-        return switch (type) {
-            case DataType.Struct _ -> column.type.equals(Column.STRUCT);
-            case DataType.ListOf list ->
-                column.type.equals(Column.LIST) && fits(list.element(), column.children.getFirst());
-            case DataType.MapOf map ->
-                column.type.equals(Column.MAP)
-                        && column.children.getFirst().type.equals(ColumnTypes.of(map.key()))
-                        && fits(map.value(), column.children.getLast());
-            default ->
-                type == Scalar.NOTHING || ColumnTypes.widened(column.type, type).isPresent();
-        };
-    }
-
     /** Adds a column. A struct gets its fields when it is mapped. */
-    private Node add(Node parent, String name, DataType type) {
-        Node added = new Node(new Column(lastId + 1, name, ColumnTypes.of(type), List.of(), List.of()));
-        parent.children.add(added);
+    private ColumnNode add(ColumnNode parent, String name, DataType type) {
+        ColumnNode added = parent.add(++lastId, name, ColumnTypes.of(type));
         version++;
         if (type instanceof DataType.ListOf list) {
             add(added, "element", list.element());
@@ -175,7 +188,21 @@ public final class Columns {
         return added;
     }
 
-    private Mapper mapper(DataType type, Node column) {
+    /** An object whose names are data takes at most half of the free columns. The fields of {@code table.columns} have a reserve. */
+    private boolean hasRoom(ColumnNode parent, Field field) {
+        int free = (field.origin() == Origin.SETTING ? 2 : 1) * MAX_COLUMNS - lastId;
+        if (free <= 0 || field.name().length() > ColumnNode.MAX_NAME_LENGTH) {
+            return false;
+        }
+        for (ColumnNode struct = parent; field.origin() == Origin.VALUE && struct.parent != null; struct = struct.parent) {
+            if (struct.ownSize() > free) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private Mapper mapper(DataType type, ColumnNode column) {
         return switch (type) {
             case DataType.Struct struct -> fields(struct, column);
             case DataType.ListOf list -> items(mapper(list.element(), column.children.getFirst()));
@@ -185,7 +212,7 @@ public final class Columns {
         };
     }
 
-    private Mapper scalar(DataType type, Node column) {
+    private Mapper scalar(DataType type, ColumnNode column) {
         String widened = ColumnTypes.widened(column.type, type).orElseThrow();
         if (!widened.equals(column.type)) {
             column.type = widened;
@@ -214,36 +241,35 @@ public final class Columns {
         };
     }
 
-    private Mapper fields(DataType.Struct struct, Node parent) {
+    private Mapper fields(DataType.Struct struct, ColumnNode parent) {
         List<Field> fields = struct.fields();
         cachedFields += parent.children.size() / 16;
-        @Nullable Node[] columns = matching(fields, parent);
+        FieldMatching matching = new FieldMatching(struct, parent, rank);
         @Nullable Mapper[] inner = new Mapper[fields.size()];
         List<Integer> withoutColumn = new ArrayList<>();
-        for (int i = 0; i < columns.length; i++) {
+        for (int i = 0; i < inner.length; i++) {
             Field field = fields.get(i);
-            Node column = columns[i];
-            if (column == null && ColumnTypes.hasValues(field.type())) {
-                if (lastId >= MAX_COLUMNS || field.name().length() > MAX_KEY_LENGTH) {
-                    withoutColumn.add(i);
+            if (matching.columnOf(i) == null && ColumnTypes.hasValues(field.type())) {
+                if (hasRoom(parent, field)) {
+                    matching.assign(i, add(parent, "", field.type()));
                 } else {
-                    List<String> names =
-                            parent.children.stream().map(child -> child.name).toList();
-                    column = add(parent, ColumnNames.unused(field.name(), names), field.type());
+                    withoutColumn.add(i);
                 }
             }
-            if (column != null) {
-                remember(field, column);
-                columns[i] = column;
+            if (matching.columnOf(i) instanceof ColumnNode column) {
                 inner[i] = mapper(field.type(), column);
             }
         }
+        if (matching.finish()) {
+            notices.add(Notice.SPLIT_FIELD);
+        }
+        version += matching.changesNames() ? 1 : 0;
         int other = withoutColumn.isEmpty() ? -1 : otherColumn(parent);
         int[] sources = new int[parent.children.size()];
         Arrays.fill(sources, -1);
-        for (int i = 0; i < columns.length; i++) {
-            if (columns[i] != null) {
-                sources[parent.children.indexOf(columns[i])] = i;
+        for (int i = 0; i < inner.length; i++) {
+            if (matching.columnOf(i) instanceof ColumnNode column) {
+                sources[parent.children.indexOf(column)] = i;
             }
         }
         if (other >= 0) {
@@ -274,43 +300,13 @@ public final class Columns {
         };
     }
 
-    /** Returns the existing column of each field. All fields choose by their best key before any does by another. */
-    private static @Nullable Node[] matching(List<Field> fields, Node parent) {
-        Map<String, List<Node>> free = new HashMap<>();
-        parent.children.forEach(child -> child.keys.forEach(
-                key -> free.computeIfAbsent(key, _ -> new ArrayList<>()).add(child)));
-        @Nullable Node[] columns = new Node[fields.size()];
-        for (int rank = 0; rank < MAX_KEYS; rank++) {
-            for (int i = 0; i < columns.length; i++) {
-                Field field = fields.get(i);
-                if (columns[i] == null && rank < field.keys().size()) {
-                    Node found = free.getOrDefault(field.keys().get(rank), List.of()).stream()
-                            .filter(column -> fits(field.type(), column))
-                            .findFirst()
-                            .orElse(null);
-                    if (found != null) {
-                        found.keys.forEach(
-                                key -> Objects.requireNonNull(free.get(key)).remove(found));
-                    }
-                    columns[i] = found;
-                }
-            }
-        }
-        return columns;
-    }
-
-    private static void remember(Field field, Node column) {
-        for (String key : field.keys()) {
-            if (column.keys.size() < MAX_KEYS && key.length() <= MAX_KEY_LENGTH && !column.keys.contains(key)) {
-                column.keys.add(key);
-            }
-        }
-    }
+    
 
     /** Returns the position of a struct's {@link ColumnNames#OTHER}, which does not count against the limit. */
-    private int otherColumn(Node parent) {
+    private int otherColumn(ColumnNode parent) {
+notices.add(Notice.FIELDS_WITHOUT_COLUMNS);
         for (int i = 0; i < parent.children.size(); i++) {
-            if (parent.children.get(i).name.equals(ColumnNames.OTHER)) {
+            if (parent.children.get(i).name().equals(ColumnNames.OTHER)) {
                 return i;
             }
         }

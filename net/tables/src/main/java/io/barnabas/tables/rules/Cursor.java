@@ -12,15 +12,16 @@ public final class Cursor {
     /** The gaps are stored with every commit. With more, the oldest two become one that includes the rows between them. */
     static final int MAX_GAPS = 10;
 
-    private final long firstOffset;
+    private final Position start;
     private final long nowMs;
     private final List<Gap> gaps;
     private long next;
     private long cleanedTo;
     private @Nullable Mark last;
+private boolean hasSeenHole;
 
     public Cursor(Position position, long nowMs) {
-        this.firstOffset = position.firstOffset();
+        this.start = position;
         this.next = position.nextOffset();
         this.cleanedTo = position.cleanedTo();
         this.last = position.last();
@@ -28,8 +29,9 @@ public final class Cursor {
         this.nowMs = nowMs;
     }
 
-    public static Position at(long offset, long cleanedTo) {
-        return new Position(offset, offset, cleanedTo, -1, null, List.of());
+    /** Returns a cursor that only reads. */
+    public static Cursor at(long offset) {
+        return new Cursor(Position.at(offset, 0), 0);
     }
 
     public long next() {
@@ -41,8 +43,17 @@ public final class Cursor {
     }
 
     /** Notes the batch of the offset before the position. */
-    public void mark(String segment, int crc) {
-        last = new Mark(next - 1, segment, crc);
+    public void mark(String segment, int crc, int epoch) {
+        last = new Mark(next - 1, segment, crc, epoch);
+    }
+
+    /** Notes offsets that have no record, as after a compaction. */
+    public void noteHole() {
+        hasSeenHole = true;
+    }
+
+    public boolean hasSeenHole() {
+        return hasSeenHole;
     }
 
     /** Passes over offsets whose records cannot be read. */
@@ -92,6 +103,6 @@ public final class Cursor {
 
     /** @param leaderEpoch that of the manifest that was read */
     public Position position(int leaderEpoch) {
-        return new Position(firstOffset, next, cleanedTo, leaderEpoch, last, gaps());
+        return new Position(start.firstOffset(), next, cleanedTo, leaderEpoch, last, gaps(), start.readMs(), start.recheckFrom());
     }
 }

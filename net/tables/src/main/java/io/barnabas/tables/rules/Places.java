@@ -1,5 +1,7 @@
 package io.barnabas.tables.rules;
 
+import java.util.stream.Stream;
+
 import io.barnabas.net.feature.table.shared.Column;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -12,7 +14,7 @@ import java.util.TreeSet;
  * among those by the types and keys that they have at the time, so a record that is converted again can go to another of them.
  */
 final class Places {
-    private static final Places NONE = new Places(new Column(0, "", "", List.of(), List.of()));
+    private static final Places NONE = new Places(Column.of(0, "", ""));
 
     private final int[] numbers;
     private final List<Places> children;
@@ -40,7 +42,9 @@ final class Places {
     }
 
     private static List<String> keysOf(Column column) {
-        return column.keys().isEmpty() ? List.of(column.name()) : column.keys();
+        return column.keys().isEmpty()
+                ? List.of(column.name())
+                : Stream.concat(column.keys().stream(), column.sources().stream().map(source -> source.struct() + "#" + source.id())).toList();
     }
 
     /** A row can have more columns than the table, if its record now decodes to other fields. */

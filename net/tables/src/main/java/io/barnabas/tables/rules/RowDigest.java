@@ -29,21 +29,36 @@ public final class RowDigest {
     }
 
     public void add(StructLike row) {
+        long record = ofRecord(row);
+        rows++;
+        // Without the second hash, the sums would not show which row a value belongs to.
+        records += HASH.hashLong(record).asLong();
+        values += of(row, record);
+    }
+
+    /** Returns the digest of one row. */
+    public long of(StructLike row) {
+        return of(row, ofRecord(row));
+    }
+
+    private long ofRecord(StructLike row) {
         StructLike kafka = row.get(0, StructLike.class);
         long record = 0;
         for (int field = 0; field < KafkaColumn.SCHEMA_ID; field++) {
             record += hash(field, kafka.get(field, Object.class), places.at(0).at(field));
         }
-        long value =
+        return record;
+}
+
+private long of(StructLike row, long record) {
+StructLike kafka = row.get(0, StructLike.class);
+long value =
                 hash(0, kafka.get(KafkaColumn.RAW, Object.class), places.at(0).at(KafkaColumn.RAW));
         for (int column = 1; column < row.size(); column++) {
             value += hash(below(0, places.numberOf(column)), row.get(column, Object.class), places.at(column));
-        }
-        rows++;
-        // Without the second hash, the sums would not show which row a value belongs to.
-        records += HASH.hashLong(record).asLong();
-        values += HASH.newHasher().putLong(record).putLong(value).hash().asLong();
-    }
+}
+return HASH.newHasher().putLong(record).putLong(value).hash().asLong();
+}
 
     /** @param path stands for the place of the value within its row */
     private static long hash(long path, @Nullable Object value, Places places) {

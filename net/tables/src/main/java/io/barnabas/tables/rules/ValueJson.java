@@ -1,5 +1,7 @@
 package io.barnabas.tables.rules;
 
+import java.util.Base64;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -37,7 +39,7 @@ final class ValueJson {
             return NODES.nullNode();
         }
         return switch (type) {
-            case DataType.Struct(List<DataType.Field> fields) -> {
+            case DataType.Struct(String _, List<DataType.Field> fields) -> {
                 ObjectNode object = NODES.objectNode();
                 for (int i = 0; i < fields.size(); i++) {
                     put(object, fields.get(i), ((Object[]) value)[i]);
@@ -60,12 +62,18 @@ final class ValueJson {
             case Scalar.INT, Scalar.LONG, Scalar.WHOLE_NUMBER -> NODES.numberNode(((Number) value).longValue());
             case Scalar.FLOAT -> NODES.numberNode((Float) value);
             case Scalar.DOUBLE -> NODES.numberNode((Double) value);
-            case Scalar.BYTES -> NODES.binaryNode(ByteBuffers.toByteArray((ByteBuffer) value));
-            case Scalar.DATE ->
-                NODES.textNode(LocalDate.ofEpochDay((Integer) value).toString());
-            case Scalar.TIMESTAMP -> NODES.textNode(time(value));
-            case Scalar.LOCAL_TIMESTAMP -> NODES.textNode(time(value).replace("Z", ""));
-            default -> NODES.textNode(value.toString());
+            default -> NODES.textNode(text(type, value));
+        };
+    }
+
+    /** Returns the text of a value that is no number and has no parts. */
+    static String text(DataType type, Object value) {
+        return switch (type) {
+            case Scalar.BYTES -> Base64.getEncoder().encodeToString(ByteBuffers.toByteArray((ByteBuffer) value));
+            case Scalar.DATE -> LocalDate.ofEpochDay((Integer) value).toString();
+            case Scalar.TIMESTAMP -> time(value);
+            case Scalar.LOCAL_TIMESTAMP -> time(value).replace("Z", "");
+            default -> value.toString();
         };
     }
 

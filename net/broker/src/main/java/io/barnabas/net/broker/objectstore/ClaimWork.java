@@ -1,5 +1,7 @@
 package io.barnabas.net.broker.objectstore;
 
+import org.apache.kafka.common.utils.Utils;
+
 import io.barnabas.log.store.ObjectStore;
 import io.barnabas.log.tier.StoredPartition;
 import io.barnabas.metadata.rules.MetadataCommand;
@@ -90,6 +92,14 @@ final class ClaimWork {
                     directory.isPresent() && partition < topic.partitions().size();
                     partition++) {
                 copy(StoredPartition.of(source, directory.get(), partition), target, claim);
+            }
+        }
+        for (ObjectStore.Listed listed : source.list(StorageLayout.ERASED)) {
+            String key = StorageLayout.ERASED + listed.name();
+            if (source.get(key).orElse(null) instanceof ObjectStore.Versioned erased) {
+                byte[] bytes = Utils.toArray(erased.bytes());
+                target.replace(key, target.get(key).map(ObjectStore.Versioned::version), bytes)
+                        .orElseThrow(() -> new IOException("the store has not taken the copy of " + key));
             }
         }
         ObjectStore.requireMarker(objects);

@@ -232,6 +232,22 @@ public final class DirectoryStore implements ObjectStore {
         });
     }
 
+    @Override
+    public void discardUnfinished(String directory) throws IOException {
+        Path path = fileOf(directory.replaceFirst("/$", ""));
+        explaining(() -> {
+            try (DirectoryStream<Path> entries = Files.newDirectoryStream(path, DirectoryStore::isTemporary)) {
+                for (Path entry : entries) {
+                    Files.deleteIfExists(entry);
+                }
+                flush(path);
+            } catch (NoSuchFileException | NotDirectoryException e) {
+                requireRoot();
+            }
+            return path;
+        });
+    }
+
     private static boolean deleteIfEmpty(Path directory) throws IOException {
         try {
             try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory)) {

@@ -132,6 +132,14 @@ public final class GuardedStore implements ObjectStore {
         }
     }
 
+    @Override
+    public void discardUnfinished(String directory) throws IOException {
+        call(Call.LIST, 1, deadline, _ -> 0, _ -> {
+            store.discardUnfinished(directory);
+            return directory;
+        });
+    }
+
     static Duration timeFor(Duration deadline, long bytes) {
         return deadline.plusMillis(bytes / 1000);
     }

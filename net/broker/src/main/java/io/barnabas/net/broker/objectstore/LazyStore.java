@@ -64,4 +64,9 @@ final class LazyStore implements ObjectStore {
     public void delete(Collection<String> keys) throws IOException {
         store().delete(keys);
     }
+
+    @Override
+    public void discardUnfinished(String directory) throws IOException {
+        store().discardUnfinished(directory);
+    }
 }

@@ -22,6 +22,7 @@ import java.util.OptionalLong;
  * <pre>
  *   STORAGE_ID/cluster.json
  *   STORAGE_ID/owner, objections/ and earlier/
+ *   STORAGE_ID/erased/NAME
  *   STORAGE_ID/topics/NAME/TOPIC_ID.GENERATION/PARTITION/manifest, and the segments beside it
  * </pre>
  *
@@ -37,7 +38,10 @@ public final class StorageLayout {
     public static final String BACKUPS = "metadata/";
     /** The directory of the markers of unused topic directories. */
     public static final String DELETED = "deleted/";
-    /** The manual's page on the ownership of a directory. */
+    /** The directory with an object for each topic, which lists the records that its tables must not have. */
+public static final String ERASED = "erased/";
+
+/** The manual's page on the ownership of a directory. */
     public static final String CLONES_PAGE = "docs/operate/clones.md";
     /** The key of the storage id among the settings of all nodes. */
     public static final String ID = "storage.id";

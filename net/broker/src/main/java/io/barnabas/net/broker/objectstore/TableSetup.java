@@ -1,5 +1,7 @@
 package io.barnabas.net.broker.objectstore;
 
+import io.barnabas.metadata.rules.image.FeatureLevels;
+
 import io.barnabas.log.store.ObjectStore;
 import io.barnabas.metadata.rules.MetadataCommand.AlterConfigs;
 import io.barnabas.metadata.rules.image.MetadataImage;
@@ -20,7 +22,10 @@ public final class TableSetup {
     /** The object at the top of {@code table.url} that tells it from an empty mount point. */
     public static final String MARKER = "tables.json";
 
-    private static final String URL = DynamicKeys.TABLE_URL.name();
+    /** The start of the key of an unfinished erasure. Clients can neither see nor change it. */
+public static final String ERASURE = "table.erasure.";
+
+private static final String URL = DynamicKeys.TABLE_URL.name();
 
     private TableSetup() {}
 
@@ -29,23 +34,53 @@ public final class TableSetup {
         return DynamicKeys.TABLE_URL.find(NodeOverrides.ofAll(image));
     }
 
-    public static boolean isAppending(Map<String, String> topicConfigs) {
-        return TopicConfigs.TABLE_MODE.in(topicConfigs).equals("append");
+    /** Whether a topic's {@code table.mode} is not {@code off}. */
+    public static boolean isConverted(Map<String, String> topicConfigs) {
+        return !TopicConfigs.TABLE_MODE.in(topicConfigs).equals(TopicConfigs.TABLE_OFF);
+    }
+
+    /** Whether a table has to know of a topic's trims. It may be off, or be turned on before the manifests show a trim. */
+    public static boolean needsTrims(MetadataImage image, TopicInfo topic) {
+        return url(image).isPresent() && StorageLayout.isTiered(topic.configs()) && image.has(FeatureLevels.Feature.FORGETTING_TABLES);
+    }
+
+    /** Returns the topics of the erasures that are not finished, by their keys among the settings of all nodes. */
+    public static Map<String, String> erasures(MetadataImage image) {
+        Map<String, String> erasures = new HashMap<>(NodeOverrides.ofAll(image));
+        erasures.keySet().removeIf(key -> !key.startsWith(ERASURE));
+        return erasures;
+    }
+
+    /** Returns why the cluster cannot use something of tables yet; empty if it can. */
+    public static Optional<String> levelError(MetadataImage image, String subject) {
+        return image.has(FeatureLevels.Feature.FORGETTING_TABLES)
+                ? Optional.empty()
+                : Optional.of(subject + " needs feature level " + FeatureLevels.Feature.FORGETTING_TABLES.level()
+                        + "; run 'barnabas upgrade finish' when all nodes run this release");
     }
 
     /** Returns why a topic with these settings cannot be converted; empty if it can, or has no table. */
     public static Optional<String> obstacle(MetadataImage image, Map<String, String> topic, Map<String, String> node) {
-        if (!isAppending(topic)) {
+        String mode = "table.mode=" + TopicConfigs.TABLE_MODE.in(topic);
+        boolean keepsLatest = TopicConfigs.TABLE_MODE.in(topic).equals(TopicConfigs.TABLE_LATEST);
+        boolean expires = TopicConfigs.TABLE_RETENTION_MS.in(topic) >= 0;
+        Optional<String> levelError = levelError(image, keepsLatest ? mode : expires ? "table.retention.ms" : "table.columns");
+        if (!isConverted(topic)) {
             return Optional.empty();
-        } else if (TopicConfigs.resolve(topic, node).compaction().enabled()) {
-            return Optional.of("table.mode=append cannot be combined with cleanup.policy=compact: compaction could"
-                    + " remove records before they are converted, and tables do not support upserts");
+        } else if (levelError.isPresent() && (keepsLatest || expires || !TopicConfigs.TABLE_COLUMNS.in(topic).isEmpty())) {
+            return levelError;
+        } else if (keepsLatest && expires) {
+            return Optional.of(mode + " cannot be combined with table.retention.ms: a key that has not changed for that"
+                    + " time would lose its row");
+        } else if (!keepsLatest && TopicConfigs.resolve(topic, node).compaction().enabled()) {
+            return Optional.of(mode + " cannot be combined with cleanup.policy=compact: compaction could remove records"
+                    + " before they are converted; table.mode=latest keeps the last record of each key");
         } else if (url(image).isEmpty()) {
-            return Optional.of("table.mode=append requires a bucket or a directory for the tables; first run 'barnabas"
+            return Optional.of(mode + " requires a bucket or a directory for the tables; first run 'barnabas"
                     + " config set nodes " + (StorageLayout.url(image).isEmpty() ? "storage.url=URL " : "") + URL
                     + "=URL'");
         } else if (!StorageLayout.isTiered(topic)) {
-            return Optional.of("table.mode=append requires a tiered topic, because tables are made from the uploaded"
+            return Optional.of(mode + " requires a tiered topic, because tables are made from the uploaded"
                     + " records; also set remote.storage.enable=true, or set table.mode=off");
         }
         return Optional.empty();
@@ -92,7 +127,7 @@ public final class TableSetup {
         String text = change.set().get(URL);
         if (text == null) {
             Optional<TopicInfo> converted = image.topics().values().stream()
-                    .filter(topic -> isAppending(topic.configs()))
+                    .filter(topic -> isConverted(topic.configs()))
                     .findFirst();
             StorageUrl.require(
                     converted.isEmpty(),

@@ -1,5 +1,7 @@
 package io.barnabas.net.broker.objectstore;
 
+import java.util.HashMap;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -52,6 +54,16 @@ class TableSetupTest {
         assertThat(refusal(cluster(10, URLS), APPEND, both)).contains("cleanup.policy=compact");
         assertThat(refusal(cluster(10, URLS), Map.of("cleanup.policy", "compact"), both))
                 .contains("cleanup.policy=compact");
+    }
+
+    @Test
+    void theLatestRowsAllowCompactionButNoRetentionAndNeedTheNewLevel() {
+        Map<String, String> latest = Map.of("remote.storage.enable", "true", "table.mode", "latest", "cleanup.policy", "compact");
+        assertThat(refusal(cluster(11, URLS), Map.of(), latest)).isEmpty();
+        assertThat(refusal(cluster(10, URLS), Map.of(), latest)).contains("table.mode=latest needs feature level 11");
+        Map<String, String> expiring = new HashMap<>(latest);
+        expiring.put("table.retention.ms", "1000");
+        assertThat(refusal(cluster(11, URLS), latest, expiring)).contains("cannot be combined with table.retention.ms");
     }
 
     @Test

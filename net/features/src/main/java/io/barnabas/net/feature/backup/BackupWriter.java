@@ -1,5 +1,7 @@
 package io.barnabas.net.feature.backup;
 
+import io.barnabas.net.broker.objectstore.TableSetup;
+
 import io.barnabas.log.store.ObjectStore;
 import io.barnabas.metadata.GroupRecords;
 import io.barnabas.metadata.MetadataQuorum;
@@ -7,7 +9,7 @@ import io.barnabas.metadata.rules.access.AccessRule;
 import io.barnabas.metadata.rules.access.QuotaEntity;
 import io.barnabas.metadata.rules.image.ConfigResource;
 import io.barnabas.metadata.rules.image.FeatureLevels;
-import io.barnabas.metadata.rules.image.GivenUpOffsets;
+import io.barnabas.metadata.rules.image.OffsetMarks;
 import io.barnabas.metadata.rules.image.GroupShards;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.PartitionInfo;
@@ -208,7 +210,7 @@ final class BackupWriter {
             Optional.ofNullable(highWatermarks.get(new TopicPartition(topic.name(), partition.partition())))
                     .ifPresent(end -> ends.put(partition.partition(), end));
         }
-        Map<String, String> settings = without(GivenUpOffsets.removedFrom(topic.configs()), StorageLayout.GENERATION);
+        Map<String, String> settings = without(OffsetMarks.removedFrom(topic.configs()), StorageLayout.GENERATION);
         if (image.defaults().relaxedPairs().contains(topic.id())) {
             // In a restored topic this setting would never end.
             settings.remove(TopicConfigs.MIN_INSYNC_REPLICAS.name());
@@ -240,6 +242,7 @@ final class BackupWriter {
             case ConfigResource.AllNodes _ -> {
                 // The nodes' files may be lost together with the cluster.
                 Map<String, String> all = without(values, StorageLayout.ID);
+all.keySet().removeAll(TableSetup.erasures(image).keySet());
                 all.putAll(StoredDefaults.keepingMore(image.defaults()));
                 yield Stream.of(new BackupEntry.Settings(BackupEntry.Settings.NODES, "", all));
             }

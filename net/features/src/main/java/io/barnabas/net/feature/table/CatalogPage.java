@@ -104,7 +104,7 @@ final class CatalogPage implements Page {
         if (found.isEmpty()) {
             boolean isComing = broker.image()
                     .topic(name)
-                    .filter(info -> TableSetup.isAppending(info.configs()))
+                    .filter(info -> TableSetup.isConverted(info.configs()))
                     .isPresent();
             return isComing
                     ? CatalogRoute.refusal(

@@ -1,5 +1,8 @@
 package io.barnabas.net.feature.table;
 
+import io.barnabas.net.feature.table.shared.Stage;
+
+
 import io.barnabas.log.store.ObjectStore;
 import io.barnabas.metadata.rules.image.TopicNames;
 import io.barnabas.net.admin.AdminException;
@@ -13,43 +16,52 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Rebuilds and deletes tables. Methods block, and may be repeated. */
-record TableChanges(Tables tables, ConverterOrders orders) {
+record TableChanges(Tables tables, ConverterOrders orders, TableDescriptions descriptions) {
     /** Bounds the time and the heap of one request. */
     private static final int DELETED_AT_ONCE = 500;
 
-    /** Requests the build after the one in the order, and returns its number. */
+    /**
+     * Requests a build that replaces the one in the order, unless there is one, and returns its number. An order that accepts a
+     * loss also confirms that build.
+     */
     int rebuild(Order order) throws IOException {
         TableStore store = storeFor(order);
-        if (!isAppending(order)) {
-            throw AdminException.refused("topic '" + order.topic() + "' does not have table.mode=append");
+        if (!isConverted(order)) {
+            throw AdminException.refused("topic '" + order.topic() + "' has table.mode=off");
         }
         orders.requireOwner(false);
-        int newest = store.builds(order.topic()).stream()
-                .mapToInt(StoredBuild::number)
-                .max()
-                .orElse(0);
-        if (newest != order.build() && newest != order.build() + 1) {
-            throw AdminException.refused("the table has changed meanwhile; run the command again");
-        } else if (newest == order.build() && !order.dryRun()) {
-            StoredBuild next = store.unused(order.topic(), newest + 1);
-            store.commit(next, TableStore.REQUESTED);
-            return next.number();
+        TableStore.Lineup lineup = store.lineup(order.topic());
+        Optional<StoredBuild> staged = lineup.staged().filter(descriptions::isRebuilding);
+        if (staged.isEmpty() && !lineup.serving().map(StoredBuild::number).equals(Optional.of(order.build()))) {
+            // The request is repeated, and its rebuild has already ended.
+            return lineup.serving()
+                    .map(StoredBuild::number)
+                    .filter(number -> number > order.build())
+                    .orElseThrow(() -> AdminException.refused("the table has changed meanwhile; run the command again"));
         }
-        return order.build() + 1;
+        StoredBuild next = staged.orElse(store.unused(order.topic(), lineup.nextNumber()));
+        if (order.dryRun()) {
+            return next.number();
+        } else if (staged.isEmpty()) {
+            store.changeStage(next, _ -> order.acceptsLoss() ? Stage.CONFIRMED : Stage.BUILDING);
+            store.commit(next, TableStore.REQUESTED);
+        } else if (order.acceptsLoss()) {
+            store.changeStage(next, present -> present.equals(Stage.SERVING) ? present : Stage.CONFIRMED);
+        }
+        return next.number();
     }
 
     /** Deletes some files of a build, and returns whether all are gone. */
     boolean delete(Order order) throws IOException {
         TableStore store = storeFor(order);
-        List<StoredBuild> builds = store.builds(order.topic());
-        Optional<StoredBuild> found =
-                builds.stream().filter(one -> one.number() == order.build()).findFirst();
+        TableStore.Lineup lineup = store.lineup(order.topic());
+Optional<StoredBuild> found = lineup.all().stream().filter(one -> one.number() == order.build()).findFirst();
         if (found.isEmpty()) {
             return true;
         }
         StoredBuild build = found.get();
         boolean isBegun = build.hint().equals(TableStore.DELETING);
-        if (!isBegun && build.equals(builds.getFirst()) && isAppending(order)) {
+        if (!isBegun && lineup.serving().equals(found) && isConverted(order)) {
             throw AdminException.refused("topic '" + order.topic() + "' is still converted to this table; first run"
                     + " 'barnabas topic alter " + order.topic() + " --config table.mode=off'");
         }
@@ -79,7 +91,9 @@ record TableChanges(Tables tables, ConverterOrders orders) {
                 return false;
             }
         }
-        store.objects().delete(List.of(hint));
+        store.objects().discardUnfinished(build.directory() + TableStore.DATA);
+store.objects().delete(List.of(hint));
+store.objects().delete(List.of(build.directory() + TableStore.STAGE));
         return true;
     }
 
@@ -91,11 +105,11 @@ record TableChanges(Tables tables, ConverterOrders orders) {
         return tables.requireStore();
     }
 
-    private boolean isAppending(Order order) {
+    private boolean isConverted(Order order) {
         return orders.broker()
                 .image()
                 .topic(order.topic())
-                .filter(topic -> TableSetup.isAppending(topic.configs()))
+                .filter(topic -> TableSetup.isConverted(topic.configs()))
                 .isPresent();
     }
 }

@@ -1,5 +1,10 @@
 package io.barnabas.net.feature.table;
 
+import io.barnabas.net.feature.table.shared.Stage;
+
+import io.barnabas.net.common.config.TopicConfigs;
+import java.util.Objects;
+
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.image.Endpoint;
 import io.barnabas.metadata.rules.image.TopicInfo;
@@ -51,32 +56,36 @@ final class TableDescriptions {
 
     TableMessages.All list(Access access) throws IOException {
         Predicate<String> visible = topic -> access.quietly().allowsTopic(Operation.DESCRIBE, topic);
-        List<TopicInfo> appending = TableRounds.appending(broker.image()).stream()
+        List<TopicInfo> converted = TableRounds.converted(broker.image()).stream()
                 .filter(topic -> visible.test(topic.name()))
                 .toList();
         Map<String, Optional<StoredBuild>> builds = new TreeMap<>();
-        appending.forEach(topic -> builds.put(topic.name(), Optional.empty()));
+        converted.forEach(topic -> builds.put(topic.name(), Optional.empty()));
         tables.all(visible).forEach((name, build) -> builds.put(name, Optional.of(build)));
         Map<String, Condition> conditions =
-                new TableSurvey(broker).of(appending).join();
+                new TableSurvey(broker).of(converted).join();
         List<Summary> all = new ArrayList<>();
-        builds.forEach((name, build) -> all.add(summary(name, read(build), Optional.ofNullable(conditions.get(name)))));
+        for (Map.Entry<String, Optional<StoredBuild>> build : builds.entrySet()) {
+            all.add(summary(build.getKey(), read(build.getValue()), Optional.ofNullable(conditions.get(build.getKey()))));
+        }
         return new TableMessages.All(all);
     }
 
     /** Describes a table, with the address of the catalog for the clients of a listener. */
     Description describe(Access access, String listener, String given) throws IOException {
         String topicName = Tables.topicOf(given);
-        if (!access.allowsTopic(Operation.DESCRIBE, topicName)) {
+        // The names of columns can come from the content of records.
+boolean mayRead = access.quietly().allowsTopic(Operation.READ, topicName);
+if (!access.allowsTopic(Operation.DESCRIBE, topicName)) {
             throw AdminException.denied("you may not describe topic '" + topicName + "'");
         }
         TableStore store = tables.requireStore();
         Optional<StoredBuild> build = tables.find(given);
-        boolean isNewest = given.equals(topicName)
+        boolean isServing = given.equals(topicName)
                 || (build.isPresent()
                         && tables.find(topicName).map(StoredBuild::number).equals(build.map(StoredBuild::number)));
-        String name = isNewest ? topicName : given;
-        Optional<TopicInfo> topic = appending(name);
+        String name = isServing ? topicName : given;
+        Optional<TopicInfo> topic = converted(name);
         if (build.isEmpty() && topic.isEmpty()) {
             throw AdminException.notFound("there is no table '" + given + "'"
                     + (broker.image().topic(given).isPresent()
@@ -95,10 +104,63 @@ final class TableDescriptions {
                         .map(Condition::completeMs)
                         .orElse(0L),
                 stored.state().map(state -> partitions(state, followed)).orElse(List.of()),
-                stored.state().map(state -> state.columns().typesByPath()).orElse(Map.of()),
+                stored.state().filter(_ -> mayRead).map(state -> state.columns().typesByPath()).orElse(Map.of()),
                 build.map(found -> store.locationOf(found.directory())).orElse(""),
                 catalog(listener),
-                stored.state().filter(this::isOfDeletedTopic).isPresent());
+                stored.state().filter(this::isOfDeletedTopic).isPresent(),
+                build.isEmpty() ? null : details(stored, mayRead, topic));
+    }
+
+    /** @param topic empty unless it is converted to this build */
+    private TableMessages.Details details(Stored stored, boolean mayRead, Optional<TopicInfo> topic) throws IOException {
+        Optional<TableState> state = stored.state();
+        Optional<StoredBuild> staged = topic.isEmpty()
+                ? Optional.empty()
+                : tables.requireStore().lineup(topic.get().name()).staged().filter(this::isRebuilding);
+        return new TableMessages.Details(
+                state.map(found -> found.keepsLatest() ? TopicConfigs.TABLE_LATEST : TopicConfigs.TABLE_APPEND).orElse(""),
+                state.filter(_ -> mayRead).map(found -> found.columns().fieldsByPath()).orElse(Map.of()),
+                state.map(found -> found.noticesSince(0).stream().map(notice -> notice.text(found.topic())).toList()).orElse(List.of()),
+                !stored.problem().isEmpty() || (topic.isPresent() && state.filter(this::isBeyondLog).isPresent()),
+                staged.isEmpty() ? null : summary(Tables.nameOf(staged.get()), read(staged), Optional.empty()));
+    }
+
+    /** Whether a table may have rows whose records are no longer in the log. */
+    private boolean isBeyondLog(TableState state) {
+        List<TopicPartition> ids = state.positions().keySet().stream().map(partition -> new TopicPartition(state.topic(), partition)).toList();
+        PartitionEnds leaders = new PartitionEnds(broker);
+        var starts = leaders.starts(ids);
+        var ends = leaders.atLeaders(ids);
+        return !state.divergence().isEmpty()
+                || ids.stream().anyMatch(id -> {
+                    TableState.Position position = Objects.requireNonNull(state.positions().get(id.partition()));
+                    return Math.min(position.nextOffset(), starts.join().getOrDefault(id, 0L)) > position.firstOffset()
+                            || ends.join().getOrDefault(id, Long.MAX_VALUE) < position.nextOffset();
+                });
+    }
+
+    /** Whether a build that was made to replace another is still converted, and can do so. */
+    boolean isRebuilding(StoredBuild staged) {
+        Stored stored = read(Optional.of(staged));
+        return converted(staged.topic())
+                .filter(topic -> staged.hint().equals(TableStore.REQUESTED)
+                        || (follows(stored, topic)
+                                && stored.state()
+                                        .filter(state -> state.hasMode(TopicConfigs.TABLE_MODE.in(topic.configs())) && state.divergence().isEmpty())
+                                        .isPresent()))
+                .isPresent();
+    }
+
+    /** Returns the stage of a build if it is being made to replace another. */
+    private Optional<Stage> stageOf(String name, Stored stored) throws IOException {
+        if (stored.build().isEmpty() || name.equals(stored.build().get().topic())) {
+            return Optional.empty();
+        }
+        StoredBuild build = stored.build().get();
+        TableStore store = tables.requireStore();
+        return store.lineup(build.topic()).staged().filter(staged -> staged.number() == build.number() && isRebuilding(staged)).isPresent()
+                ? Optional.of(store.stage(build))
+                : Optional.empty();
     }
 
     private boolean isOfDeletedTopic(TableState state) {
@@ -108,8 +170,8 @@ final class TableDescriptions {
                 .isEmpty();
     }
 
-    private Optional<TopicInfo> appending(String name) {
-        return broker.image().topic(name).filter(topic -> TableSetup.isAppending(topic.configs()));
+    private Optional<TopicInfo> converted(String name) {
+        return broker.image().topic(name).filter(topic -> TableSetup.isConverted(topic.configs()));
     }
 
     private boolean follows(Stored stored, TopicInfo topic) {
@@ -134,8 +196,8 @@ final class TableDescriptions {
         }
     }
 
-    private Summary summary(String name, Stored stored, Optional<Condition> condition) {
-        Optional<TopicInfo> topic = appending(name);
+    private Summary summary(String name, Stored stored, Optional<Condition> condition) throws IOException {
+        Optional<TopicInfo> topic = converted(name);
         String problem = stored.state().map(TableState::divergence).orElse(stored.problem());
         String state;
         if (stored.build()
@@ -145,6 +207,10 @@ final class TableDescriptions {
             problem = "its deletion is not finished; run 'barnabas table delete " + name + "' again";
         } else if (!problem.isEmpty()) {
             state = "stopped";
+        } else if (stageOf(name, stored).orElse(null) instanceof Stage stage) {
+            boolean waits = stage.step() == Stage.Step.UNCONFIRMED;
+            state = waits ? "unconfirmed" : "rebuilding";
+            problem = waits ? stage.lack(Tables.topicOf(name)) : "";
         } else if (topic.isEmpty()) {
             state = "off";
         } else {
@@ -170,7 +236,7 @@ final class TableDescriptions {
         Map<TopicPartition, Long> ends =
                 new PartitionEnds(broker).atLeaders(ids).join();
         Map<Integer, TableState.Position> positions = new TreeMap<>(state.positions());
-        ids.forEach(id -> positions.putIfAbsent(id.partition(), new TableState.Position(0, 0, 0, -1, null, List.of())));
+        ids.forEach(id -> positions.putIfAbsent(id.partition(), TableState.Position.at(0, 0)));
         List<TableMessages.Partition> partitions = new ArrayList<>();
         positions.forEach((partition, position) -> partitions.add(new TableMessages.Partition(
                 partition,

@@ -1,5 +1,11 @@
 package io.barnabas.net.feature.table;
 
+import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.net.feature.table.shared.ConverterMessages.Outcome;
+import io.barnabas.net.feature.table.shared.ConverterMessages.TableWork;
+import io.barnabas.net.feature.table.shared.ConverterMessages;
+import io.barnabas.net.feature.table.shared.TableStore.StoredBuild;
+
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.admin.AdminApis;
@@ -40,7 +46,7 @@ public final class TableFeature implements Feature {
     private final ConverterOrders orders;
     private final TableRounds rounds;
     private final TableDescriptions descriptions;
-    private final TableComparisons comparisons;
+    private final TableJobs jobs;
     private @Nullable RunningTask task;
 
     /** The node's {@code http.listener}. */
@@ -58,7 +64,7 @@ public final class TableFeature implements Feature {
         this.orders = new ConverterOrders(broker, broker.quorum(), storage, schemas);
         this.rounds = new TableRounds(broker, orders);
         this.descriptions = new TableDescriptions(broker, tables, http);
-        this.comparisons = new TableComparisons(tables, orders, rounds);
+        this.jobs = new TableJobs(orders, rounds);
     }
 
     @Override
@@ -66,12 +72,12 @@ public final class TableFeature implements Feature {
         node.addPage(CatalogRoute.PATH, new CatalogPage(broker, tables, control));
         node.addPage(PATH, this::page);
         node.findings().add(new TableSurvey(broker));
-        node.addMetrics(() -> TableSurvey.metrics(rounds.conditions()));
+        node.addMetrics(() -> TableSurvey.metrics(rounds.conditions().tables()));
         AdminDispatcher admin = node.admin();
-        TableChanges changes = new TableChanges(tables, orders);
+        TableChanges changes = new TableChanges(tables, orders, descriptions);
         admin.serve(
                 AdminApis.TABLE_CONDITIONS,
-                (_, _) -> CompletableFuture.completedFuture(new TableMessages.Conditions(rounds.conditions())));
+                (_, _) -> CompletableFuture.completedFuture(rounds.conditions()));
         admin.serve(AdminApis.TABLE_LIST, blocking((context, _) -> descriptions.list(context.access())));
         admin.serve(
                 AdminApis.TABLE_DESCRIBE,
@@ -83,11 +89,26 @@ public final class TableFeature implements Feature {
             if (!context.access().allowsTopic(Operation.READ, topic)) {
                 throw AdminException.denied("you may not read topic '" + topic + "'");
             }
-            return comparisons.poll(request);
+            return new TableMessages.VerifyStatus(jobs.poll(request, "the table cannot be compared", () -> comparison(request.table()))
+                    .map(Outcome::comparison)
+                    .orElse(null));
         }));
+        TableErasures erasures = new TableErasures(tables, orders, jobs);
+        admin.serve(AdminApis.TABLE_ERASE, blocking((_, request) -> erasures.poll(request)));
+        admin.serve(AdminApis.TABLE_ERASURE, blocking((_, id) -> erasures.progress(id)));
     }
 
-    /** Returns the tables of a topic's name, the newest first, including one that is about to be made. Waits for their store. */
+    private TableWork comparison(String table) throws IOException {
+        tables.requireStore();
+        StoredBuild build = tables.find(table).filter(StoredBuild::isReadable).orElseThrow(() -> new IOException("there is no table '" + table + "'"));
+        MetadataImage image = orders.currentImage();
+        if (ConverterOrders.sourceOf(image, build.topic()).isEmpty()) {
+            throw new IOException("topic '" + build.topic() + (image.topic(build.topic()).isEmpty() ? "' no longer exists" : "' is not tiered"));
+        }
+        return orders.of(image, build.topic(), new ConverterMessages.Compare(build.number()));
+    }
+
+    /** Returns the tables of a topic's name, the serving one first, including one that is about to be made. Waits for their store. */
     public List<String> namesOf(TopicInfo topic) throws IOException {
         return tables.namesOf(topic);
     }
@@ -125,7 +146,7 @@ public final class TableFeature implements Feature {
 
     @Override
     public void stop() {
-        comparisons.close();
+        jobs.close();
         if (task != null) {
             var _ = task.interrupt().thenRun(rounds::stopConverter);
         }

@@ -1,5 +1,10 @@
 package io.barnabas.net.feature.table;
 
+import java.util.Set;
+import io.barnabas.net.admin.message.TableMessages;
+import io.barnabas.net.feature.table.shared.ConverterMessages;
+import java.util.HashSet;
+
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.admin.message.TableMessages.Condition;
@@ -18,7 +23,6 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -29,7 +33,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Orders a round after another for the topics whose partition 0 this node leads. Two nodes may do so for one topic at the same
- * time, since only one of their commits succeeds.
+ * time, since only one of their commits succeeds. The erasures of a topic have rounds of their own, also when it has no table any more.
  */
 final class TableRounds {
     private static final Logger LOG = LoggerFactory.getLogger(TableRounds.class);
@@ -45,9 +49,19 @@ final class TableRounds {
 
     private final BrokerView broker;
     private final ConverterOrders orders;
-    private final Map<UUID, Progress> tables = new ConcurrentHashMap<>();
+    private final Map<Subject, Progress> tables = new ConcurrentHashMap<>();
     private volatile @Nullable ConverterProcess converter;
     private volatile boolean isBusy;
+
+    /** What a round is for. */
+    private sealed interface Subject {
+        String topic();
+    }
+
+    private record Converted(String topic, UUID topicId) implements Subject {}
+
+    /** @param keys those of the erasures in the metadata */
+    private record Erased(String topic, Set<String> keys) implements Subject {}
 
     /** What this node knows of one table. The times that end in {@code At} are those of {@link ClusterClock#elapsedMs}. */
     private static final class Progress {
@@ -62,8 +76,9 @@ final class TableRounds {
         private String problem = "";
         private Totals totals = Totals.NONE;
         private long lastGapMs;
+private List<String> notices = List.of();
 
-        Progress(String topic) {
+Progress(String topic) {
             this.topic = topic;
         }
 
@@ -89,6 +104,7 @@ final class TableRounds {
                 catchUp.observe(now, outcome.offsetsLeft());
                 totals = outcome.totals();
                 lastGapMs = outcome.lastGapMs();
+notices = outcome.notices().stream().sorted().map(notice -> notice.text(topic)).toList();
             }
             if (problem.isEmpty() && isLogged) {
                 LOG.info("the table of topic {} works again", topic);
@@ -109,7 +125,7 @@ final class TableRounds {
                     now - completeAt,
                     totals,
                     lastGapMs,
-                    catchUp.trend());
+                    catchUp.trend(), notices);
         }
     }
 
@@ -124,11 +140,11 @@ final class TableRounds {
     }
 
     /** Returns the topics that have a table, on whichever node. */
-    static List<TopicInfo> appending(MetadataImage image) {
+    static List<TopicInfo> converted(MetadataImage image) {
         return TableSetup.url(image).isEmpty()
                 ? List.of()
                 : image.topics().values().stream()
-                        .filter(topic -> TableSetup.isAppending(topic.configs()))
+                        .filter(topic -> TableSetup.isConverted(topic.configs()))
                         .toList();
     }
 
@@ -137,23 +153,39 @@ final class TableRounds {
         return broker.leaderOf(topic.id(), 0).leader();
     }
 
+    /** Returns the id of the node that carries out a topic's erasures. It takes turns with the conversion, if there is one. */
+    static int eraserOf(BrokerView broker, String topic) {
+        return broker.image().topic(topic).map(found -> converterOf(broker, found)).filter(id -> id >= 0).orElseGet(broker::quorumLeaderId);
+    }
+
+    private Set<Subject> subjects() {
+        MetadataImage image = broker.image();
+        Set<Subject> subjects = new HashSet<>();
+        converted(image).stream()
+                .filter(topic -> converterOf(broker, topic) == broker.nodeId())
+                .forEach(topic -> subjects.add(new Converted(topic.name(), topic.id())));
+        TableSetup.erasures(image).entrySet().stream()
+                .filter(erasure -> eraserOf(broker, erasure.getValue()) == broker.nodeId())
+                .collect(Collectors.groupingBy(Map.Entry::getValue, Collectors.mapping(Map.Entry::getKey, Collectors.toSet())))
+                .forEach((topic, keys) -> subjects.add(new Erased(topic, keys)));
+        return subjects;
+    }
+
     private void step() throws InterruptedException {
         isBusy = false;
-        Map<UUID, TopicInfo> led = appending(broker.image()).stream()
-                .filter(topic -> converterOf(broker, topic) == broker.nodeId())
-                .collect(Collectors.toMap(TopicInfo::id, topic -> topic));
-        tables.keySet().retainAll(led.keySet());
-        led.forEach((id, topic) -> tables.computeIfAbsent(id, _ -> new Progress(topic.name())));
+        Set<Subject> led = subjects();
+        tables.keySet().retainAll(led);
+        led.forEach(subject -> tables.computeIfAbsent(subject, _ -> new Progress(subject.topic())));
         if (led.isEmpty()) {
             stopConverter();
         }
-        Optional<Map.Entry<UUID, Progress>> due = tables.entrySet().stream()
+        Optional<Map.Entry<Subject, Progress>> due = tables.entrySet().stream()
                 .min(Comparator.comparingLong(table -> table.getValue().dueAt()))
                 .filter(table -> table.getValue().dueAt() <= ClusterClock.elapsedMs());
         if (due.isPresent()) {
             long begunAt = ClusterClock.elapsedMs();
             long begunMs = broker.nowMs();
-            Outcome outcome = round(Objects.requireNonNull(led.get(due.get().getKey())), begunAt);
+            Outcome outcome = round(due.get().getKey(), begunAt);
             long intervalMs = DynamicKeys.STORAGE_BACKUP_INTERVAL_MS.in(
                     broker.nodeSettings().inForce());
             // Starting a converter again and again would take the node's processors.
@@ -164,32 +196,46 @@ final class TableRounds {
         }
     }
 
-    private Outcome round(TopicInfo topic, long begunAt) throws InterruptedException {
+    private Outcome round(Subject subject, long begunAt) throws InterruptedException {
         try {
-            TableWork order = orders.round(topic);
-            ConverterProcess process = converter;
-            if (process == null || !process.isAlive()) {
-                stopConverter();
-                process = new ConverterProcess(ConverterCommand.of(1));
-                converter = process;
+            if (!(subject instanceof Erased(String topic, Set<String> keys))) {
+                TopicInfo info = broker.image().topic(subject.topic()).orElseThrow(() -> new IOException("the topic was deleted"));
+                return call(orders.round(info), begunAt);
             }
-            try {
-                return process.call(
-                        order,
-                        orders.questionsOf(order),
-                        () -> ClusterClock.elapsedMs() - begunAt < MAX_ROUND.toMillis());
-            } catch (IOException e) {
-                LOG.info("the round for topic {} has failed: {}", topic.name(), e.getMessage());
-                stopConverter();
-                throw e;
+            orders.requireOwner(false);
+            Outcome outcome = call(orders.of(broker.image(), topic, new ConverterMessages.Erase()), begunAt);
+            if (outcome.isComplete()) {
+                orders.store(Map.of(), List.copyOf(keys));
+                LOG.info("no file of the tables of topic {} has an erased row any more", topic);
             }
+            return outcome;
         } catch (IOException e) {
             return Outcome.failed(Causes.message(e));
         }
     }
 
-    List<Condition> conditions() {
-        return tables.values().stream().map(Progress::condition).toList();
+    private Outcome call(TableWork order, long begunAt) throws IOException, InterruptedException {
+        ConverterProcess process = converter;
+        if (process == null || !process.isAlive()) {
+            stopConverter();
+            process = new ConverterProcess(ConverterCommand.of(1));
+            converter = process;
+        }
+        try {
+            return process.call(order, orders.questionsOf(order), () -> ClusterClock.elapsedMs() - begunAt < MAX_ROUND.toMillis());
+        } catch (IOException e) {
+            LOG.info("the round for topic {} has failed: {}", order.topic().name(), e.getMessage());
+            stopConverter();
+            throw e;
+        }
+    }
+
+    TableMessages.Conditions conditions() {
+        return new TableMessages.Conditions(conditions(Converted.class), conditions(Erased.class));
+    }
+
+    private List<Condition> conditions(Class<? extends Subject> kind) {
+        return tables.entrySet().stream().filter(one -> kind.isInstance(one.getKey())).map(one -> one.getValue().condition()).toList();
     }
 
     boolean hasConverter() {

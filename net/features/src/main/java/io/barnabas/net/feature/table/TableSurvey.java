@@ -1,5 +1,12 @@
 package io.barnabas.net.feature.table;
 
+import io.barnabas.net.broker.objectstore.TableSetup;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import io.barnabas.net.feature.table.shared.TableState;
+
+import io.barnabas.net.admin.message.TableMessages.Conditions;
+
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.health.rules.Finding;
@@ -31,15 +38,21 @@ record TableSurvey(PeerAccess broker) implements FindingSource {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
     private static final Duration FAR_BEHIND = Duration.ofMinutes(15);
 
-    /** The table lists its gaps for good. */
-    private static final Duration GAP_REPORTED = Duration.ofDays(7);
+    
 
     /** Returns the conditions by topic, without those whose node is unknown or silent. */
     CompletableFuture<Map<String, Condition>> of(Collection<TopicInfo> topics) {
-        Map<Integer, List<String>> byNode = topics.stream()
-                .collect(Collectors.groupingBy(
-                        topic -> TableRounds.converterOf(broker, topic),
-                        Collectors.mapping(TopicInfo::name, Collectors.toList())));
+        return ask(
+                topics.stream().collect(Collectors.groupingBy(topic -> TableRounds.converterOf(broker, topic), Collectors.mapping(TopicInfo::name, Collectors.toList()))),
+                Conditions::tables);
+    }
+
+    /** The same for the erasures of some topics. */
+    CompletableFuture<Map<String, Condition>> ofErasures(Collection<String> topics) {
+        return ask(topics.stream().collect(Collectors.groupingBy(topic -> TableRounds.eraserOf(broker, topic))), Conditions::erasures);
+    }
+
+    private CompletableFuture<Map<String, Condition>> ask(Map<Integer, List<String>> byNode, Function<Conditions, List<Condition>> part) {
         List<CompletableFuture<List<Condition>>> asked = new ArrayList<>();
         byNode.forEach((id, names) -> broker.image()
                 .node(id)
@@ -48,7 +61,7 @@ record TableSurvey(PeerAccess broker) implements FindingSource {
                         .orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                         .handle((answer, _) -> answer == null
                                 ? List.<Condition>of()
-                                : answer.tables().stream()
+                                : part.apply(answer).stream()
                                         .filter(table -> names.contains(table.topic()))
                                         .toList()))));
         return CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new)).thenApply(_ -> {
@@ -60,10 +73,17 @@ record TableSurvey(PeerAccess broker) implements FindingSource {
 
     @Override
     public CompletableFuture<List<Finding>> find(CompletableFuture<Observation> observed) {
-        return of(TableRounds.appending(broker.image()))
-                .thenApply(all -> all.values().stream()
-                        .flatMap(table -> finding(table, broker.nowMs()).stream())
+        return of(TableRounds.converted(broker.image()))
+                .thenCombine(ofErasures(TableSetup.erasures(broker.image()).values()), (tables, erasures) -> Stream.concat(
+                                tables.values().stream().flatMap(table -> findings(table, broker.nowMs())),
+                                erasures.values().stream()
+                                        .filter(erasure -> erasure.problemMs() >= TableRounds.LASTING_MS)
+                                        .map(erasure -> warning(erasure, "still has files with erased rows: " + erasure.problem())))
                         .toList());
+    }
+
+    static Stream<Finding> findings(Condition table, long nowMs) {
+        return Stream.concat(finding(table, nowMs).stream(), table.notices().stream().map(notice -> warning(table, notice)));
     }
 
     static Optional<Finding> finding(Condition table, long nowMs) {
@@ -75,18 +95,22 @@ record TableSurvey(PeerAccess broker) implements FindingSource {
                     + Words.duration(Duration.ofMillis(table.behindMs())) + "; "
                     + Objects.requireNonNullElse(table.catchUp(), CatchUp.Trend.NONE)
                             .inWords();
-        } else if (table.lastGapMs() > 0 && nowMs - table.lastGapMs() < GAP_REPORTED.toMillis()) {
+        } else if (table.lastGapMs() > 0 && nowMs - table.lastGapMs() < TableState.REPORTED.toMillis()) {
             text = "lacks the records of up to " + Words.count(table.totals().gapOffsets(), "offset");
         } else {
             return Optional.empty();
         }
-        return Optional.of(new Finding(
+        return Optional.of(warning(table, text));
+    }
+
+    private static Finding warning(Condition table, String text) {
+        return new Finding(
                 Severity.WARNING,
                 Finding.Kind.TABLE,
                 "The table of topic " + table.topic() + " " + text + ".",
                 "Producers and consumers are not affected. Run 'barnabas table describe " + table.topic() + "'",
                 List.of(),
-                List.of(table.topic() + ":0")));
+                List.of(table.topic() + ":0"));
     }
 
     static List<MetricSnapshot> metrics(List<Condition> tables) {

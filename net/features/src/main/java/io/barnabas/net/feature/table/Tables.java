@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Finds tables by their names: {@code TOPIC} for the newest build, and {@code TOPIC@N} for any. Methods wait for the store. */
+/** Finds tables by their names: {@code TOPIC} for the build that serves, and {@code TOPIC@N} for any. Methods wait for the store. */
 final class Tables {
     private static final char SEPARATOR = '@';
 
@@ -66,20 +66,27 @@ final class Tables {
         if (store.isEmpty() || TopicNames.validationError(topic).isPresent()) {
             return Optional.empty();
         }
-        return store.get().builds(topic).stream()
-                .filter(build -> table.equals(topic) || table.equals(nameOf(build)))
-                .findFirst();
+        return table.equals(topic)
+                ? store.get().lineup(topic).serving()
+                : store.get().builds(topic).stream().filter(build -> table.equals(nameOf(build))).findFirst();
+    }
+
+    /** Returns the builds of a topic by name, the serving one first. */
+    private static Map<String, StoredBuild> named(TableStore store, String topic) throws IOException {
+        TableStore.Lineup lineup = store.lineup(topic);
+        Map<String, StoredBuild> named = new LinkedHashMap<>();
+        lineup.serving().ifPresent(build -> named.put(topic, build));
+        lineup.all().stream().filter(build -> !named.containsValue(build)).forEach(build -> named.put(nameOf(build), build));
+        return named;
     }
 
     List<String> namesOf(TopicInfo topic) throws IOException {
         List<String> names = new ArrayList<>();
         Optional<TableStore> store = store();
         if (store.isPresent()) {
-            store.get()
-                    .builds(topic.name())
-                    .forEach(build -> names.add(names.isEmpty() ? topic.name() : nameOf(build)));
+            names.addAll(named(store.get(), topic.name()).keySet());
         }
-        return names.isEmpty() && TableSetup.isAppending(topic.configs()) ? List.of(topic.name()) : names;
+        return names.isEmpty() && TableSetup.isConverted(topic.configs()) ? List.of(topic.name()) : names;
     }
 
     /** Returns the builds of some topics by name. */
@@ -88,8 +95,7 @@ final class Tables {
         Optional<TableStore> store = store();
         if (store.isPresent()) {
             for (String topic : store.get().topics()) {
-                List<StoredBuild> builds = topics.test(topic) ? store.get().builds(topic) : List.of();
-                builds.forEach(build -> all.put(all.containsKey(topic) ? nameOf(build) : topic, build));
+                all.putAll(topics.test(topic) ? named(store.get(), topic) : Map.of());
             }
         }
         return all;

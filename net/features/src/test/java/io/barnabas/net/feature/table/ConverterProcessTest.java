@@ -1,5 +1,8 @@
 package io.barnabas.net.feature.table;
 
+import java.util.Map;
+import java.util.List;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -21,11 +24,8 @@ class ConverterProcessTest {
     private static final long GB = 1L << 30;
     private static final ConverterMessages.TableWork ORDER = new ConverterMessages.TableWork(
             new ConverterMessages.Places("", "", ""),
-            new ConverterMessages.Topic("orders", "", 1, ""),
-            new ConverterMessages.Ownership(0, false, true),
-            0,
-            0,
-            0);
+            new ConverterMessages.Topic("orders", "", 1, new ConverterMessages.Settings("append", "", "", -1, false, 0), Map.of()),
+new ConverterMessages.Ownership(0, false, true), new ConverterMessages.Convert(), 2, 0, 0);
 
     /** Its answers are larger than a pipe. */
     private static final ConverterProcess.Questions LARGE_ANSWERS = new ConverterProcess.Questions() {
@@ -91,7 +91,7 @@ class ConverterProcessTest {
                 behindMs,
                 new Totals(1, 0, 7, 1, 1),
                 lastGapMs,
-                new CatchUp.Trend(900, -5, 30_000));
+                new CatchUp.Trend(900, -5, 30_000), List.of());
         return TableSurvey.finding(table, nowMs).map(Finding::text);
     }
 }

@@ -1,5 +1,7 @@
 package io.barnabas.net.admin.message;
 
+import java.util.TreeMap;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.barnabas.net.common.text.CatchUp;
 import java.util.List;
@@ -16,7 +18,8 @@ public final class TableMessages {
      * A table, or a topic that is about to get one.
      *
      * @param build 0 while there is no table yet
-     * @param state {@code converting}, {@code waiting}, {@code stopped}, {@code off} or {@code deleting}
+     * @param state {@code converting}, {@code waiting}, {@code stopped}, {@code off}, {@code deleting}, or for a build that is to replace
+     *     another, {@code rebuilding} or {@code unconfirmed}
      * @param problem why the table does not advance, or is not maintained; empty if nothing is known to be wrong
      * @param updatedMs when rows were last added; 0 if never
      */
@@ -38,9 +41,10 @@ public final class TableMessages {
      * The details of a table.
      *
      * @param completeMs the table has every record that was uploaded before this time; 0 if that is not known
-     * @param columns the types by path, in the order of the table
+     * @param columns the types by path, in the order of the table; empty for a user who may not read the topic
      * @param catalog the URL of the answering node's catalog; empty if it serves no HTTP
      * @param isOfDeletedTopic whether the rows come from a topic that is deleted; another one may have its name
+ * @param details null from a node of release 0.4.0, and while there is no table
      */
     public record Description(
             Summary summary,
@@ -49,7 +53,19 @@ public final class TableMessages {
             Map<String, String> columns,
             String location,
             String catalog,
-            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean isOfDeletedTopic) {}
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean isOfDeletedTopic,
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Details details) {}
+
+    /**
+     * More details of a table.
+     *
+     * @param fields the names of the fields whose columns have other names, by path; empty as the columns are
+     * @param notices the ways in which it may differ from what a reader expects; each follows the words "the table"
+     * @param rebuildLacksRows whether a rebuild is likely to lack some of its rows
+     * @param rebuild the build that is to replace it; null if there is none
+     */
+    public record Details(
+            String mode, Map<String, String> fields, List<String> notices, boolean rebuildLacksRows, @Nullable Summary rebuild) {}
 
     /**
      * The offsets of a partition that a table covers.
@@ -66,8 +82,12 @@ public final class TableMessages {
     /** Offsets whose records may be missing from a table, up to but without {@code toOffset}. */
     public record Gap(long fromOffset, long toOffset, String reason, long foundMs) {}
 
-    /** Names the build that was shown to the operator, so that a repeated request does not affect the next one. */
-    public record Order(String topic, int build, boolean dryRun) {
+    /**
+     * Names the build that was shown to the operator, so that a repeated request does not affect the next one.
+     *
+     * @param acceptsLoss whether a rebuild may replace the build although it lacks some of its rows
+     */
+    public record Order(String topic, int build, boolean dryRun, @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean acceptsLoss) {
         public Order {
             Objects.requireNonNull(topic);
         }
@@ -80,6 +100,48 @@ public final class TableMessages {
             Objects.requireNonNull(table);
         }
     }
+
+    /**
+     * Asks for the ends of a topic, then begins the search for a key, and then asks for its result. The answer with the result
+     * comes when the erasure is stored.
+     *
+     * @param key in base64
+     * @param ends null in the first request
+     */
+    public record Erase(UUID id, String topic, String key, @Nullable Ends ends, boolean dryRun) {
+        public Erase {
+            Objects.requireNonNull(id);
+            Objects.requireNonNull(topic);
+            Objects.requireNonNull(key);
+        }
+
+        /** Leaves out the key. */
+        @Override
+        public String toString() {
+            return topic + (ends == null || ends.offsets().isEmpty() ? "" : ", below the offsets " + new TreeMap<>(ends.offsets()));
+        }
+    }
+
+    /**
+     * The high watermarks of a topic.
+     *
+     * @param source identifies its log
+     */
+    public record Ends(String source, Map<Integer, Long> offsets) {}
+
+    /** @param result null until the search has ended */
+    public record EraseStatus(Ends ends, @Nullable Erased result) {}
+
+    /**
+     * The result of a search.
+     *
+     * @param records those with the key, in the log or in any table
+     * @param copies a sentence for each place that may still have them
+     */
+    public record Erased(long records, List<String> copies) {}
+
+    /** @param problem why files with the erased rows remain; empty if nothing is known to be wrong */
+    public record ErasureProgress(boolean done, String problem) {}
 
     /** @param result null while the comparison runs */
     public record VerifyStatus(@Nullable Comparison result) {}
@@ -100,7 +162,8 @@ public final class TableMessages {
      * @param completeMs as in {@link Description}
      * @param behindMs for how long the table has not had all uploaded records
      * @param lastGapMs when the newest gap was found; 0 without gaps
-     * @param catchUp the uploaded offsets that the table lacks; null from a node of release 0.4.0
+     * @param notices as in {@link Details}, but only those that are recent or still apply
+ * @param catchUp the uploaded offsets that the table lacks; null from a node of release 0.4.0
      */
     public record Condition(
             String topic,
@@ -110,7 +173,17 @@ public final class TableMessages {
             long behindMs,
             Totals totals,
             long lastGapMs,
-            @JsonInclude(JsonInclude.Include.NON_NULL) CatchUp.@Nullable Trend catchUp) {}
+            @JsonInclude(JsonInclude.Include.NON_NULL) CatchUp.@Nullable Trend catchUp,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> notices) {
+        public Condition {
+            notices = Objects.requireNonNullElse(notices, List.of());
+        }
+    }
 
-    public record Conditions(List<Condition> tables) {}
+    /** @param erasures the outcomes of the last rounds of erasures, of which only the problems count */
+    public record Conditions(List<Condition> tables, @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Condition> erasures) {
+        public Conditions {
+            erasures = Objects.requireNonNullElse(erasures, List.of());
+        }
+    }
 }

@@ -68,7 +68,7 @@ public final class SettingText {
         if (number.isPresent()) {
             return Long.toString(number.getAsLong());
         }
-        if (name.matches("(log\\.)?(local\\.)?retention\\.\\w+") && value.matches("(?i)forever|unlimited")) {
+        if (name.matches("(log\\.|table\\.)?(local\\.)?retention\\.\\w+") && value.matches("(?i)forever|unlimited")) {
             return "-1";
         }
         String last = name.substring(name.lastIndexOf('.') + 1);

@@ -66,6 +66,8 @@ class TopicConfigsTest {
                         "remote.log.delete.on.disable=false",
                         "key.filter.enable=false",
                         "table.mode=off",
+"table.retention.ms=-1",
+"table.columns=",
                         "table.value.subject=",
                         "flush.messages=9223372036854775807",
                         "flush.ms=9223372036854775807",

@@ -1,5 +1,7 @@
 package io.barnabas.net.schema.format;
 
+import io.barnabas.net.schema.format.typed.Typing;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.barnabas.net.schema.format.typed.TypedValue;
 import io.barnabas.net.schema.format.value.InvalidJsonException;
@@ -62,7 +64,7 @@ public interface ParsedSchema {
     JsonNode decode(ByteBuffer payload) throws SchemaException;
 
     /** Decodes a payload into values with types, within the same bounds. */
-    TypedValue decodeTyped(ByteBuffer payload) throws SchemaException;
+    TypedValue decodeTyped(ByteBuffer payload, Typing typing) throws SchemaException;
 
     /** Decodes a payload into one line of JSON. */
     default void decodeText(ByteBuffer payload, Writer out) throws SchemaException, IOException {

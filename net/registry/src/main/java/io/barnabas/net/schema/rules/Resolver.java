@@ -50,8 +50,12 @@ public final class Resolver {
                 new Permissions(rights, schemas).readable(find(id, subject), id).getFirst());
     }
 
-    /** The texts of a schema, for a process that parses them itself. */
-    public record Source(int id, SchemaType type, String text, SequencedMap<String, String> references) {}
+    /**
+     * The texts of a schema, for a process that parses them itself.
+     *
+     * @param rank is higher for a later version of a subject, and usually for a schema that was registered later in another
+     */
+    public record Source(int id, long rank, SchemaType type, String text, SequencedMap<String, String> references) {}
 
     /**
      * Returns the texts of the latest version of a subject, or of one some versions before it, which may be soft-deleted.
@@ -63,7 +67,7 @@ public final class Resolver {
                 .dropWhile(RegisteredSchema::deleted)
                 .skip(versionsBack)
                 .findFirst()
-                .map(this::source);
+                .map(this::ranked);
     }
 
     RegistryImage image() {
@@ -71,7 +75,7 @@ public final class Resolver {
     }
 
     Candidates<Source> sources(Candidates<RegisteredSchema> versions) {
-        return each(versions, this::source);
+        return each(versions, this::ranked);
     }
 
     Candidates<Resolved> resolved(Candidates<RegisteredSchema> versions) {
@@ -93,7 +97,16 @@ public final class Resolver {
     }
 
     Source source(RegisteredSchema found) {
-        return source(found.id(), found.schema(), found.subject().context());
+        return source(found.id(), 0, found.schema(), found.subject().context());
+    }
+
+    private Source ranked(RegisteredSchema found) {
+        // A version can have the id that its schema got earlier in another subject.
+        long highestId = schemas.versions(found.subject()).stream()
+                .filter(one -> one.version() <= found.version())
+                .mapToInt(RegisteredSchema::id)
+                .reduce(found.id(), Math::max);
+        return source(found.id(), (highestId << Integer.SIZE) + found.version(), found.schema(), found.subject().context());
     }
 
     Resolved resolved(RegisteredSchema found) {
@@ -140,7 +153,7 @@ public final class Resolver {
 
     /** Parses a schema whose references count in this context. */
     ParsedSchema parse(Schema schema, String context) {
-        Source source = source(0, schema, context);
+        Source source = source(0, 0, schema, context);
         try {
             return parsers.parse(source.type(), source.text(), source.references());
         } catch (SchemaException e) {
@@ -149,7 +162,7 @@ public final class Resolver {
         }
     }
 
-    private Source source(int id, Schema schema, String context) {
+    private Source source(int id, long rank, Schema schema, String context) {
         SchemaType type = SchemaType.named(schema.type())
                 .orElseThrow(() -> invalid("its type '" + schema.type() + "' is not AVRO, JSON or PROTOBUF"));
         SequencedMap<String, String> references = new LinkedHashMap<>();
@@ -160,7 +173,7 @@ public final class Resolver {
             throw RegistryError.TOO_LARGE.because(
                     "A schema with its references may have at most " + MAX_CHARS + " characters.");
         }
-        return new Source(id, type, schema.text(), references);
+        return new Source(id, rank, type, schema.text(), references);
     }
 
     private void collect(Schema schema, String context, Map<String, String> texts, Set<String> seen, int depth) {

@@ -6,7 +6,7 @@ import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.group.GroupOverrides;
 import io.barnabas.metadata.rules.image.ConfigResource;
 import io.barnabas.metadata.rules.image.DeletionHold;
-import io.barnabas.metadata.rules.image.GivenUpOffsets;
+import io.barnabas.metadata.rules.image.OffsetMarks;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.NodeOverrides;
@@ -208,7 +208,7 @@ final class ConfigChanges {
                         : CompletableFuture.completedFuture(result));
     }
 
-    /** Proposes a change with the {@link GivenUpOffsets}. Replicas begin at different offsets, so the end is the bound. */
+    /** Proposes a change with the {@link OffsetMarks#GIVEN_UP} offsets. Replicas begin at different offsets, so the end is the bound. */
     private CompletableFuture<Result> giveUpUploads(
             TopicInfo topic, Map<String, String> set, List<String> unset, boolean validateOnly) {
         List<TopicPartition> partitions = topic.partitions().stream()
@@ -217,7 +217,7 @@ final class ConfigChanges {
         return new PartitionEnds(broker).atLeaders(partitions).thenCompose(ends -> {
             Map<String, String> all = new HashMap<>(set);
             partitions.forEach(id ->
-                    all.putAll(GivenUpOffsets.raising(topic, id.partition(), ends.getOrDefault(id, Long.MAX_VALUE))));
+                    all.putAll(OffsetMarks.GIVEN_UP.raising(topic, id.partition(), ends.getOrDefault(id, Long.MAX_VALUE))));
             return propose(
                     new MetadataCommand.AlterConfigs(new ConfigResource.Topic(topic.name()), all, unset), validateOnly);
         });

@@ -1,5 +1,7 @@
 package io.barnabas.net.broker.api.record;
 
+import io.barnabas.net.broker.objectstore.TableSetup;
+
 import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.RemoteStatus;
 import io.barnabas.log.TrimOutcome;
@@ -7,7 +9,7 @@ import io.barnabas.metadata.rules.CommandResult;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.image.ConfigResource;
-import io.barnabas.metadata.rules.image.GivenUpOffsets;
+import io.barnabas.metadata.rules.image.OffsetMarks;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.KafkaErrors;
 import io.barnabas.net.broker.api.HashFloodSafe;
@@ -101,34 +103,40 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
                 yield CompletableFuture.completedFuture(null);
             }
             case Partitions.Lookup.Led led ->
-                storeLoss(led, offset)
-                        .thenCompose(isStored ->
-                                isStored ? trim(led.replica(), offset) : CompletableFuture.completedFuture(null))
+                markAndTrim(led, offset)
                         .completeOnTimeout(null, Math.max(timeoutMs, LEAST_TIMEOUT_MS), TimeUnit.MILLISECONDS)
                         .thenAccept(outcome -> fill(answer, outcome));
         };
     }
 
-    /**
-     * Stores the {@link GivenUpOffsets} before a partition with unreadable objects is trimmed, so that a standby keeps its
-     * records. Returns whether the trim may go on.
-     */
-    private CompletableFuture<Boolean> storeLoss(Partitions.Lookup.Led led, long offset) {
+    /** Stores the {@link OffsetMarks} of a trim before it. The outcome is null if that has failed. */
+    private CompletableFuture<TrimOutcome> markAndTrim(Partitions.Lookup.Led led, long offset) {
+        PartitionReplica replica = led.replica();
+        long end = replica.offsets().highWatermark();
+        long start = offset == PartitionReplica.HIGH_WATERMARK ? end : offset;
+        if (start > end) {
+            return trim(replica, offset);
+        }
+        boolean marksTrim = TableSetup.needsTrims(broker.image(), led.topic());
+        // The high watermark moves on meanwhile, and no record may be trimmed without its mark.
+        long trimmed = marksTrim && replica.knowsHighWatermark() ? start : offset;
+        return storeLoss(led, start)
+                .thenCompose(isStored -> isStored && marksTrim ? raise(OffsetMarks.TRIMMED, led, start) : CompletableFuture.completedFuture(isStored))
+                .thenCompose(isStored -> isStored ? trim(replica, trimmed) : CompletableFuture.completedFuture(null));
+    }
+
+    /** Marks the trim of a partition with unreadable objects, so that a standby keeps its records. */
+    private CompletableFuture<Boolean> storeLoss(Partitions.Lookup.Led led, long start) {
         PartitionReplica replica = led.replica();
         boolean isKnownLoss = replica.remoteStatus()
                 .filter(remote -> remote.cause() == RemoteStatus.Cause.MISSING_SEGMENTS
                         || remote.readFailure().isPresent())
                 .isPresent();
-        long end = replica.offsets().highWatermark();
-        long start = offset == PartitionReplica.HIGH_WATERMARK ? end : offset;
-        if (start > end) {
-            return CompletableFuture.completedFuture(true);
-        }
         return isKnownLoss
-                ? giveUpBelow(led, start)
+                ? raise(OffsetMarks.GIVEN_UP, led, start)
                 : replica.hasLostUploadsBelow(start)
                         .thenCompose(
-                                hasLost -> hasLost ? giveUpBelow(led, start) : CompletableFuture.completedFuture(true))
+                                hasLost -> hasLost ? raise(OffsetMarks.GIVEN_UP, led, start) : CompletableFuture.completedFuture(true))
                         .exceptionally(failure -> {
                             LOG.debug(
                                     "{}: the trim waits until the uploads can be listed",
@@ -138,9 +146,9 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
                         });
     }
 
-    private CompletableFuture<Boolean> giveUpBelow(Partitions.Lookup.Led led, long offset) {
+    private CompletableFuture<Boolean> raise(OffsetMarks marks, Partitions.Lookup.Led led, long offset) {
         Map<String, String> set =
-                GivenUpOffsets.raising(led.topic(), led.replica().partition(), offset);
+                marks.raising(led.topic(), led.replica().partition(), offset);
         return set.isEmpty()
                 ? CompletableFuture.completedFuture(true)
                 : broker.quorum()

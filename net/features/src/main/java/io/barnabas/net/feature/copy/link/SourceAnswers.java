@@ -5,7 +5,7 @@ import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.group.GroupRecord.ShareProgress;
-import io.barnabas.metadata.rules.image.GivenUpOffsets;
+import io.barnabas.metadata.rules.image.OffsetMarks;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.StuckLetters;
 import io.barnabas.metadata.rules.image.TopicInfo;
@@ -39,7 +39,7 @@ record SourceAnswers(BrokerView broker, MetadataQuorum quorum, MetadataBarrier b
                 barrier.pass(),
                 image -> topics.stream()
                         .flatMap(name -> image.topic(name).stream())
-                        .filter(topic -> GivenUpOffsets.of(topic).isEmpty()
+                        .filter(topic -> OffsetMarks.GIVEN_UP.of(topic).isEmpty()
                                 && topic.partitions().stream()
                                         .allMatch(partition ->
                                                 partition.recovery().isEmpty()))
@@ -59,7 +59,7 @@ record SourceAnswers(BrokerView broker, MetadataQuorum quorum, MetadataBarrier b
                                 .distinct()
                                 .filter(name -> access.allowsTopic(Operation.DESCRIBE, name))
                                 .flatMap(name -> image.topic(name).stream())
-                                .collect(Collectors.toMap(TopicInfo::name, GivenUpOffsets::of)),
+                                .collect(Collectors.toMap(TopicInfo::name, OffsetMarks.GIVEN_UP::of)),
                         progress(access, question),
                         StuckLetters.all(image).stream()
                                 .flatMap(hold -> image

@@ -1,5 +1,7 @@
 package io.barnabas.net.feature.table.shared;
 
+import java.util.function.UnaryOperator;
+
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.util.ByteBufferBackedInputStream;
 import io.barnabas.log.store.ObjectStore;
@@ -23,10 +25,11 @@ import java.util.regex.Pattern;
  *   tables.json
  *   STORAGE_ID/TOPIC/BUILD/metadata/version-hint.text, and Iceberg's metadata beside it
  *   STORAGE_ID/TOPIC/BUILD/data/
+ *   STORAGE_ID/TOPIC/BUILD/stage.json, for a build that was made to replace another
  * </pre>
  *
- * The hint is the only object that changes, and a conditional write of it is the commit. A topic gets another build when its log
- * is another one, or when the operator asks for it.
+ * Only the hint and the stage change, and a conditional write of the hint is the commit. A topic gets another build when its log or
+ * its mode is another one, or when the operator asks for it.
  *
  * @param location the address of {@code table.url} for readers
  */
@@ -34,7 +37,8 @@ public record TableStore(ObjectStore objects, String location, String storageId)
     public static final String DATA = "data/";
     public static final String METADATA = "metadata/";
     public static final String HINT = METADATA + "version-hint.text";
-    public static final String METADATA_SUFFIX = ".metadata.json";
+    public static final String STAGE = "stage.json";
+public static final String METADATA_SUFFIX = ".metadata.json";
 
     /** The hint of a build that the converter has to create. */
     public static final String REQUESTED = "requested";
@@ -67,6 +71,19 @@ public record TableStore(ObjectStore objects, String location, String storageId)
 
         public StoredBuild at(String version) {
             return new StoredBuild(topic, number, directory, version, hintVersion);
+        }
+    }
+
+    /**
+     * The builds of a topic.
+     *
+     * @param all the newest first
+     * @param serving the one that the topic's name means
+     * @param staged the newest, if it is made to replace that one and is not being deleted
+     */
+    public record Lineup(List<StoredBuild> all, Optional<StoredBuild> serving, Optional<StoredBuild> staged) {
+        public int nextNumber() {
+            return all.isEmpty() ? 1 : all.getFirst().number() + 1;
         }
     }
 
@@ -121,6 +138,40 @@ public record TableStore(ObjectStore objects, String location, String storageId)
         }
         builds.sort(Comparator.comparingInt(StoredBuild::number).reversed());
         return builds;
+    }
+
+    public Lineup lineup(String topic) throws IOException {
+        List<StoredBuild> all = builds(topic);
+        for (StoredBuild build : all) {
+            if (build.equals(all.getLast()) || stage(build).equals(Stage.SERVING)) {
+                return new Lineup(
+                        all,
+                        Optional.of(build),
+                        Optional.of(all.getFirst()).filter(newest -> !newest.equals(build) && !newest.hint().equals(DELETING)));
+            }
+        }
+        return new Lineup(all, Optional.empty(), Optional.empty());
+    }
+
+    public Stage stage(StoredBuild build) throws IOException {
+        return stageIn(objects.get(build.directory() + STAGE));
+    }
+
+    private static Stage stageIn(Optional<ObjectStore.Versioned> stored) throws IOException {
+        return stored.isEmpty()
+                ? Stage.SERVING
+                : JSON.readValue(new ByteBufferBackedInputStream(stored.get().bytes().duplicate()), Stage.class);
+    }
+
+    /** Changes the stage of a build. A new build gets it before its hint, so that it is never taken for the serving one. */
+    public void changeStage(StoredBuild build, UnaryOperator<Stage> change) throws IOException {
+        Optional<ObjectStore.Versioned> stored = objects.get(build.directory() + STAGE);
+        Stage next = change.apply(stageIn(stored));
+        if (!next.equals(stageIn(stored))
+                && objects.replace(build.directory() + STAGE, stored.map(ObjectStore.Versioned::version), JSON.writeValueAsBytes(next)).isEmpty()
+                && !stage(build).equals(next)) {
+            throw new IOException("another process has changed the rebuild at the same time");
+        }
     }
 
     public Optional<StoredBuild> build(String topic, int number) throws IOException {

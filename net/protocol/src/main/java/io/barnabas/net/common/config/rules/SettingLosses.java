@@ -33,8 +33,9 @@ public final class SettingLosses {
         COMPACTION,
         EARLIER_COMPACTION,
         REMOTE_RECORDS,
-        DURABILITY
-    }
+TABLE_ROWS,
+DURABILITY
+}
 
     /** @param limit for a shorter retention, its milliseconds or bytes */
     public record Loss(Kind kind, String text, OptionalLong limit) {}
@@ -62,6 +63,7 @@ public final class SettingLosses {
         change.compaction();
         change.replication();
         change.remoteStorage();
+change.table();
         return List.copyOf(change.losses);
     }
 
@@ -151,6 +153,13 @@ public final class SettingLosses {
         }
     }
 
+    private void table() {
+        if (after.tableRetention() < before.tableRetention()) {
+            add(Kind.TABLE_ROWS, "This deletes the rows of the table of " + subject + " that are older than "
+                    + time(after.tableRetention()) + ". The table may be their last copy.");
+        }
+    }
+
     private void remoteStorage() {
         if (before.of(TopicConfigs.REMOTE_STORAGE_ENABLE) && !after.of(TopicConfigs.REMOTE_STORAGE_ENABLE)) {
             add(
@@ -230,6 +239,11 @@ public final class SettingLosses {
 
         long limit(String key) {
             return number(key) >= 0 ? number(key) : UNLIMITED;
+        }
+
+        long tableRetention() {
+            long ms = of(TopicConfigs.TABLE_RETENTION_MS);
+            return ms < 0 || !of(TopicConfigs.TABLE_MODE).equals(TopicConfigs.TABLE_APPEND) ? UNLIMITED : ms;
         }
 
         boolean uploads() {

@@ -1,5 +1,9 @@
 package io.barnabas.net.schema.format.avro;
 
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Map;
+import io.barnabas.net.schema.format.typed.Typing;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.barnabas.net.schema.format.ParsedSchema;
@@ -9,14 +13,15 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import org.apache.avro.Schema;
-import org.jspecify.annotations.Nullable;
 
 /** A parsed Avro schema with its texts. */
 final class AvroSchema implements ParsedSchema {
     private final Schema schema;
     private final String text;
     private final String normalizedText;
-    private volatile @Nullable TypedDecoder typed;
+    
+/** By {@link Typing#readsConnect}. */
+private final Map<Boolean, TypedDecoder> typed = new ConcurrentHashMap<>();
 
     // Only this deprecated method prints referenced types as names.
     @SuppressWarnings("deprecation")
@@ -82,13 +87,8 @@ final class AvroSchema implements ParsedSchema {
     }
 
     @Override
-    public TypedValue decodeTyped(ByteBuffer payload) throws SchemaException {
-        TypedDecoder decoder = typed;
-        if (decoder == null) {
-            decoder = new TypedDecoder(schema);
-            typed = decoder;
-        }
-        return decoder.decode(payload);
+    public TypedValue decodeTyped(ByteBuffer payload, Typing typing) throws SchemaException {
+ return typed.computeIfAbsent(typing.readsConnect(), connect -> new TypedDecoder(schema, connect)).decode(payload);
     }
 
     @Override

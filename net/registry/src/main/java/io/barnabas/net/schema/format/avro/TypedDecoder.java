@@ -1,5 +1,10 @@
 package io.barnabas.net.schema.format.avro;
 
+import io.barnabas.net.schema.format.typed.ConnectTypes;
+import java.util.Optional;
+import io.barnabas.net.schema.format.typed.DataType.Origin;
+import java.util.Objects;
+
 import com.google.protobuf.UnsafeByteOperations;
 import io.barnabas.net.schema.format.SchemaException;
 import io.barnabas.net.schema.format.typed.DataType;
@@ -17,7 +22,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.apache.avro.AvroRuntimeException;
 import org.apache.avro.LogicalTypes;
 import org.apache.avro.Schema;
@@ -32,7 +36,8 @@ final class TypedDecoder {
     private static final int MAX_TYPES = 20_000;
 
     private final Set<String> enclosing = new HashSet<>();
-    private int types;
+    private final boolean readsConnect;
+private int types;
     private final Part root;
 
     private interface Reader {
@@ -42,7 +47,8 @@ final class TypedDecoder {
 
     private record Part(DataType type, Reader reader) {}
 
-    TypedDecoder(Schema schema) {
+    TypedDecoder(Schema schema, boolean readsConnect) {
+this.readsConnect = readsConnect;
         this.root = part(schema, 0);
     }
 
@@ -53,7 +59,7 @@ final class TypedDecoder {
             if (in.remaining() > 0) {
                 throw new SchemaException(in.remaining() + " bytes are left after the end of the value");
             }
-            return new TypedValue(root.type(), value, true);
+            return new TypedValue(root.type(), value, in.isComplete);
         } catch (EOFException e) {
             throw new SchemaException("the payload ends within the value", e);
         } catch (IOException | IllegalArgumentException | AvroRuntimeException e) {
@@ -62,6 +68,16 @@ final class TypedDecoder {
     }
 
     private Part part(Schema schema, int depth) {
+        Part stored = stored(schema, depth);
+        String name = schema.getProp("connect.name");
+        return Optional.ofNullable(readsConnect && schema.getLogicalType() == null ? name : null)
+                .flatMap(ConnectTypes::named)
+                .map(logical -> new Part(logical.type(), in -> logical.conversion()
+                        .convert(Objects.requireNonNull(stored.reader().read(in)), () -> in.isComplete = false)))
+                .orElse(stored);
+    }
+
+    private Part stored(Schema schema, int depth) {
         types++;
         boolean isTooLarge = depth >= DataType.MAX_DEPTH || types > MAX_TYPES;
         return switch (schema.getType()) {
@@ -142,7 +158,7 @@ final class TypedDecoder {
             readers[i] = part.reader();
             positions[i] = fields.size();
             if (branch.getType() != Schema.Type.NULL) {
-                fields.add(new DataType.Field(branch.getName(), List.of(branch.getFullName()), part.type()));
+                fields.add(new DataType.Field(branch.getName(), branch.getFullName(), List.of(), Origin.SCHEMA, part.type()));
             }
         }
         int count = fields.size();
@@ -151,8 +167,8 @@ final class TypedDecoder {
                     count == 0 ? Scalar.NOTHING : fields.getFirst().type(),
                     in -> readers[in.choice(readers.length)].read(in));
         }
-        return new Part(new DataType.Struct(List.copyOf(fields)), in -> {
-            int branch = in.choice(readers.length);
+        return new Part(new DataType.Struct(DataType.Struct.UNION, List.copyOf(fields)), in -> {
+ int branch = in.choice(readers.length);
             Object value = readers[branch].read(in);
             if (value == null) {
                 return null;
@@ -173,12 +189,10 @@ final class TypedDecoder {
         for (Schema.Field field : schema.getFields()) {
             Part part = part(field.schema(), depth + 1);
             readers[field.pos()] = part.reader();
-            List<String> keys = Stream.concat(Stream.of(field.name()), field.aliases().stream())
-                    .toList();
-            fields.add(new DataType.Field(field.name(), keys, part.type()));
+            fields.add(new DataType.Field(field.name(), field.name(), List.copyOf(field.aliases()), Origin.SCHEMA, part.type()));
         }
         enclosing.remove(schema.getFullName());
-        return new Part(new DataType.Struct(List.copyOf(fields)), in -> {
+        return new Part(new DataType.Struct(schema.getFullName(), List.copyOf(fields)), in -> {
             in.count(readers.length);
             Object[] values = new Object[readers.length];
             for (int i = 0; i < readers.length; i++) {
@@ -219,6 +233,7 @@ final class TypedDecoder {
         private final byte[] bytes;
         private final BinaryDecoder decoder;
         private long values;
+private boolean isComplete = true;
 
         Input(ByteBuffer payload) {
             bytes = new byte[payload.remaining()];

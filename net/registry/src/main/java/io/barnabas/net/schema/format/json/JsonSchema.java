@@ -1,5 +1,7 @@
 package io.barnabas.net.schema.format.json;
 
+import io.barnabas.net.schema.format.typed.Typing;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.barnabas.net.schema.format.ParsedSchema;
 import io.barnabas.net.schema.format.SchemaException;
@@ -61,8 +63,8 @@ final class JsonSchema implements ParsedSchema {
     }
 
     @Override
-    public TypedValue decodeTyped(ByteBuffer payload) throws SchemaException {
-        return TypedJson.decode(payload, graph.root());
+    public TypedValue decodeTyped(ByteBuffer payload, Typing typing) throws SchemaException {
+ return TypedJson.decode(payload, SchemaDeclaration.of(List.of(graph.root()), typing), typing);
     }
 
     @Override

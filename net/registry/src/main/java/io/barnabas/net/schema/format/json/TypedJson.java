@@ -1,96 +1,141 @@
 package io.barnabas.net.schema.format.json;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.barnabas.net.schema.format.SchemaException;
-import io.barnabas.net.schema.format.typed.DataType;
+import java.util.Optional;
 import io.barnabas.net.schema.format.typed.DataType.Scalar;
-import io.barnabas.net.schema.format.typed.TypedValue;
-import io.barnabas.net.schema.format.value.JsonText;
-import io.barnabas.net.schema.format.value.Surrogates;
-import java.math.BigDecimal;
-import java.math.MathContext;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
-import java.time.DateTimeException;
-import java.time.Instant;
-import java.time.LocalDate;
-import java.time.OffsetDateTime;
-import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
+import com.fasterxml.jackson.databind.JsonNode;
 import java.util.function.Predicate;
+import io.barnabas.net.schema.format.SchemaException;
+import java.util.Map;
+import java.util.ArrayList;
+import io.barnabas.net.schema.format.typed.DataType;
+import java.nio.ByteBuffer;
+import io.barnabas.net.schema.format.value.Surrogates;
+import java.nio.charset.CharacterCodingException;
+import io.barnabas.net.schema.format.typed.Typing;
+import java.util.Set;
+import java.nio.charset.StandardCharsets;
+import io.barnabas.net.schema.format.typed.DataType.Field;
+import io.barnabas.net.schema.format.typed.DataType.Origin;
+import io.barnabas.net.schema.format.typed.TypedValue;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
+import java.util.HashSet;
 
 /**
- * Finds the type of one JSON document, and converts it. A schema decides where a value could have several types. A value that
- * the schema does not describe, or that violates it, gets its own type, so none is lost.
+ * Finds the type of one JSON document, and converts it. {@code table.columns} decides the type of a field, and else its schema. A
+ * value that neither describes, or that violates them, gets its own type, so none is lost.
  */
 public final class TypedJson {
     /** Up to this size, a double holds every whole number. */
     private static final long EXACT_IN_DOUBLE = 1L << 53;
 
-    /** A program that prints a double needs at most these digits. */
-    private static final int DOUBLE_DIGITS = 17;
-
     /** More objects in one array, or more fields in them, are rather data than structure. They become JSON text. */
     private static final int MAX_OBJECTS = 10_000;
 
-    private final Set<Node> enclosing = new HashSet<>();
+    /** The row of a change event is in this field, which the paths of {@code table.columns} leave out. */
+    private static final String AFTER = "after.";
+
+    private final Typing typing;
+    private final Set<Declaration> enclosing = new HashSet<>();
     private long cells;
     private boolean isComplete = true;
+    private final Runnable onInexact = () -> isComplete = false;
 
-    private TypedJson() {}
-
-    /** Decodes JSON that has no schema. */
-    public static TypedValue decode(ByteBuffer payload) throws SchemaException {
-        return decode(payload, Node.ANYTHING);
+    private interface Converter {
+        @Nullable
+        Object convert(JsonNode json) throws SchemaException;
     }
 
-    static TypedValue decode(ByteBuffer payload, Node schema) throws SchemaException {
-        JsonNode json;
+    private record Part(DataType type, Origin origin, Converter converter) {
+        @Nullable
+        Object convert(@Nullable JsonNode json) throws SchemaException {
+            return json == null || json.isNull() ? null : converter.convert(json);
+        }
+    }
+
+    /**
+     * A place in a document.
+     *
+     * @param prefix the path of its fields, with a final dot; empty at the top, and without {@code table.columns}
+     * @param fixed its type in {@code table.columns}
+     */
+    private record Place(Declaration declared, String prefix, @Nullable DataType fixed, int depth) {
+        Place inside(Declaration inner, @Nullable DataType innerFixed) {
+            return new Place(inner, prefix, innerFixed, depth + 1);
+        }
+    }
+
+    private TypedJson(Typing typing) {
+        this.typing = typing;
+    }
+
+    /** Decodes JSON that has no schema in the registry. */
+    public static TypedValue decode(ByteBuffer payload, Typing typing) throws SchemaException {
+        return decode(payload, Declaration.NONE, typing);
+    }
+
+    static TypedValue decode(ByteBuffer payload, Declaration schema, Typing typing) throws SchemaException {
+        JsonNode document;
         try {
-            json = Json.readValue(StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(payload.duplicate())
-                    .toString());
+            document = Json.readValue(StandardCharsets.UTF_8.newDecoder().decode(payload.duplicate()).toString());
         } catch (CharacterCodingException e) {
             throw new SchemaException("The value is not valid UTF-8", e);
         }
-        Json.measure(json);
-        TypedJson typed = new TypedJson();
-        DataType type = typed.typeOf(List.of(json), schema, 0);
-        Object value = typed.convert(json, type);
-        return new TypedValue(type, value, typed.isComplete);
+        Json.measure(document);
+        boolean hasOwnSchema = typing.readsConnect() && schema.isEmpty() && ConnectDeclaration.isEnvelope(document);
+        JsonNode json = hasOwnSchema ? document.get("payload") : document;
+        Declaration declared = hasOwnSchema ? new ConnectDeclaration(document.get("schema")) : schema;
+        TypedJson typed = new TypedJson(typing);
+        Part part = typed.part(List.of(json), new Place(declared, "", null, 0));
+        Object value = part.convert(json);
+        return new TypedValue(part.type(), value, typed.isComplete);
     }
 
     /** Returns a type that holds all values of one place, such as the elements of an array. */
-    private DataType typeOf(List<JsonNode> all, Node given, int depth) {
-        Node schema = essential(given);
+    private Part part(List<JsonNode> all, Place place) {
         List<JsonNode> values = new ArrayList<>(all);
         values.removeIf(JsonNode::isNull);
-        if (values.isEmpty()) {
-            return declared(schema);
-        } else if (every(values, JsonNode::isTextual)) {
-            return text(values, declared(schema));
-        } else if (every(values, JsonNode::isNumber)) {
-            return number(values, declared(schema));
-        } else if (every(values, JsonNode::isBoolean)) {
-            return Scalar.BOOLEAN;
-        } else if (depth >= DataType.MAX_DEPTH) {
-            return Scalar.JSON;
-        } else if (every(values, JsonNode::isArray)) {
-            return new DataType.ListOf(typeOf(members(values), schema.schema("items"), depth + 1));
-        } else if (!every(values, JsonNode::isObject) || !(schema.isLeaf() || enclosing.add(schema))) {
-            return Scalar.JSON;
+        DataType fixed = place.fixed();
+        if (fixed instanceof DataType.MapOf map && every(values, JsonNode::isObject)) {
+            return map(part(members(values), place.inside(Declaration.NONE, map.value())));
+        } else if (fixed != null && !(fixed instanceof DataType.MapOf)) {
+            JsonScalar scalar = JsonScalar.ofSetting(fixed);
+            if (every(values, scalar::takes)) {
+ return scalar(scalar, Origin.SETTING);
+            }
         }
-        DataType type = object(values, schema, depth);
-        enclosing.remove(schema);
-        return type;
+        List<JsonScalar> declared = place.declared().isEmpty() ? List.of() : place.declared().scalars();
+        for (JsonScalar scalar : values.isEmpty() && declared.size() > 1 ? List.<JsonScalar>of() : declared) {
+            if (every(values, scalar::takes)) {
+                return scalar(scalar, declared.size() == 1 && fixed == null ? Origin.SCHEMA : Origin.VALUE);
+            }
+        }
+        return values.isEmpty() ? nothing() : ofValues(values, place);
+    }
+
+    private static Part nothing() {
+        return new Part(Scalar.NOTHING, Origin.VALUE, _ -> null);
+    }
+
+    private Part ofValues(List<JsonNode> values, Place place) {
+        Declaration declared = place.declared();
+        if (every(values, JsonNode::isTextual)) {
+            return scalar(JsonScalar.STRING, Origin.VALUE);
+        } else if (every(values, JsonNode::isNumber)) {
+            return scalar(number(values), Origin.VALUE);
+        } else if (every(values, JsonNode::isBoolean)) {
+            return scalar(JsonScalar.BOOLEAN, Origin.VALUE);
+        } else if (place.depth() >= DataType.MAX_DEPTH) {
+            return scalar(JsonScalar.JSON, Origin.VALUE);
+        } else if (every(values, JsonNode::isArray)) {
+            return list(part(members(values), place.inside(declared.items(), place.fixed())));
+        } else if (!every(values, JsonNode::isObject) || !(declared.isEmpty() || enclosing.add(declared))) {
+            return scalar(JsonScalar.JSON, Origin.VALUE);
+        }
+        Part part = object(values, place);
+        enclosing.remove(declared);
+        return part;
     }
 
     private static boolean every(List<JsonNode> values, Predicate<JsonNode> test) {
@@ -108,162 +153,94 @@ public final class TypedJson {
         return members;
     }
 
-    /** Follows references, and takes a choice between null and one type for that type. */
-    private static Node essential(Node given) {
-        Node schema = given.target();
-        if (schema.lists.isEmpty() || schema.hasOwnKeywords()) {
-            return schema;
+    private JsonScalar number(List<JsonNode> values) {
+        if (!every(values, JsonScalar::isLong)) {
+            return JsonScalar.DOUBLE;
         }
-        List<Node> choices = new ArrayList<>(schema.list("oneOf"));
-        choices.addAll(schema.list("anyOf"));
-        choices.removeIf(choice -> choice.target().kinds.equals(Set.of(Kind.NULL)));
-        return choices.size() == 1 ? choices.getFirst().target() : schema;
+        boolean isExact = every(values, value -> value.longValue() >= -EXACT_IN_DOUBLE && value.longValue() <= EXACT_IN_DOUBLE);
+        return isExact && !typing.isKey() ? JsonScalar.WHOLE_NUMBER : JsonScalar.LONG;
     }
 
-    private static boolean isOnly(Node schema, Kind... kinds) {
-        int others = schema.kinds.size() - (schema.kinds.contains(Kind.NULL) ? 1 : 0);
-        return others == kinds.length && schema.kinds.containsAll(List.of(kinds));
+    private Part scalar(JsonScalar scalar, Origin origin) {
+        return new Part(scalar.type(), origin, json -> {
+            Object value = scalar.conversion().convert(json, onInexact);
+            return scalar.type() == Scalar.STRING && value instanceof String text ? wellFormed(text) : value;
+        });
     }
 
-    /** Returns the one type without parts that a schema allows, or else {@code NOTHING}. */
-    private static Scalar declared(Node schema) {
-        if (isOnly(schema, Kind.STRING)) {
-            return switch (schema.scalar("format").asText()) {
-                case "date" -> Scalar.DATE;
-                case "date-time" -> Scalar.TIMESTAMP;
-                default -> Scalar.STRING;
-            };
-        } else if (isOnly(schema, Kind.INTEGER)) {
-            return Scalar.LONG;
-        } else if (isOnly(schema, Kind.INTEGER, Kind.FRACTION)) {
-            return Scalar.DOUBLE;
-        }
-        return isOnly(schema, Kind.BOOLEAN) ? Scalar.BOOLEAN : Scalar.NOTHING;
-    }
-
-    private static DataType text(List<JsonNode> values, Scalar declared) {
-        try {
-            switch (declared) {
-                case DATE -> values.forEach(TypedJson::days);
-                case TIMESTAMP -> values.forEach(value -> micros(instant(value)));
-                default -> {
-                    return Scalar.STRING;
-                }
+    private static Part list(Part element) {
+        return new Part(new DataType.ListOf(element.type()), element.origin(), json -> {
+            List<@Nullable Object> items = new ArrayList<>(json.size());
+            for (JsonNode item : json) {
+                items.add(element.convert(item));
             }
-            return declared;
-        } catch (DateTimeException | ArithmeticException _) {
-            return Scalar.STRING;
+            return items;
+        });
+    }
+
+    private static Part map(Part value) {
+        return new Part(new DataType.MapOf(Scalar.STRING, value.type()), value.origin(), json -> {
+            Map<String, @Nullable Object> entries = new LinkedHashMap<>();
+            for (Map.Entry<String, JsonNode> entry : json.properties()) {
+                entries.put(wellFormed(entry.getKey()), value.convert(entry.getValue()));
+            }
+            return entries;
+        });
+    }
+
+    private Part object(List<JsonNode> objects, Place place) {
+        Declaration declared = place.declared();
+        Optional<Declaration> members = place.depth() > 0 && !declared.isEmpty() ? declared.members() : Optional.empty();
+        if (members.isPresent()) {
+            return members.get().isEmpty()
+                    ? scalar(JsonScalar.JSON, Origin.SCHEMA)
+                    : map(part(members(objects), place.inside(members.get(), null)));
         }
-    }
-
-    private static int days(JsonNode text) {
-        return Math.toIntExact(LocalDate.parse(text.textValue()).toEpochDay());
-    }
-
-    private static Instant instant(JsonNode text) {
-        return OffsetDateTime.parse(text.textValue()).toInstant();
-    }
-
-    private static long micros(Instant time) {
-        return Math.addExact(Math.multiplyExact(time.getEpochSecond(), 1_000_000), time.getNano() / 1000);
-    }
-
-    private static DataType number(List<JsonNode> values, Scalar declared) {
-        if (!every(values, value -> value.canConvertToExactIntegral() && value.canConvertToLong())) {
-            return Scalar.DOUBLE;
-        }
-        boolean isExact =
-                every(values, value -> value.longValue() >= -EXACT_IN_DOUBLE && value.longValue() <= EXACT_IN_DOUBLE);
-        if (declared == Scalar.LONG || !isExact) {
-            return Scalar.LONG;
-        }
-        return declared == Scalar.DOUBLE ? Scalar.DOUBLE : Scalar.WHOLE_NUMBER;
-    }
-
-    private DataType object(List<JsonNode> objects, Node schema, int depth) {
-        Map<String, Node> properties = new LinkedHashMap<>(schema.map("properties"));
-        schema.list("allOf").forEach(part -> part.target().map("properties").forEach(properties::putIfAbsent));
-        if (properties.isEmpty() && depth > 0 && isOnly(schema, Kind.OBJECT)) {
-            Node additional = schema.schema("additionalProperties");
-            return additional.allowsAnything()
-                    ? Scalar.JSON
-                    : new DataType.MapOf(Scalar.STRING, typeOf(members(objects), additional, depth + 1));
-        }
+        Map<String, Declaration> properties = declared.isEmpty() ? Map.of() : declared.properties();
         Map<String, List<JsonNode>> byName = new LinkedHashMap<>();
         properties.keySet().forEach(name -> byName.put(name, new ArrayList<>(1)));
         for (JsonNode object : objects) {
-            object.forEachEntry((name, value) ->
-                    byName.computeIfAbsent(name, _ -> new ArrayList<>(1)).add(value));
+            object.forEachEntry((name, value) -> byName.computeIfAbsent(name, _ -> new ArrayList<>(1)).add(value));
         }
         cells += (long) byName.size() * objects.size();
         if (Math.max(objects.size(), byName.size()) > MAX_OBJECTS || cells > DataType.MAX_VALUES) {
-            return Scalar.JSON;
+            return scalar(JsonScalar.JSON, Origin.VALUE);
         }
-        List<DataType.Field> fields = new ArrayList<>(byName.size());
-        byName.forEach((name, values) -> fields.add(
-                new DataType.Field(name, typeOf(values, properties.getOrDefault(name, Node.ANYTHING), depth + 1))));
-        return new DataType.Struct(fields);
+        List<Field> fields = new ArrayList<>(byName.size());
+        List<Part> parts = new ArrayList<>(byName.size());
+        byName.forEach((name, values) -> {
+            Place inner = field(place, name, properties.getOrDefault(name, Declaration.NONE));
+            // Without a value, it is not known whether a field is an array of the type in the setting.
+            Part part = inner.fixed() != null && every(values, JsonNode::isNull) ? nothing() : part(values, inner);
+            parts.add(part);
+            fields.add(new Field(name, part.origin(), part.type()));
+        });
+        Origin origin = properties.isEmpty() || place.fixed() != null ? Origin.VALUE : Origin.SCHEMA;
+        return new Part(new DataType.Struct(declared.name(), fields), origin, json -> {
+            @Nullable Object[] values = new Object[fields.size()];
+            for (int i = 0; i < values.length; i++) {
+                values[i] = parts.get(i).convert(json.get(wellFormed(fields.get(i).name())));
+            }
+            return values;
+        });
     }
 
-    private @Nullable Object convert(@Nullable JsonNode json, DataType type) throws SchemaException {
-        if (json == null || json.isNull()) {
-            return null;
+    private Place field(Place parent, String name, Declaration declared) {
+        Map<String, DataType> types = typing.jsonTypes();
+        if (types.isEmpty()) {
+            return parent.inside(declared, null);
         }
-        return switch (type) {
-            case DataType.Struct(List<DataType.Field> fields) -> {
-                Object[] values = new Object[fields.size()];
-                for (int i = 0; i < values.length; i++) {
-                    DataType.Field field = fields.get(i);
-                    values[i] = convert(json.get(wellFormed(field.name())), field.type());
-                }
-                yield values;
-            }
-            case DataType.ListOf(DataType element) -> {
-                List<@Nullable Object> items = new ArrayList<>(json.size());
-                for (JsonNode item : json) {
-                    items.add(convert(item, element));
-                }
-                yield items;
-            }
-            case DataType.MapOf(DataType _, DataType value) -> {
-                Map<String, @Nullable Object> entries = new LinkedHashMap<>();
-                for (Map.Entry<String, JsonNode> entry : json.properties()) {
-                    entries.put(wellFormed(entry.getKey()), convert(entry.getValue(), value));
-                }
-                yield entries;
-            }
-            case Scalar.BOOLEAN -> json.booleanValue();
-            case Scalar.LONG, Scalar.WHOLE_NUMBER -> json.longValue();
-            case Scalar.DOUBLE -> toDouble(json);
-            case Scalar.STRING -> wellFormed(json.textValue());
-            case Scalar.DATE -> days(json);
-            case Scalar.TIMESTAMP -> {
-                Instant time = instant(json);
-                isComplete &= time.equals(time.truncatedTo(ChronoUnit.MICROS));
-                yield micros(time);
-            }
-            default -> JsonText.write(json);
-        };
-    }
-
-    private double toDouble(JsonNode number) {
-        double value = number.doubleValue();
-        BigDecimal exact = number.decimalValue();
-        // Fifteen digits always survive, unless the number is out of range.
-        if (exact.precision() > 15 || !Double.isFinite(value) || Math.abs(value) < Double.MIN_NORMAL) {
-            isComplete &= Double.isFinite(value)
-                    && new BigDecimal(value)
-                                    .round(new MathContext(Math.min(exact.precision(), DOUBLE_DIGITS)))
-                                    .compareTo(exact)
-                            == 0;
+        String path = parent.prefix() + name;
+        DataType fixed = types.get(path);
+        if (fixed == null && typing.readsConnect() && path.startsWith(AFTER)) {
+            fixed = types.get(path.substring(AFTER.length()));
         }
-        return value;
+        return new Place(declared, path + ".", fixed, parent.depth() + 1);
     }
 
     private static String wellFormed(String text) throws SchemaException {
         if (Surrogates.validationError(text).isPresent()) {
-            throw new SchemaException("A string cannot be stored: "
-                    + Surrogates.validationError(text).orElseThrow());
+            throw new SchemaException("A string cannot be stored: " + Surrogates.validationError(text).orElseThrow());
         }
         return text;
     }

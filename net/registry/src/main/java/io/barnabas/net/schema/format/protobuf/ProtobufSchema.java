@@ -1,5 +1,7 @@
 package io.barnabas.net.schema.format.protobuf;
 
+import io.barnabas.net.schema.format.typed.Typing;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
@@ -71,7 +73,7 @@ final class ProtobufSchema implements ParsedSchema {
     }
 
     @Override
-    public TypedValue decodeTyped(ByteBuffer payload) throws SchemaException {
+    public TypedValue decodeTyped(ByteBuffer payload, Typing typing) throws SchemaException {
         return codec.decodeTyped(payload);
     }
 

@@ -1,5 +1,8 @@
 package io.barnabas.net.schema.format.protobuf;
 
+import io.barnabas.net.schema.format.typed.DataType.Origin;
+import java.time.DateTimeException;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
@@ -44,7 +47,8 @@ final class TypedMessages {
     private static final class Conversion {
         private final MessagePrinter printer;
         private boolean isComplete = true;
-        private long characters;
+        private @Nullable String omission;
+private long characters;
 
         Conversion(PayloadTypes known) {
             this.printer = new MessagePrinter(known);
@@ -68,12 +72,12 @@ final class TypedMessages {
     TypedValue convert(Message message) throws IOException {
         Conversion conversion = new Conversion(known);
         Object value = root.converter().convert(message, conversion);
-        return new TypedValue(root.type(), value, conversion.isComplete);
+        return new TypedValue(root.type(), value, conversion.isComplete && conversion.omission == null, conversion.omission);
     }
 
     private Part message(Descriptor type) {
         return switch (JsonForm.of(type)) {
-            case FIELDS -> fields(type);
+            case FIELDS -> CommonTypes.of(type, Map.of()).map(TypedMessages::common).orElseGet(() -> fields(type));
             case TIMESTAMP -> new Part(Scalar.TIMESTAMP, (value, conversion) -> micros((Message) value, conversion));
             case DURATION, FIELD_MASK ->
                 new Part(
@@ -82,6 +86,18 @@ final class TypedMessages {
             case ONLY_FIELD -> type.findFieldByNumber(1).isRepeated() ? json() : wrapped(type.findFieldByNumber(1));
             case ANY, VALUE -> json();
         };
+    }
+
+    private static Part common(CommonTypes.Common common) {
+        return new Part(common.type(), (value, conversion) -> {
+            try {
+                return common.conversion().apply((Message) value);
+            } catch (ArithmeticException | DateTimeException e) {
+                conversion.omission = "a " + ((Message) value).getDescriptorForType().getFullName()
+                        + " does not fit its column: " + e.getMessage();
+                return null;
+            }
+        });
     }
 
     private Part wrapped(FieldDescriptor only) {
@@ -125,11 +141,9 @@ final class TypedMessages {
         enclosing.remove(type);
         List<DataType.Field> fields = new ArrayList<>();
         for (FieldDescriptor field : declared) {
-            List<String> keys = List.of(type.getFullName() + "#" + field.getNumber(), field.getName());
-            fields.add(new DataType.Field(
-                    field.getName(), keys, parts.get(field.getIndex()).type()));
+            fields.add(new DataType.Field(field.getName(), Integer.toString(field.getNumber()), List.of(), Origin.SCHEMA, parts.get(field.getIndex()).type()));
         }
-        return new Part(new DataType.Struct(List.copyOf(fields)), (value, conversion) -> {
+        return new Part(new DataType.Struct(type.getFullName(), List.copyOf(fields)), (value, conversion) -> {
             Message message = (Message) value;
             conversion.isComplete &= isDescribed(message);
             Object[] values = new Object[declared.size()];
@@ -208,7 +222,7 @@ final class TypedMessages {
                             ? Integer.toString(symbol.getNumber())
                             : conversion.counted(symbol.getName());
                 });
-            case MESSAGE, GROUP -> message(field.getMessageType());
+            case MESSAGE, GROUP -> CommonTypes.of(field.getMessageType(), CommonTypes.parameters(field)).map(TypedMessages::common).orElseGet(() -> message(field.getMessageType()));
         };
     }
 

@@ -1,5 +1,9 @@
 package io.barnabas.net.schema.format.typed;
 
+import java.util.stream.IntStream;
+import java.util.Optional;
+import java.math.BigDecimal;
+
 import java.util.List;
 
 /** The type of a value, without the differences between the formats. Any value may be null. */
@@ -38,16 +42,58 @@ public sealed interface DataType {
     /** A {@code BigDecimal} of this scale, and of at most this precision. */
     record Decimal(int precision, int scale) implements DataType {
         public static final int MAX_PRECISION = 38;
+
+        /** Returns the type, unless no column can have it. */
+        public static Optional<Decimal> of(int precision, int scale) {
+            return precision > 0 && precision <= MAX_PRECISION && scale >= 0 && scale <= precision
+                    ? Optional.of(new Decimal(precision, scale))
+                    : Optional.empty();
+        }
+
+        /** Returns a number as a value of this type; empty if that would lose digits. */
+        public Optional<BigDecimal> exactly(BigDecimal number) {
+            BigDecimal plain = number.stripTrailingZeros();
+            boolean fits = plain.signum() == 0
+                    || (plain.scale() <= scale && (long) plain.precision() - plain.scale() <= precision - scale);
+            return fits ? Optional.of(plain.setScale(scale)) : Optional.empty();
+        }
     }
 
-    /** An {@code Object[]} with an element for each field. */
-    record Struct(List<Field> fields) implements DataType {}
+    /**
+     * An {@code Object[]} with an element for each field.
+     *
+     * @param name that of the record or message, which all its versions have; empty if it has none
+     */
+    record Struct(String name, List<Field> fields) implements DataType {
+        /** The name of every Avro union, which has a field for each branch. */
+        public static final String UNION = "|";
 
-    /** @param keys identify the field in other versions of its schema, the most reliable one first */
-    record Field(String name, List<String> keys, DataType type) {
-        public Field(String name, DataType type) {
-            this(name, List.of(name), type);
+        /** Returns the position of a field; -1 if there is none. */
+        public int indexOf(String field) {
+            return IntStream.range(0, fields.size())
+                    .filter(i -> fields.get(i).name().equals(field))
+                    .findFirst()
+                    .orElse(-1);
         }
+    }
+
+    /**
+     * A field of a struct.
+     *
+     * @param id identifies it in other versions of the struct: Protobuf's number, the full name of a branch, or else its name
+     * @param aliases its ids in earlier versions
+     */
+    record Field(String name, String id, List<String> aliases, Origin origin, DataType type) {
+        public Field(String name, Origin origin, DataType type) {
+            this(name, name, List.of(), origin, type);
+        }
+    }
+
+    /** What has decided the type of a field. */
+    enum Origin {
+        VALUE,
+        SCHEMA,
+        SETTING
     }
 
     /** A {@code List}. */
