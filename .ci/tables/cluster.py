@@ -3,9 +3,10 @@ import functools
 import json
 import os
 import re
+import signal
 import subprocess
 import time
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from pathlib import Path
 
 from confluent_kafka import Producer
@@ -99,6 +100,19 @@ def converters(node):
     return [int(pid) for pid in found.stdout.split()]
 
 
+def kill_converters():
+    for node in WORK.glob("cluster/node-*"):
+        for pid in converters(int(node.name.removeprefix("node-"))):
+            with suppress(ProcessLookupError):
+                os.kill(pid, signal.SIGKILL)
+
+
+def kill_and_restart(node, meanwhile=lambda: None):
+    os.kill(node_pid(node), signal.SIGKILL)
+    meanwhile()
+    barnabas("quorum", "bootstrap", "--local", 3, "--dir", WORK / "cluster")
+
+
 @functools.cache
 def catalog(login=LOGIN):
     auth = {"auth": {"type": "basic", "basic": {"username": login[0], "password": login[1]}}} if login else {}
@@ -137,7 +151,7 @@ def count(table):
         snapshot = load(table).current_snapshot()
     except (NoSuchTableError, ServiceUnavailableError):
         return 0
-    return int(snapshot.summary["total-records"]) if snapshot else 0
+    return int(snapshot.summary["total-records"]) - int(snapshot.summary["total-position-deletes"]) if snapshot else 0
 
 
 def in_order(arrow):

@@ -105,6 +105,9 @@ def access():
         refused("GET", f"namespaces/topics/tables/{name}", 403, "ForbiddenException", login=analyst)
     same((names(), names(analyst)), (["orders", "salaries"], ["orders"]), "the tables of admin and analyst")
     same(catalog(analyst).load_table("topics.orders").scan().to_arrow()["n"].to_pylist(), [0, 1, 2], "the orders that analyst reads")
+    for topic, columns in ("orders", True), ("salaries", False):
+        described = requests.get(CATALOG.replace("/iceberg", f"/api/v1/tables?table={topic}"), auth=analyst, timeout=TIMEOUT).json()
+        same("n" in described["columns"], columns, f"whether analyst sees the columns of {topic}")
     for login, error in (analyst, ForbiddenError), ((analyst[0], "wrong"), UnauthorizedError):
         try:
             catalog(login).load_table("topics.salaries")

@@ -2,7 +2,7 @@
 import random
 from pathlib import Path
 
-from cluster import WORK, admin, alter, barnabas, create, describe, expect_numbers, load, names, numbers, produce, rows, same, until, verify
+from cluster import WORK, admin, alter, barnabas, count, create, describe, expect_numbers, load, names, numbers, produce, rows, same, until, verify
 
 
 def builds(topic):
@@ -28,6 +28,8 @@ def rebuild_and_delete():
 
     assert "table.mode=off" in barnabas("table", "delete", "events", "--yes", status=1)
     barnabas("table", "rebuild", "events", "--yes")
+    # The name has all rows at any time.
+    until("the end of the rebuild", lambda: same(count("events"), 20, "the rows") or builds("events") == ["events", "events@1"], pause=0.02)
     numbers("events", [20])
     expect_numbers("events", range(21))
     expect_numbers("events@1", range(20))
@@ -39,6 +41,14 @@ def rebuild_and_delete():
     same(builds("events"), ["events"], "the builds")
     same(list(old.rglob("*.parquet")) + list(old.rglob("*.avro")) + list(old.rglob("*.json")), [], "the files of the deleted build")
     verify("events", 21)
+
+    barnabas("partition", "trim", "events", "--before", "5", "--yes")
+    assert "only after" in barnabas("table", "rebuild", "events")
+    until("the rebuild to wait", lambda: "its rebuild lacks" in barnabas("status", status=None))
+    expect_numbers("events", range(21))
+    assert "lacks 5 rows" in barnabas("table", "rebuild", "events", status=1)
+    barnabas("table", "rebuild", "events", "--yes")
+    verify("events", 16)
 
 
 def recreate_and_restore():

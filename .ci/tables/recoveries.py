@@ -95,5 +95,6 @@ def old_disk():
     expect_numbers("stock", range(15))
     assert "table rebuild" in barnabas("table", "verify", "stock", status=1)
     barnabas("table", "rebuild", "stock", "--yes")
+    verify("stock", 18)
     expect_numbers("stock", [*range(10), *range(100, 108)])
     expect_numbers("stock@1", range(15))

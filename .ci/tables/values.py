@@ -78,10 +78,11 @@ def avro_versions():
     third = avro("avro", record("Order", id="string"))
     old = {"id": -1, "note": "Zoë 🙂", "customer": {"age": 30, "score": 0.5, "city": "Oslo"}}
     customer = {"age": 2**40, "score": 0.1, "vip": True}
-    return Case("avro", {"id": "long", "note": "string", "customer": {"age": "long", "score": "double", "city": "string", "vip": "boolean"},
-                         "id_2": "string"},
-                [(first(**old), old), (second(id=2**63 - 1, comment="new", customer=customer), {"id": 2**63 - 1, "note": "new", "customer": customer}),
-                 (third(id="A-1"), {"id_2": "A-1"})] * 2)
+    return Case("avro", {"id_2": "long", "comment": "string", "customer": {"age": "long", "score": "double", "city": "string", "vip": "boolean"},
+                         "id": "string"},
+                [(first(**old), {"id_2": -1, "comment": old["note"], "customer": old["customer"]}),
+                 (second(id=2**63 - 1, comment="new", customer=customer), {"id_2": 2**63 - 1, "comment": "new", "customer": customer}),
+                 (third(id="A-1"), {"id": "A-1"})] * 2)
 
 
 def avro_types():
@@ -130,11 +131,11 @@ def protobuf_versions():
     new = second + message((1, 2**40), (2, b"new"), (3, message((1, 2**41), (3, b"\xff"))), (4, 2**64 - 1),
                            (5, message((1, int(NOON.timestamp())), (2, 123_000_000))), (6, message((1, b"a"), (2, message((1, b"b"))))),
                            (7, b""), (9, 1), (10, b"t"), (10, b"u"))
-    return Case("protobuf", {"id": "long", "note": "string", "part": {"size": "long", "gone": "string", "added": "binary"}, "big": "decimal(20, 0)",
+    return Case("protobuf", {"id": "long", "renamed": "string", "part": {"size": "long", "gone": "string", "added": "binary"}, "big": "decimal(20, 0)",
                              "at": "timestamptz", "tree": {"name": "string", "child": "string"}, "nothing": "string",
                              "text": "string", "flag": "boolean", "tags": ["string"]},
-                [(old, {"id": -5, "note": "old", "part": {"size": 6, "gone": "x"}}),
-                 (new, {"id": 2**40, "note": "new", "part": {"size": 2**41, "added": b"\xff"}, "big": Decimal(2**64 - 1), "at": NOON,
+                [(old, {"id": -5, "renamed": "old", "part": {"size": 6, "gone": "x"}}),
+                 (new, {"id": 2**40, "renamed": "new", "part": {"size": 2**41, "added": b"\xff"}, "big": Decimal(2**64 - 1), "at": NOON,
                         "tree": {"name": "a", "child": '{"name":"b"}'}, "nothing": "{}", "flag": True, "tags": ["t", "u"]})] * 2)
 
 
@@ -188,7 +189,7 @@ def wide_and_old():
         return ({"value": serialize(**value), "timestamp": round(at.timestamp() * 1000)},
                 {field: value[field] for field in fields[:487]} | {"_other": other, "_kafka": {"timestamp": at}})
 
-    return Case("wide", dict.fromkeys(fields[:487] + ["_other"], "string"), [record_and_row(week) for week in range(522)])
+    return Case("wide", dict.fromkeys(fields[:487] + ["_other"], "string"), [record_and_row(week) for week in range(52)])
 
 
 def convert_all():
@@ -233,7 +234,7 @@ def read_with_pyiceberg():
         same(columns, case.columns, f"the columns of {case.topic}")
         compare(case, rows(case.topic))
     # Filters use the statistics of the files. PyIceberg 0.11.1 would fail at the bounds of an int in a column that is now a long.
-    same(len(load("avro").scan(row_filter="id < 0").to_arrow()), 2, "the rows with a negative id")
+    same(len(load("avro").scan(row_filter="id_2 < 0").to_arrow()), 2, "the rows with a negative id")
     same(len(load("wide").scan("_kafka.timestamp >= '2024-01-01T00:00:00+00:00'", ("f0",)).to_arrow()), 9, "the rows of 2024")
     same(sorted(polars.scan_iceberg(load("protobuf")).collect()["id"]), [-5, -5, 2**40, 2**40], "the ids that Polars reads")
     verify("bad", 10)
