@@ -51,7 +51,7 @@ async function earlierBuild({ visit, go, see }) {
   await go('orders@1')
   await see('Table orders@1: off')
   await see('("topics", "orders@1")')
-  await go('orders (newest)')
+  await go('orders (present)')
   await see('Table orders: converting')
   await visit('topics/orders/table?build=7')
   await see('There is no table orders@7')

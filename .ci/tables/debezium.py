@@ -6,7 +6,7 @@ from concurrent.futures import ThreadPoolExecutor
 from datetime import date, datetime
 from decimal import Decimal
 
-from cluster import barnabas, count, create, describe, kill_and_restart, kill_converters, load, same, until
+from cluster import alter, barnabas, count, create, describe, kill_and_restart, kill_converters, load, same, until
 from postgres import AVRO, JSON, capture, database_and_worker, sql
 from spark import query
 
@@ -31,8 +31,8 @@ CHANGES = """BEGIN;
 
 
 def source_rows():
-    # A numeric without a scale becomes text.
-    lines = sql("SELECT to_jsonb(orders) || jsonb_build_object('rate', rate::text) FROM orders ORDER BY id").splitlines()
+    # A numeric without a scale becomes text, and Debezium drops its final zeros.
+    lines = sql("SELECT to_jsonb(orders) || jsonb_build_object('rate', trim_scale(rate)::text) FROM orders ORDER BY id").splitlines()
     return [{name: PARSERS[name](value) if value and name in PARSERS else value for name, value in json.loads(line, parse_float=Decimal).items()}
             for line in lines]
 
@@ -54,6 +54,11 @@ def await_copies():
         barnabas("table", "verify", topic)
         same(copied_rows(load(topic).scan().to_arrow()), expected, f"the rows of {topic}")
     return expected
+
+
+def set_mode(mode):
+    for topic in TOPICS:
+        alter(topic, "table.mode", mode)
 
 
 def copy_of_a_table():
@@ -78,10 +83,9 @@ def copy_of_a_table():
         try:
             for node in 1, 2, 3:
                 kill_and_restart(node, lambda: node == 2 and sql("ALTER TABLE orders ADD COLUMN note text; UPDATE orders SET note = 'n' || count"))
-                advance()
                 kill_converters()
                 advance()
-            barnabas("topic", "alter", *TOPICS, "--config", "table.mode=off")
+            set_mode("off")
             time.sleep(10)
         finally:
             stop.set()
@@ -93,7 +97,7 @@ def copy_of_a_table():
                        == int(sql("SELECT count(*) FROM orders")) for topic in TOPICS)
 
         until("compaction to remove the tombstones that the tables have not read", tombstones_are_gone, pause=3)
-        barnabas("topic", "alter", *TOPICS, "--config", "table.mode=latest")
+        set_mode("latest")
         sql(CHANGES)
         expected = await_copies()
 

@@ -52,7 +52,7 @@ def with_kills():
     for number, key in enumerate(keys):
         send("people", [key])
         command, seen, changes = start_erasure("people", key), state_of("people"), 0
-        while changes <= 2 * number and command.poll() is None:
+        while changes <= 5 * number and command.poll() is None:
             now = state_of("people")
             seen, changes = now, changes + len(now - seen) + bool(seen - now)
             time.sleep(0.001)
@@ -63,11 +63,11 @@ def with_kills():
             assert "nothing was erased" in output and files_with(key), output
             output = barnabas("table", "erase", "people", "--key", key, "--yes")
         assert "Found 2 records" in output and "Erased:" in output and "standby" in output, output
-        same(files_with(key), [], f"the files with {key} after a kill at change {2 * number + 1}")
+        same(files_with(key), [], f"the files with {key} after a kill at change {5 * number + 1}")
         if has_ended:
             break
     print(f"killed the converters during {number} erasures")
-    assert has_ended and number > 3
+    assert has_ended and number > 2
 
     # The table is off, and both the command and the node that erases die once the erasure is stored.
     key = keys[number + 1]

@@ -52,6 +52,7 @@ class FormatsTest {
                 "net/transport",
                 "net/broker",
                 "net/features",
+                "net/tables",
                 "net/node")) {
             try (Stream<Path> files = Files.walk(Checkout.file(module).resolve("src/main"))) {
                 for (Path file : files.filter(Files::isRegularFile).toList()) {

@@ -148,6 +148,7 @@ final class CommandTable {
             DESTROYS | storage take-over      |                                          | !has no storage.url
             DESTROYS | storage fork           |                                          | !has no storage.url
             DESTROYS | table rebuild          | orders                                   | !has no tables
+            DESTROYS | table erase            | orders --key a                           | !has no tables
             DESTROYS | table delete           | orders                                   | !has no tables
             DESTROYS | quorum recover         | --config CONFIG                          | !needs no recovery
             DESTROYS | quorum rejoin          | --config CONFIG --to 2@127.0.0.1:1       | !node 1 is running

@@ -29,7 +29,7 @@ class TablesMatchTest {
     private final List<LogContent.Entry> rows = new ArrayList<>(log);
     private final List<TableContent.Gap> gaps = new ArrayList<>();
     private long firstOffset;
-private boolean keepsLatest;
+    private boolean keepsLatest;
     private String problem = "";
 
     private static Write write(long number, int transaction, Write.Outcome outcome) {
@@ -59,7 +59,9 @@ private boolean keepsLatest;
                 .anyMatch(fact -> fact instanceof Excuse excuse && excuse.kind().isDamage());
         all.add(LogContent.of(LogContent.Role.PRIMARY, !hasDamage, log, Map.of(ORDERS, 5L)));
         all.add(new TableContent(
-                "orders", keepsLatest, problem,
+                "orders",
+                keepsLatest,
+                problem,
                 List.of(new TableContent.Partition(0, firstOffset, 5, gaps, LogContent.records(rows)))));
         return Journals.judge(Journals.finished(all)).stream()
                 .filter(judgement -> judgement.promise().equals(new TablesMatch().promise()))
@@ -187,8 +189,14 @@ private boolean keepsLatest;
         keepsLatest = true;
         facts.replaceAll(fact -> fact instanceof Write write && !write.isAborted()
                 ? new Write(
-                        write.number(), new Write.Content(write.number() == 4 ? last : Write.Kind.ROW, "orders", "row"), write.origin(),
-                        0, write.offset(), write.outcome(), write.sentMs(), write.changedMs())
+                        write.number(),
+                        new Write.Content(write.number() == 4 ? last : Write.Kind.ROW, "orders", "row"),
+                        write.origin(),
+                        0,
+                        write.offset(),
+                        write.outcome(),
+                        write.sentMs(),
+                        write.changedMs())
                 : fact);
         rows.clear();
     }

@@ -5,9 +5,9 @@ import static io.barnabas.metadata.rules.image.ScheduleTopics.ENABLE;
 import static io.barnabas.metadata.rules.image.ScheduleTopics.MARK;
 
 import io.barnabas.metadata.rules.image.FeatureLevels;
-import io.barnabas.metadata.rules.image.OffsetMarks;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.metadata.rules.image.OffsetMarks;
 import io.barnabas.metadata.rules.image.ScheduleTopics;
 import io.barnabas.metadata.rules.image.StorageGenerations;
 import io.barnabas.metadata.rules.image.TopicInfo;

@@ -1,16 +1,16 @@
 package io.barnabas.tables;
 
+import io.barnabas.tables.parquet.RowWriter;
 import io.barnabas.tables.rules.FileFacts;
+import io.barnabas.tables.rules.KafkaColumn;
 import java.io.IOException;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import org.apache.iceberg.AppendFiles;
 import org.apache.iceberg.DataFile;
 import org.apache.iceberg.Schema;
-import io.barnabas.tables.rules.KafkaColumn;
-import java.util.LongSummaryStatistics;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import io.barnabas.tables.parquet.RowWriter;
 import org.apache.iceberg.StructLike;
-import org.apache.iceberg.AppendFiles;
+import org.jspecify.annotations.Nullable;
 
 /** Adds a row for each record, in the order of the conversion. */
 final class AppendedRows implements RowSink {
@@ -40,7 +40,7 @@ final class AppendedRows implements RowSink {
 
     @Override
     public List<DataFile> files() {
-return files.finished();
+        return files.finished();
     }
 
     @Override

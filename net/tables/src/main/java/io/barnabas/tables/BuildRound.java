@@ -1,13 +1,13 @@
 package io.barnabas.tables;
 
-import java.util.Set;
 import io.barnabas.net.feature.table.shared.ConverterMessages.Outcome;
-import java.io.IOException;
-import io.barnabas.net.feature.table.shared.TableState;
-import java.util.List;
-import io.barnabas.tables.rules.ErasedRecords;
 import io.barnabas.net.feature.table.shared.Notice;
+import io.barnabas.net.feature.table.shared.TableState;
+import io.barnabas.tables.rules.ErasedRecords;
+import java.io.IOException;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
 
 /** One round for one build: it sweeps it, takes erased rows out, converts the new records, and merges files. */
 final class BuildRound {
@@ -44,17 +44,21 @@ final class BuildRound {
             dropDiscardedRows();
         }
         // The sweep comes first, so that rounds that keep failing do not fill the store.
-        isUpkeepDue = schedule.takeSweep(directory, context.settings().retentionMs(), context.order().nowMs());
-        if (isUpkeepDue && !attempt("old files cannot be deleted", () -> {
-            new Sweeper(context, table).run();
-            return true;
-        })) {
+        isUpkeepDue = schedule.takeSweep(
+                directory, context.settings().retentionMs(), context.order().nowMs());
+        if (isUpkeepDue
+                && !attempt("old files cannot be deleted", () -> {
+                    new Sweeper(context, table).run();
+                    return true;
+                })) {
             schedule.sweepSoon(directory);
         }
         ErasedRecords erased = context.erased();
         Erasure.requireListed(table.state(), erased);
-        boolean hasMore = attempt("erased rows cannot be removed", () -> !new Erasure(context, table, erased).rewrite());
-        Conversion.Result converted = table.state().divergence().isEmpty() ? new Conversion(context, table, erased).run() : null;
+        boolean hasMore =
+                attempt("erased rows cannot be removed", () -> !new Erasure(context, table, erased).rewrite());
+        Conversion.Result converted =
+                table.state().divergence().isEmpty() ? new Conversion(context, table, erased).run() : null;
         if (converted == null || !table.state().divergence().isEmpty()) {
             return outcome(table.state().divergence(), false, hasMore, 0);
         }
@@ -69,7 +73,9 @@ final class BuildRound {
             schedule.mergeSoon(directory);
         }
         // New records come first. An erasure relies on the names of the files.
-        if ((!converted.hasMore() || isUpkeepDue) && table.state().forgotten().erasure() == erased.number() && schedule.takeMerge(directory)) {
+        if ((!converted.hasMore() || isUpkeepDue)
+                && table.state().forgotten().erasure() == erased.number()
+                && schedule.takeMerge(directory)) {
             hasMore |= merge(erased, isComplete);
         }
         String problem = problems.isEmpty()
@@ -85,7 +91,10 @@ final class BuildRound {
         } catch (IOException | RuntimeException e) {
             problems.add(failure + ": " + Work.problem(e));
             table = TableVersion.read(
-                    context, context.tables().build(context.topic(), table.build().number()).orElseThrow(() -> new IOException("the table was deleted")));
+                    context,
+                    context.tables()
+                            .build(context.topic(), table.build().number())
+                            .orElseThrow(() -> new IOException("the table was deleted")));
             return false;
         }
     }
@@ -93,7 +102,8 @@ final class BuildRound {
     /** Returns whether more files may be due. */
     private boolean merge(ErasedRecords erased, boolean isComplete) throws IOException {
         int before = problems.size();
-        boolean hasMore = attempt("files cannot be merged", () -> new Merger(context, table, erased).run(isComplete, problems));
+        boolean hasMore =
+                attempt("files cannot be merged", () -> new Merger(context, table, erased).run(isComplete, problems));
         if (hasMore || problems.size() > before) {
             schedule.mergeSoon(directory);
         }
@@ -103,7 +113,8 @@ final class BuildRound {
     private Outcome outcome(String problem, boolean isComplete, boolean hasMore, long offsetsLeft) {
         TableState state = table.state();
         Set<Notice> notices = state.noticesSince(context.order().nowMs() - TableState.REPORTED.toMillis());
-        return new Outcome(problem, isComplete, hasMore, offsetsLeft, state.totals(), state.lastGapMs(), notices, null, null);
+        return new Outcome(
+                problem, isComplete, hasMore, offsetsLeft, state.totals(), state.lastGapMs(), notices, null, null);
     }
 
     /** Returns to the last version without the records of a clone, whose uploads were discarded. */

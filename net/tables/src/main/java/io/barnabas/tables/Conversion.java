@@ -1,34 +1,33 @@
 package io.barnabas.tables;
 
-import java.util.Set;
-import java.util.HashMap;
-import io.barnabas.tables.rules.ErasedRecords;
-import io.barnabas.net.feature.table.shared.Notice;
-import java.util.EnumSet;
-import io.barnabas.tables.rules.MissedTombstones;
-
 import io.barnabas.log.store.ObjectStore;
 import io.barnabas.log.tier.DamagedObjectException;
 import io.barnabas.log.tier.StoreCalls;
 import io.barnabas.log.tier.rules.Manifest;
 import io.barnabas.log.tier.rules.TransferWindow;
 import io.barnabas.net.common.text.Causes;
+import io.barnabas.net.feature.table.shared.Notice;
 import io.barnabas.net.feature.table.shared.TableState;
 import io.barnabas.net.feature.table.shared.TableState.Position;
 import io.barnabas.tables.rules.ColumnTypes;
 import io.barnabas.tables.rules.Columns;
 import io.barnabas.tables.rules.Cursor;
+import io.barnabas.tables.rules.ErasedRecords;
 import io.barnabas.tables.rules.KafkaColumn;
 import io.barnabas.tables.rules.LogRecord;
+import io.barnabas.tables.rules.MissedTombstones;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -50,16 +49,16 @@ final class Conversion {
     private final TableState before;
     private final SortedMap<Integer, Position> positions;
     private final ErasedRecords erased;
-private final long expiredBeforeMs;
-private final Columns columns;
-private final RecordRows rows;
-private final RowSink sink;
-private final Map<Integer, Long> readFrom = new HashMap<>();
-private final Set<Notice> notices = EnumSet.noneOf(Notice.class);
+    private final long expiredBeforeMs;
+    private final Columns columns;
+    private final RecordRows rows;
+    private final RowSink sink;
+    private final Map<Integer, Long> readFrom = new HashMap<>();
+    private final Set<Notice> notices = EnumSet.noneOf(Notice.class);
     private final List<String> problems = new ArrayList<>();
     private Schema schema;
     private int schemaVersion;
-    
+
     private long deadlineNs;
     private boolean hasAdvanced;
     private boolean hasMore;
@@ -70,7 +69,7 @@ private final Set<Notice> notices = EnumSet.noneOf(Notice.class);
      * @param problems why partitions wait
      * @param hasMore whether it has left records that it could read
      * @param needsSorting see {@link RowSink#needsSorting}
- * @param offsetsLeft the uploaded offsets that it has not reached
+     * @param offsetsLeft the uploaded offsets that it has not reached
      */
     record Result(List<String> problems, boolean hasMore, int files, boolean needsSorting, long offsetsLeft) {}
 
@@ -109,14 +108,20 @@ private final Set<Notice> notices = EnumSet.noneOf(Notice.class);
                 noteWaiting(partition, Causes.message(e));
             }
             if (hasDiverged) {
-                String reason = "partition " + partition + " has other records than those that were converted, as after a"
-                        + " recovery; 'barnabas table rebuild " + before.topic() + "' begins a new table";
+                String reason =
+                        "partition " + partition + " has other records than those that were converted, as after a"
+                                + " recovery; 'barnabas table rebuild " + before.topic() + "' begins a new table";
                 table.publish(before.with(next -> next.divergence = reason));
                 return new Result(List.of(), false, 0, false, 0);
             }
         }
         boolean hasChanged = !positions.equals(before.positions()) && publish();
-        return new Result(problems, hasMore, Math.max(sink.files().size(), hasChanged ? 1 : 0), sink.needsSorting(), offsetsLeft(ends));
+        return new Result(
+                problems,
+                hasMore,
+                Math.max(sink.files().size(), hasChanged ? 1 : 0),
+                sink.needsSorting(),
+                offsetsLeft(ends));
     }
 
     private long offsetsLeft(Map<Integer, Long> ends) {
@@ -167,7 +172,8 @@ private final Set<Notice> notices = EnumSet.noneOf(Notice.class);
 
     /** However slow the stores are, each round advances. */
     private boolean goesOn() {
-        hasMore |= hasAdvanced && (System.nanoTime() - deadlineNs > 0 || sink.files().size() >= MAX_FILES);
+        hasMore |= hasAdvanced
+                && (System.nanoTime() - deadlineNs > 0 || sink.files().size() >= MAX_FILES);
         return !hasMore;
     }
 
@@ -178,10 +184,14 @@ private final Set<Notice> notices = EnumSet.noneOf(Notice.class);
         Position position = before.positions().get(partition);
         if (position == null) {
             // Records that were deleted before the table was made never enter it.
-            long start = Math.max(manifest.asOf(before.createdMs()).startOffset(), Math.min(trimmedBelow(partition), manifest.endOffset()));
-            position = Position.at(start, manifest.cleanedTo()).withChecks(before.keepsLatest() ? before.createdMs() : 0, null);
+            long start = Math.max(
+                    manifest.asOf(before.createdMs()).startOffset(),
+                    Math.min(trimmedBelow(partition), manifest.endOffset()));
+            position = Position.at(start, manifest.cleanedTo())
+                    .withChecks(before.keepsLatest() ? before.createdMs() : 0, null);
         }
-        UploadedLog.Agreement agreement = log.compareWith(position, context.settings().compacts());
+        UploadedLog.Agreement agreement =
+                log.compareWith(position, context.settings().compacts());
         log.preload(position.nextOffset());
         return new Opened(log, position, agreement);
     }
@@ -207,7 +217,7 @@ private final Set<Notice> notices = EnumSet.noneOf(Notice.class);
         long from = cursor.next();
         // The remote storage keeps trimmed records for a restore, but no reader may get them again.
         cursor.skipTo(Math.min(trimmedBelow(partition), manifest.endOffset()), "trimmed before the conversion");
-        
+
         if (!before.keepsLatest()) {
             cursor.compactedTo(manifest.cleanedTo());
         }
@@ -218,7 +228,9 @@ private final Set<Notice> notices = EnumSet.noneOf(Notice.class);
             });
         } finally {
             Position reached = cursor.position(manifest.stamp().leaderEpoch());
-            positions.put(partition, before.keepsLatest() ? checked(position, reached, cursor.hasSeenHole(), manifest, end) : reached);
+            positions.put(
+                    partition,
+                    before.keepsLatest() ? checked(position, reached, cursor.hasSeenHole(), manifest, end) : reached);
         }
         return true;
     }
@@ -227,9 +239,11 @@ private final Set<Notice> notices = EnumSet.noneOf(Notice.class);
     private Position checked(Position from, Position reached, boolean hasSeenHole, Manifest manifest, long end) {
         long nowMs = context.order().nowMs();
         MissedTombstones.Risk risk = hasSeenHole
-                ? MissedTombstones.risk(from, manifest.startOffset(), context.settings().deleteRetentionMs(), nowMs)
+                ? MissedTombstones.risk(
+                        from, manifest.startOffset(), context.settings().deleteRetentionMs(), nowMs)
                 : MissedTombstones.Risk.NONE;
-        boolean hasNewGap = !reached.gaps().equals(from.gaps()) && reached.gaps().getLast().fromOffset() > from.firstOffset();
+        boolean hasNewGap =
+                !reached.gaps().equals(from.gaps()) && reached.gaps().getLast().fromOffset() > from.firstOffset();
         if (hasNewGap || risk == MissedTombstones.Risk.BEYOND_LOG) {
             notices.add(Notice.UNREAD_CHANGES);
         }
@@ -249,7 +263,7 @@ private final Set<Notice> notices = EnumSet.noneOf(Notice.class);
             schema = ColumnTypes.schemaOf(columns.all());
         }
         readFrom.putIfAbsent(partition, record.offset());
-try {
+        try {
             sink.add(schema, row);
         } catch (IOException e) {
             // Rows of other partitions are lost with the file, so this must end the whole conversion.
@@ -270,7 +284,8 @@ try {
                     next.columns = columns.all();
                     next.remarks = rows.addTo(before.remarks(), nowMs).with(notices, nowMs);
                     next.forgotten = before.forgotten().expiring(expiredBeforeMs);
-                    next.addBadRows(sink.files().stream().mapToLong(TableFiles::badRows).sum());
+                    next.addBadRows(
+                            sink.files().stream().mapToLong(TableFiles::badRows).sum());
                 }),
                 readFrom);
         return hasChanged;

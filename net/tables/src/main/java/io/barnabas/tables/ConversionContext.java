@@ -1,16 +1,16 @@
 package io.barnabas.tables;
 
-import io.barnabas.net.feature.table.shared.TableStore;
-import io.barnabas.net.feature.table.shared.ConverterMessages.TableWork;
-import java.io.IOException;
-import java.util.Optional;
-import io.barnabas.net.feature.table.shared.TableState;
-import java.time.Duration;
-import io.barnabas.tables.rules.ErasedRecords;
 import io.barnabas.log.store.ObjectStore;
-import io.barnabas.net.feature.table.shared.ConverterMessages;
 import io.barnabas.log.tier.StoredPartition;
+import io.barnabas.net.feature.table.shared.ConverterMessages;
+import io.barnabas.net.feature.table.shared.ConverterMessages.TableWork;
+import io.barnabas.net.feature.table.shared.TableState;
+import io.barnabas.net.feature.table.shared.TableStore;
 import io.barnabas.net.schema.rules.Parsers;
+import io.barnabas.tables.rules.ErasedRecords;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
 
 /** The work for the tables of one topic, and what is needed to carry it out. */
 record ConversionContext(TableWork order, Stores stores, Node node, Parsers parsers, FileCache cache, long begunNs) {
@@ -50,7 +50,9 @@ record ConversionContext(TableWork order, Stores stores, Node node, Parsers pars
 
     /** Returns the time before which {@code table.retention.ms} drops the rows of a table now; 0 if it drops none. */
     long expiredBeforeMs(TableState table) {
-        return settings().retentionMs() < 0 || table.keepsLatest() || !order.ownership().allowsDeletion()
+        return settings().retentionMs() < 0
+                        || table.keepsLatest()
+                        || !order.ownership().allowsDeletion()
                 ? 0
                 : Math.max(0, order.expiryMs() - settings().retentionMs());
     }
@@ -68,7 +70,8 @@ record ConversionContext(TableWork order, Stores stores, Node node, Parsers pars
         try {
             return ErasedRecords.decode(stored.get().bytes());
         } catch (IOException e) {
-            throw new IOException(ConverterMessages.ERASED + topic() + " at storage.url cannot be read: " + e.getMessage(), e);
+            throw new IOException(
+                    ConverterMessages.ERASED + topic() + " at storage.url cannot be read: " + e.getMessage(), e);
         }
     }
 }

@@ -1,23 +1,21 @@
 package io.barnabas.tables;
 
-import io.barnabas.net.feature.table.shared.Stage;
-
-import java.util.Set;
-import io.barnabas.net.feature.table.shared.TableStore;
-import io.barnabas.net.feature.table.shared.ConverterMessages.Outcome;
-import io.barnabas.net.feature.table.shared.TableState.Position;
 import io.barnabas.net.common.config.TopicConfigs;
-import java.io.IOException;
-import java.util.Optional;
-import io.barnabas.tables.rules.KafkaColumn;
-import io.barnabas.net.feature.table.shared.TableState;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import io.barnabas.net.feature.table.shared.ConverterMessages.Outcome;
 import io.barnabas.net.feature.table.shared.Notice;
-import java.util.EnumSet;
-import io.barnabas.net.feature.table.shared.TableStore.StoredBuild;
-
+import io.barnabas.net.feature.table.shared.Stage;
+import io.barnabas.net.feature.table.shared.TableState;
+import io.barnabas.net.feature.table.shared.TableState.Position;
+import io.barnabas.net.feature.table.shared.TableStore;
 import io.barnabas.net.feature.table.shared.TableStore.Lineup;
+import io.barnabas.net.feature.table.shared.TableStore.StoredBuild;
+import io.barnabas.tables.rules.KafkaColumn;
+import java.io.IOException;
+import java.util.EnumSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One round for a topic. It finds or creates the build that serves, and the one that is to replace it, and converts both. The second
@@ -29,7 +27,8 @@ record ConversionRound(ConversionContext context, UpkeepSchedule schedule) {
         TableStore store = context.tables();
         Lineup lineup = store.lineup(context.topic());
         StoredBuild unused = store.unused(context.topic(), lineup.nextNumber());
-        Optional<StoredBuild> build = lineup.serving().filter(found -> !found.hint().equals(TableStore.DELETING));
+        Optional<StoredBuild> build =
+                lineup.serving().filter(found -> !found.hint().equals(TableStore.DELETING));
         TableVersion serving = null;
         IOException failure = null;
         try {
@@ -43,12 +42,14 @@ record ConversionRound(ConversionContext context, UpkeepSchedule schedule) {
             inherited.retainAll(Set.of(Notice.MOVED_KEYS, Notice.KEY_FORMS));
         }
         TableVersion staged;
-try {
+        try {
             staged = lineup.staged().isEmpty() ? null : open(lineup.staged().get(), inherited);
         } catch (IOException e) {
             return alone(serving, "its rebuild cannot be read: " + Work.problem(e));
         }
-        if (staged != null && isOfLog(staged) && staged.state().hasMode(context.settings().mode())) {
+        if (staged != null
+                && isOfLog(staged)
+                && staged.state().hasMode(context.settings().mode())) {
             return withRebuild(serving, failure, staged);
         } else if (failure != null) {
             throw failure;
@@ -63,11 +64,15 @@ try {
     }
 
     private Outcome alone(@Nullable TableVersion serving, String problem) throws IOException {
-        return serving == null || !isOfLog(serving) ? Outcome.failed(problem) : new BuildRound(context, schedule, serving).run().withProblem(problem);
+        return serving == null || !isOfLog(serving)
+                ? Outcome.failed(problem)
+                : new BuildRound(context, schedule, serving).run().withProblem(problem);
     }
 
     private TableVersion open(StoredBuild build, Set<Notice> inherited) throws IOException {
-        return build.hint().equals(TableStore.REQUESTED) ? TableVersion.create(context, build, inherited) : TableVersion.read(context, build);
+        return build.hint().equals(TableStore.REQUESTED)
+                ? TableVersion.create(context, build, inherited)
+                : TableVersion.read(context, build);
     }
 
     private boolean isOfLog(TableVersion table) {
@@ -75,7 +80,8 @@ try {
     }
 
     /** @param failure why the serving build cannot be read, which a rebuild may be the remedy for */
-    private Outcome withRebuild(@Nullable TableVersion serving, @Nullable IOException failure, TableVersion staged) throws IOException {
+    private Outcome withRebuild(@Nullable TableVersion serving, @Nullable IOException failure, TableVersion staged)
+            throws IOException {
         Outcome old = Outcome.failed(failure == null ? "" : Work.problem(failure));
         TableVersion replaced = null;
         if (serving != null && isOfLog(serving)) {
@@ -91,16 +97,20 @@ try {
         BuildRound round = new BuildRound(context, schedule, staged);
         Outcome rebuilt = round.run();
         Stage stage = context.tables().stage(staged.build());
-        if (rebuilt.isComplete() && !rebuilt.notices().contains(Notice.RECHECKING) && (stage.step() != Stage.Step.UNCONFIRMED || round.hadUpkeep())) {
-            long lacking = stage.equals(Stage.CONFIRMED) || (replaced == null && old.problem().isEmpty())
+        if (rebuilt.isComplete()
+                && !rebuilt.notices().contains(Notice.RECHECKING)
+                && (stage.step() != Stage.Step.UNCONFIRMED || round.hadUpkeep())) {
+            long lacking = stage.equals(Stage.CONFIRMED)
+                            || (replaced == null && old.problem().isEmpty())
                     ? 0
                     : lackingRows(replaced, round.table().state());
             context.node().requirePermission(false, Map.of());
-            context.tables().changeStage(
-                    staged.build(),
-                    present -> lacking == 0 || present.equals(Stage.CONFIRMED) || present.equals(Stage.SERVING)
-                            ? Stage.SERVING
-                            : new Stage(Stage.Step.UNCONFIRMED, lacking));
+            context.tables()
+                    .changeStage(
+                            staged.build(),
+                            present -> lacking == 0 || present.equals(Stage.CONFIRMED) || present.equals(Stage.SERVING)
+                                    ? Stage.SERVING
+                                    : new Stage(Stage.Step.UNCONFIRMED, lacking));
             stage = context.tables().stage(staged.build());
         }
         if (stage.equals(Stage.SERVING)) {
@@ -129,10 +139,11 @@ try {
             if (old == null || !old.agreesWithLog()) {
                 return -1;
             }
-            if (old.state().positions().entrySet().stream().allMatch(one -> rebuilt.positions().get(one.getKey()) instanceof Position position
-                    && position.gaps().isEmpty()
-                    && position.firstOffset() <= one.getValue().firstOffset()
-                    && position.nextOffset() >= one.getValue().nextOffset())) {
+            if (old.state().positions().entrySet().stream()
+                    .allMatch(one -> rebuilt.positions().get(one.getKey()) instanceof Position position
+                            && position.gaps().isEmpty()
+                            && position.firstOffset() <= one.getValue().firstOffset()
+                            && position.nextOffset() >= one.getValue().nextOffset())) {
                 return 0;
             }
             long expiredBeforeMs = rebuilt.forgotten().expiredBeforeMs();

@@ -1,20 +1,19 @@
 package io.barnabas.tables;
 
 import io.barnabas.net.common.text.Causes;
-import io.barnabas.net.schema.format.typed.TypedValue;
-import io.barnabas.tables.rules.Columns;
-import java.util.Optional;
-import io.barnabas.net.schema.format.Candidates;
-import io.barnabas.net.schema.format.json.TypedJson;
-import io.barnabas.net.schema.format.SchemaException;
-import java.nio.ByteBuffer;
 import io.barnabas.net.feature.table.shared.Notice;
-import org.jspecify.annotations.Nullable;
-import io.barnabas.tables.rules.LogRecord;
+import io.barnabas.net.schema.format.Candidates;
+import io.barnabas.net.schema.format.SchemaException;
+import io.barnabas.net.schema.format.json.TypedJson;
+import io.barnabas.net.schema.format.typed.TypedValue;
 import io.barnabas.net.schema.format.typed.Typing;
-
 import io.barnabas.tables.Schemas.Found;
 import io.barnabas.tables.Schemas.Parsed;
+import io.barnabas.tables.rules.Columns;
+import io.barnabas.tables.rules.LogRecord;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The result of decoding a key or a value. Not even a fault in a library may stop a table, so a failure is a result too.
@@ -23,7 +22,11 @@ import io.barnabas.tables.Schemas.Parsed;
  * @param error why they are not, or why the value may be wrong; null for bytes that have no known format
  * @param notice what {@code status} reports for the error; null if the bytes are neither JSON nor of a known schema
  */
-record Decoded(@Nullable TypedValue value, Columns.Version schema, @Nullable String error, @Nullable Notice notice) {
+record Decoded(
+        @Nullable TypedValue value,
+        Columns.Version schema,
+        @Nullable String error,
+        @Nullable Notice notice) {
     /** Decoded, a value takes many times its size. */
     static final int MAX_BYTES = 4 << 20;
 
@@ -50,13 +53,16 @@ record Decoded(@Nullable TypedValue value, Columns.Version schema, @Nullable Str
         }
         return choice.schema()
                 .map(one -> of(one.version(), payload, () -> one.schema().decodeTyped(payload, typing)))
-                .orElseGet(() -> failed(choice.ambiguity().orElse(found.absence()), choice.ambiguity().isPresent() ? Notice.OMITTED_VALUES : null));
+                .orElseGet(() -> failed(
+                        choice.ambiguity().orElse(found.absence()),
+                        choice.ambiguity().isPresent() ? Notice.OMITTED_VALUES : null));
     }
 
     /** Decodes bytes without a schema id, if they look like JSON. */
     static Decoded ofJson(LogRecord record, ByteBuffer bytes, Typing typing) {
         // Kafka Connect's schemas have no versions, so the newest record has the newest.
-        Columns.Version schema = typing.readsConnect() ? new Columns.Version(null, Math.max(1, record.timestampMs())) : NO_SCHEMA;
+        Columns.Version schema =
+                typing.readsConnect() ? new Columns.Version(null, Math.max(1, record.timestampMs())) : NO_SCHEMA;
         return looksLikeJson(bytes) ? of(schema, bytes, () -> TypedJson.decode(bytes, typing)) : RAW;
     }
 
@@ -76,7 +82,8 @@ record Decoded(@Nullable TypedValue value, Columns.Version schema, @Nullable Str
 
     private static Decoded of(Columns.Version schema, ByteBuffer payload, Decoding decoding) {
         if (payload.remaining() > MAX_BYTES) {
-            return new Decoded(null, schema, "values of more than " + MAX_BYTES + " bytes are not decoded", Notice.OMITTED_VALUES);
+            return new Decoded(
+                    null, schema, "values of more than " + MAX_BYTES + " bytes are not decoded", Notice.OMITTED_VALUES);
         }
         try {
             return new Decoded(decoding.run(), schema, null, null);

@@ -1,21 +1,21 @@
 package io.barnabas.tables;
 
+import io.barnabas.net.common.text.Causes;
+import io.barnabas.net.feature.table.shared.ConverterMessages;
+import io.barnabas.net.feature.table.shared.ConverterMessages.Outcome;
+import io.barnabas.net.feature.table.shared.TableState;
+import io.barnabas.net.feature.table.shared.TableStore;
+import io.barnabas.net.feature.table.shared.TableStore.StoredBuild;
+import io.barnabas.tables.rules.ErasedRecords;
+import io.barnabas.tables.rules.FileFacts;
+import io.barnabas.tables.rules.Rewrite;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.Map;
-import io.barnabas.net.feature.table.shared.ConverterMessages;
 import java.util.TreeMap;
-import java.util.ArrayList;
-import io.barnabas.net.feature.table.shared.TableStore;
-import io.barnabas.net.feature.table.shared.ConverterMessages.Outcome;
-import io.barnabas.net.common.text.Causes;
-import io.barnabas.tables.rules.FileFacts;
-import java.io.IOException;
-import io.barnabas.tables.rules.Rewrite;
-import io.barnabas.net.feature.table.shared.TableState;
-import java.util.List;
-import io.barnabas.tables.rules.ErasedRecords;
-import io.barnabas.net.feature.table.shared.TableStore.StoredBuild;
 
 /** Takes the erased records out of a table's files. Each step stores how far it has come, and no file is merged meanwhile. */
 record Erasure(ConversionContext context, TableVersion table, ErasedRecords erased) {
@@ -24,7 +24,7 @@ record Erasure(ConversionContext context, TableVersion table, ErasedRecords eras
     boolean rewrite() throws IOException {
         TableState.Forgotten before = table.state().forgotten();
         requireListed(table.state(), erased);
-if (before.erasure() == erased.number()) {
+        if (before.erasure() == erased.number()) {
             return true;
         }
         // New files have no erased row, so an erasure that has begun is finished before the next one begins.
@@ -34,7 +34,8 @@ if (before.erasure() == erased.number()) {
         rewriter.files().forEach(file -> files.put(file.name().toString(), file));
         long deadlineNs = System.nanoTime() + Merger.MAX_TIME.toNanos();
         String checked = "";
-        for (Map.Entry<String, FileFacts> file : files.tailMap(before.checkedFile() + "\0").entrySet()) {
+        for (Map.Entry<String, FileFacts> file :
+                files.tailMap(before.checkedFile() + "\0").entrySet()) {
             if (rewriter.hasErasedRow(file.getValue())) {
                 rewriter.run(new Rewrite.Copy(file.getValue()));
             }
@@ -43,7 +44,8 @@ if (before.erasure() == erased.number()) {
                 break;
             }
         }
-        TableState.Forgotten after = new TableState.Forgotten(before.expiredBeforeMs(), checked.isEmpty() ? number : before.erasure(), number, checked);
+        TableState.Forgotten after = new TableState.Forgotten(
+                before.expiredBeforeMs(), checked.isEmpty() ? number : before.erasure(), number, checked);
         table.publish(rewriter.apply().orElse(table.state()).with(next -> next.forgotten = after));
         return after.erasure() == erased.number();
     }
@@ -56,8 +58,9 @@ if (before.erasure() == erased.number()) {
     }
 
     private static IOException lost(String topic) {
-        return new IOException(ConverterMessages.ERASED + topic + " at storage.url is missing or outdated; restore it, or repeat each"
-                + " 'barnabas table erase " + topic + "'");
+        return new IOException(
+                ConverterMessages.ERASED + topic + " at storage.url is missing or outdated; restore it, or repeat each"
+                        + " 'barnabas table erase " + topic + "'");
     }
 
     /** Carries out all erasures in all builds of a topic, until no file has their rows. */
@@ -90,8 +93,10 @@ if (before.erasure() == erased.number()) {
                     tables.add(TableVersion.read(context, build));
                 }
             } catch (IOException e) {
-                throw new IOException("table " + name + " cannot be read, so only 'barnabas table delete " + name
-                        + "' would remove its rows: " + Causes.message(e), e);
+                throw new IOException(
+                        "table " + name + " cannot be read, so only 'barnabas table delete " + name
+                                + "' would remove its rows: " + Causes.message(e),
+                        e);
             }
         }
         return tables;

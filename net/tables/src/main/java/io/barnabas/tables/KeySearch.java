@@ -1,40 +1,39 @@
 package io.barnabas.tables;
 
-import java.util.Set;
-import io.barnabas.tables.rules.ColumnTypes;
-import io.barnabas.net.common.text.Words;
-import io.barnabas.tasks.Waits;
-import java.util.HashMap;
-import java.nio.charset.StandardCharsets;
-import org.apache.iceberg.Schema;
-import java.util.Optional;
-import io.barnabas.net.schema.format.typed.DataType.Scalar;
-import io.barnabas.tables.rules.KafkaColumn;
-import java.util.Map;
-import io.barnabas.net.schema.format.SchemaException;
-import io.barnabas.net.feature.table.shared.ConverterMessages;
-import java.util.stream.Stream;
-import io.barnabas.log.tier.StoredPartition;
-import java.io.UncheckedIOException;
-import java.util.HashSet;
-import io.barnabas.net.schema.format.typed.TypedValue;
-import java.io.IOException;
-import org.apache.iceberg.DataFile;
-import java.time.Duration;
-import io.barnabas.net.schema.format.json.TypedJson;
-import java.util.List;
-import io.barnabas.tables.rules.Cursor;
-import io.barnabas.tables.rules.ErasedRecords;
-import java.nio.ByteBuffer;
 import io.barnabas.log.store.ObjectStore;
-import io.barnabas.tables.rules.LogRecord;
-import io.barnabas.tables.rules.RowKey;
+import io.barnabas.log.tier.StoredPartition;
 import io.barnabas.log.tier.rules.Manifest;
-import io.barnabas.net.schema.format.typed.Typing;
-
+import io.barnabas.net.common.text.Words;
+import io.barnabas.net.feature.table.shared.ConverterMessages;
 import io.barnabas.net.feature.table.shared.ConverterMessages.Found;
 import io.barnabas.net.feature.table.shared.ConverterMessages.Search;
+import io.barnabas.net.schema.format.SchemaException;
+import io.barnabas.net.schema.format.json.TypedJson;
+import io.barnabas.net.schema.format.typed.DataType.Scalar;
+import io.barnabas.net.schema.format.typed.TypedValue;
+import io.barnabas.net.schema.format.typed.Typing;
+import io.barnabas.tables.rules.ColumnTypes;
+import io.barnabas.tables.rules.Cursor;
+import io.barnabas.tables.rules.ErasedRecords;
 import io.barnabas.tables.rules.ErasedRecords.Entry;
+import io.barnabas.tables.rules.KafkaColumn;
+import io.barnabas.tables.rules.LogRecord;
+import io.barnabas.tables.rules.RowKey;
+import io.barnabas.tasks.Waits;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.iceberg.DataFile;
+import org.apache.iceberg.Schema;
 
 /** Finds the records of a key in the uploaded log and in all tables of a topic. The key is stored nowhere. */
 final class KeySearch {
@@ -76,8 +75,13 @@ final class KeySearch {
         }
         Optional<ObjectStore.Versioned> stored = context.stores().log().get(ConverterMessages.ERASED + context.topic());
         ErasedRecords before = context.erasedIn(stored);
-        byte[] after = ErasedRecords.encode(Math.max(number, before.number()) + 1, Stream.concat(kept(before), found.stream()));
-        return new Found(found.size(), inLog, after, stored.map(ObjectStore.Versioned::version).orElse(null));
+        byte[] after = ErasedRecords.encode(
+                Math.max(number, before.number()) + 1, Stream.concat(kept(before), found.stream()));
+        return new Found(
+                found.size(),
+                inLog,
+                after,
+                stored.map(ObjectStore.Versioned::version).orElse(null));
     }
 
     /** The user's text may be the bytes of the key, its decoded value as JSON, or a decoded string without quotes. */
@@ -85,7 +89,8 @@ final class KeySearch {
         LogRecord record = new LogRecord(0, -1, bytes, null, List.of(), 0, null);
         identities.add(ByteBuffer.wrap(RowKey.ofBytes(bytes)));
         identities.add(ByteBuffer.wrap(keys.of(record, bytes, true).identity()));
-        identities.add(ByteBuffer.wrap(RowKey.ofValue(Scalar.STRING, StandardCharsets.UTF_8.decode(bytes.duplicate()))));
+        identities.add(
+                ByteBuffer.wrap(RowKey.ofValue(Scalar.STRING, StandardCharsets.UTF_8.decode(bytes.duplicate()))));
         try {
             TypedValue json = TypedJson.decode(bytes, Typing.KEY);
             if (json.isComplete()) {
@@ -98,7 +103,9 @@ final class KeySearch {
 
     private boolean matches(LogRecord record) throws IOException {
         return record.key() instanceof ByteBuffer key
-                && (key.equals(bytes) || identities.contains(ByteBuffer.wrap(keys.of(record, key, true).identity())));
+                && (key.equals(bytes)
+                        || identities.contains(
+                                ByteBuffer.wrap(keys.of(record, key, true).identity())));
     }
 
     private void add(Entry entry) {
@@ -108,12 +115,18 @@ final class KeySearch {
     }
 
     private IOException tooMany() {
-        return new IOException("a topic can have " + ErasedRecords.MAX_RECORDS + " erased records that its log or its backup still has");
+        return new IOException("a topic can have " + ErasedRecords.MAX_RECORDS
+                + " erased records that its log or its backup still has");
     }
 
     private void searchLog(int partition, long end) throws IOException {
         StoredPartition stored = context.partition(partition);
-        if (!Waits.IO.until(UPLOAD_TIMEOUT, UPLOAD_PAUSE, () -> stored.manifestWithoutSegments().filter(head -> head.endOffset() >= end).isPresent())) {
+        if (!Waits.IO.until(
+                UPLOAD_TIMEOUT,
+                UPLOAD_PAUSE,
+                () -> stored.manifestWithoutSegments()
+                        .filter(head -> head.endOffset() >= end)
+                        .isPresent())) {
             throw new IOException("partition " + partition + " is not uploaded up to offset " + end + " after "
                     + Words.duration(UPLOAD_TIMEOUT) + "; its uploads may be behind, or a transaction may be open");
         }
@@ -121,7 +134,8 @@ final class KeySearch {
         Manifest manifest = new UploadedLog(stored).manifest();
         long start = manifest.segments().isEmpty()
                 ? manifest.startOffset()
-                : Math.min(manifest.startOffset(), manifest.segments().getFirst().fromOffset());
+                : Math.min(
+                        manifest.startOffset(), manifest.segments().getFirst().fromOffset());
         starts.put(partition, start);
         UploadedLog.readAll(stored, Cursor.at(start), end, record -> {
             if (matches(record)) {
@@ -135,7 +149,10 @@ final class KeySearch {
         for (int attempt = 1; ; attempt++) {
             try {
                 TableVersion table = TableVersion.read(
-                        context, context.tables().build(context.topic(), opened.build().number()).orElse(opened.build()));
+                        context,
+                        context.tables()
+                                .build(context.topic(), opened.build().number())
+                                .orElse(opened.build()));
                 table.publish(table.state());
                 return table;
             } catch (IOException e) {
@@ -159,7 +176,8 @@ final class KeySearch {
                     return;
                 }
                 if ((keepsLatest && identities.contains(ByteBuffer.wrap(RowKey.identityOf(KafkaColumn.sortKey(row)))))
-                        || matches(new LogRecord(offset, -1, KafkaColumn.key(row), null, KafkaColumn.headers(row), 0, null))) {
+                        || matches(new LogRecord(
+                                offset, -1, KafkaColumn.key(row), null, KafkaColumn.headers(row), 0, null))) {
                     add(Entry.of(row));
                 }
             });
@@ -171,9 +189,12 @@ final class KeySearch {
         if (before.entries().count() + found.size() <= ErasedRecords.MAX_RECORDS) {
             return before.entries();
         }
-        List<Entry> needed = before.entries().filter(entry -> entry.offset() >= starts.getOrDefault(entry.partition(), 0L)).toList();
+        List<Entry> needed = before.entries()
+                .filter(entry -> entry.offset() >= starts.getOrDefault(entry.partition(), 0L))
+                .toList();
         if (needed.size() + found.size() > ErasedRecords.MAX_RECORDS
-                || Erasure.openAll(context).stream().anyMatch(table -> table.state().forgotten().erasure() < before.number())) {
+                || Erasure.openAll(context).stream()
+                        .anyMatch(table -> table.state().forgotten().erasure() < before.number())) {
             throw tooMany();
         }
         return needed.stream();

@@ -1,27 +1,26 @@
 package io.barnabas.tables;
 
-import java.util.Set;
-import java.util.HashMap;
-import java.util.Deque;
-import java.util.stream.LongStream;
-import java.util.Optional;
-import java.util.UUID;
-import io.barnabas.tables.rules.KafkaColumn;
-import java.util.Map;
-import org.apache.iceberg.StructLike;
-import java.util.Objects;
-import io.barnabas.log.tier.StoredPartition;
-import io.barnabas.tables.rules.RowDigest;
-import java.util.ArrayDeque;
-import java.io.IOException;
-import io.barnabas.tables.rules.Cursor;
-import org.jspecify.annotations.Nullable;
-import java.nio.ByteBuffer;
-import java.util.HashSet;
-import io.barnabas.tables.rules.LogRecord;
-import io.barnabas.tables.rules.RowKey;
-
 import com.google.common.hash.Hashing;
+import io.barnabas.log.tier.StoredPartition;
+import io.barnabas.tables.rules.Cursor;
+import io.barnabas.tables.rules.KafkaColumn;
+import io.barnabas.tables.rules.LogRecord;
+import io.barnabas.tables.rules.RowDigest;
+import io.barnabas.tables.rules.RowKey;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.LongStream;
+import org.apache.iceberg.StructLike;
+import org.jspecify.annotations.Nullable;
 
 /** Compares a table of mode latest with the last record of each key. Many keys take several passes, each for a part of them. */
 final class LatestComparison {
@@ -39,7 +38,11 @@ final class LatestComparison {
     private long others;
 
     /** @param digest null for a tombstone */
-    private record Last(int partition, long offset, long timestampMs, @Nullable Long digest) {}
+    private record Last(
+            int partition,
+            long offset,
+            long timestampMs,
+            @Nullable Long digest) {}
 
     /** The keys whose hash has a remainder. */
     private record Part(long divisor, long remainder) {
@@ -70,13 +73,15 @@ final class LatestComparison {
     }
 
     private static UUID hash(byte[] identity) {
-        ByteBuffer bytes = ByteBuffer.wrap(Hashing.murmur3_128().hashBytes(identity).asBytes());
+        ByteBuffer bytes =
+                ByteBuffer.wrap(Hashing.murmur3_128().hashBytes(identity).asBytes());
         return new UUID(bytes.getLong(), bytes.getLong());
     }
 
     private Optional<UUID> keyOf(LogRecord record, Part part) throws IOException {
         return record.key() instanceof ByteBuffer key && keys.size() + changed.size() <= MAX_KEYS
-                ? Optional.of(hash(rows.keys().of(record, key, false).identity())).filter(part::has)
+                ? Optional.of(hash(rows.keys().of(record, key, false).identity()))
+                        .filter(part::has)
                 : Optional.empty();
     }
 
@@ -86,15 +91,31 @@ final class LatestComparison {
         changed.clear();
         for (int partition : verification.offsets.keySet()) {
             verification.readLog(partition, record -> {
-                if (keyOf(record, part).orElse(null) instanceof UUID key && rows.of(partition, record) instanceof StructLike row) {
-                    Last last = new Last(partition, record.offset(), KafkaColumn.timestampMs(row), KafkaColumn.key(row) == null ? null : digest.of(row));
+                if (keyOf(record, part).orElse(null) instanceof UUID key
+                        && rows.of(partition, record) instanceof StructLike row) {
+                    Last last = new Last(
+                            partition,
+                            record.offset(),
+                            KafkaColumn.timestampMs(row),
+                            KafkaColumn.key(row) == null ? null : digest.of(row));
                     // Partitions are read in their order, which decides between equal timestamps.
-                    keys.merge(key, last, (old, _) -> old.partition() == partition || old.timestampMs() <= last.timestampMs() ? last : old);
+                    keys.merge(
+                            key,
+                            last,
+                            (old, _) -> old.partition() == partition || old.timestampMs() <= last.timestampMs()
+                                    ? last
+                                    : old);
                 }
             });
             StoredPartition stored = verification.context.partition(partition);
-            Cursor unread = Cursor.at(Objects.requireNonNull(verification.state.positions().get(partition)).nextOffset());
-            UploadedLog.readAll(stored, unread, new UploadedLog(stored).manifest().endOffset(), record -> keyOf(record, part).ifPresent(changed::add));
+            Cursor unread = Cursor.at(
+                    Objects.requireNonNull(verification.state.positions().get(partition))
+                            .nextOffset());
+            UploadedLog.readAll(
+                    stored,
+                    unread,
+                    new UploadedLog(stored).manifest().endOffset(),
+                    record -> keyOf(record, part).ifPresent(changed::add));
         }
         return keys.size() + changed.size() <= MAX_KEYS;
     }
@@ -122,7 +143,8 @@ final class LatestComparison {
         long offset = KafkaColumn.offset(row);
         boolean isItsRecord = last != null && last.partition() == partition && last.offset() == offset;
         // The record of a key that has moved may have expired, while an older one has not.
-        boolean mayBeNewer = last == null || (last.partition() != partition && last.timestampMs() <= KafkaColumn.timestampMs(row));
+        boolean mayBeNewer =
+                last == null || (last.partition() != partition && last.timestampMs() <= KafkaColumn.timestampMs(row));
         if (!isItsRecord && (hasChanged || (mayBeNewer && !verification.isCompared(row)))) {
             others++;
             return;

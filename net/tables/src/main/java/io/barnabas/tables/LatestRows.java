@@ -1,33 +1,31 @@
 package io.barnabas.tables;
 
-import java.util.Set;
-import java.util.SortedMap;
-import org.apache.iceberg.Schema;
-import io.barnabas.tables.rules.KafkaColumn;
+import com.google.common.collect.Lists;
+import com.google.protobuf.ByteString;
+import io.barnabas.log.tier.rules.TransferWindow;
+import io.barnabas.net.feature.table.shared.Notice;
 import io.barnabas.tables.parquet.KeyPages;
 import io.barnabas.tables.parquet.RowReader;
-import org.apache.iceberg.StructLike;
-import java.util.Comparator;
-import io.barnabas.net.feature.table.shared.Notice;
-import org.roaringbitmap.RoaringBitmap;
-import java.util.stream.Stream;
-import java.util.EnumSet;
-import java.util.TreeMap;
+import io.barnabas.tables.parquet.RowWriter;
+import io.barnabas.tables.rules.FileFacts;
+import io.barnabas.tables.rules.KafkaColumn;
+import io.barnabas.tables.rules.RowKey;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
-import io.barnabas.tables.rules.FileFacts;
-import java.io.IOException;
-import org.apache.iceberg.DataFile;
+import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
-import io.barnabas.tables.parquet.RowWriter;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.apache.iceberg.DataFile;
 import org.apache.iceberg.RowDelta;
-import io.barnabas.tables.rules.RowKey;
-import io.barnabas.log.tier.rules.TransferWindow;
-
-import com.google.common.collect.Lists;
-
-import com.google.protobuf.ByteString;
+import org.apache.iceberg.Schema;
+import org.apache.iceberg.StructLike;
+import org.jspecify.annotations.Nullable;
+import org.roaringbitmap.RoaringBitmap;
 
 /**
  * Keeps one row for each key. It sorts the new rows, searches their keys in the table's files, and deletes the rows that they
@@ -95,7 +93,8 @@ final class LatestRows implements RowSink {
     }
 
     private boolean replaces(byte[] later, byte[] earlier) {
-        if (RowKey.partition(later) != RowKey.partition(earlier) && context.settings().compacts()) {
+        if (RowKey.partition(later) != RowKey.partition(earlier)
+                && context.settings().compacts()) {
             notices.add(Notice.MOVED_KEYS);
         }
         return RowKey.replaces(later, earlier);
@@ -128,11 +127,17 @@ final class LatestRows implements RowSink {
                 .toList();
         for (DataFile file : files) {
             FileFacts.Keys range = stored.factsOf(file).keys();
-            List<Change> open = changes.subList(firstBeyond(changes, range.lowest(), -1), firstBeyond(changes, range.highest(), 0)).stream()
+            List<Change> open = changes
+                    .subList(firstBeyond(changes, range.lowest(), -1), firstBeyond(changes, range.highest(), 0))
+                    .stream()
                     .filter(change -> change.liveFile == null)
                     .toList();
             if (!open.isEmpty()) {
-                search(file, RoaringBitmap.or(stored.deletedIn(file), deletes.getOrDefault(file.location(), new RoaringBitmap())), open);
+                search(
+                        file,
+                        RoaringBitmap.or(
+                                stored.deletedIn(file), deletes.getOrDefault(file.location(), new RoaringBitmap())),
+                        open);
             }
         }
     }
@@ -141,7 +146,9 @@ final class LatestRows implements RowSink {
     private static int firstBeyond(List<Change> changes, ByteString bound, int result) {
         byte[] key = bound.toByteArray();
         List<byte[]> keys = Lists.transform(changes, change -> change.entry.key());
-        return -Collections.binarySearch(keys, key, (one, _) -> Integer.signum(RowKey.compare(one, key)) > result ? 1 : -1) - 1;
+        return -Collections.binarySearch(
+                        keys, key, (one, _) -> Integer.signum(RowKey.compare(one, key)) > result ? 1 : -1)
+                - 1;
     }
 
     private void search(DataFile file, RoaringBitmap deleted, List<Change> open) throws IOException {
@@ -165,7 +172,7 @@ final class LatestRows implements RowSink {
 
     @Override
     public List<DataFile> files() {
-return added;
+        return added;
     }
 
     @Override

@@ -1,14 +1,14 @@
 package io.barnabas.tables;
 
-import java.io.IOException;
-import io.barnabas.tables.rules.Rewrite;
 import io.barnabas.net.feature.table.shared.TableState;
-import java.time.Duration;
-import io.barnabas.tables.rules.KeyMergeRule;
-import java.util.List;
 import io.barnabas.tables.parquet.RowReader;
 import io.barnabas.tables.rules.ErasedRecords;
+import io.barnabas.tables.rules.KeyMergeRule;
 import io.barnabas.tables.rules.MergeRule;
+import io.barnabas.tables.rules.Rewrite;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
 
 /** Rewrites the files that {@link MergeRule} or {@link KeyMergeRule} selects. */
 record Merger(ConversionContext context, TableVersion table, ErasedRecords erased) {
@@ -28,7 +28,8 @@ record Merger(ConversionContext context, TableVersion table, ErasedRecords erase
         long nowMs = context.order().nowMs();
         long expiredBeforeMs = context.expiredBeforeMs(table.state());
         long tombstonesFromMs = isComplete ? nowMs - TOMBSTONE_KEPT.toMillis() : Long.MIN_VALUE;
-        Rewriter rewriter = new Rewriter(context, table, new Rewriter.Omissions(erased, expiredBeforeMs, tombstonesFromMs));
+        Rewriter rewriter =
+                new Rewriter(context, table, new Rewriter.Omissions(erased, expiredBeforeMs, tombstonesFromMs));
         List<Rewrite> due = table.state().keepsLatest()
                 ? KeyMergeRule.due(rewriter.files(), tombstonesFromMs, context.today())
                 : MergeRule.due(rewriter.files(), expiredBeforeMs, nowMs);

@@ -1,23 +1,22 @@
 package io.barnabas.tables;
 
-import java.util.UUID;
-import org.apache.iceberg.Schema;
-import java.util.HexFormat;
-import org.apache.iceberg.StructLike;
-import java.util.Objects;
-import java.util.ArrayList;
-import io.barnabas.tables.rules.FileFacts;
-import java.io.IOException;
-import org.apache.iceberg.DataFile;
-import org.apache.iceberg.FileFormat;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import org.apache.iceberg.DataFiles;
 import io.barnabas.tables.parquet.RowWriter;
-import io.barnabas.tables.rules.FileName;
-import org.apache.iceberg.PartitionSpec;
-
 import io.barnabas.tables.parquet.RowWriter.Layout;
+import io.barnabas.tables.rules.FileFacts;
+import io.barnabas.tables.rules.FileName;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import org.apache.iceberg.DataFile;
+import org.apache.iceberg.DataFiles;
+import org.apache.iceberg.FileFormat;
+import org.apache.iceberg.PartitionSpec;
+import org.apache.iceberg.Schema;
+import org.apache.iceberg.StructLike;
+import org.jspecify.annotations.Nullable;
 
 /** Writes and uploads data files, one at a time. No reader sees them until a version has them. */
 final class NewFiles {
@@ -33,7 +32,14 @@ final class NewFiles {
 
     /** Begins a new run, if the layout is sorted. See {@link FileName} for the day. */
     NewFiles(TableVersion table, Layout layout, long day) {
-        this(table, layout, day, layout == Layout.UNSORTED ? "" : HexFormat.of().toHexDigits(UUID.randomUUID().getLeastSignificantBits()), 0);
+        this(
+                table,
+                layout,
+                day,
+                layout == Layout.UNSORTED
+                        ? ""
+                        : HexFormat.of().toHexDigits(UUID.randomUUID().getLeastSignificantBits()),
+                0);
     }
 
     NewFiles(TableVersion table, Layout layout, long day, String run, int firstPart) {
@@ -70,7 +76,7 @@ final class NewFiles {
     }
 
     List<DataFile> finished() {
-return finished;
+        return finished;
     }
 
     /** Uploads the open file, and returns all files so far. */

@@ -1,10 +1,9 @@
 package io.barnabas.tables;
 
-import java.util.Map;
-
 import io.barnabas.net.feature.table.shared.ConverterMessages;
 import io.barnabas.net.feature.table.shared.ConverterMessages.Answer;
 import java.io.IOException;
+import java.util.Map;
 
 /** The node that has given the present order. */
 interface Node {
@@ -12,7 +11,8 @@ interface Node {
 
     /** Fails unless the order still holds, and the cluster owns the remote storage. */
     default void requirePermission(boolean deletes, Map<Integer, Long> readFrom) throws IOException {
-        String refusal = ask(new ConverterMessages.Permission(deletes, readFrom)).refusal();
+        String refusal =
+                ask(new ConverterMessages.Permission(deletes, readFrom)).refusal();
         if (!refusal.isEmpty()) {
             throw new IOException(refusal);
         }

@@ -1,30 +1,29 @@
 package io.barnabas.tables;
 
-import java.util.SortedMap;
-import java.util.HashMap;
-import org.apache.avro.util.Utf8;
-import java.nio.charset.StandardCharsets;
-import org.apache.iceberg.Schema;
-import java.util.UUID;
-import io.barnabas.tables.parquet.RowReader;
-import java.util.Map;
-import org.apache.iceberg.StructLike;
-import org.roaringbitmap.RoaringBitmap;
-import org.apache.iceberg.MetadataColumns;
-import java.util.TreeMap;
-import java.util.ArrayList;
-import org.apache.iceberg.FileMetadata;
-import java.io.IOException;
-import org.apache.iceberg.FileFormat;
-import java.util.List;
-import io.barnabas.tables.parquet.RowWriter;
 import io.barnabas.log.store.ObjectStore;
-import org.apache.iceberg.Metrics;
-import org.apache.iceberg.DeleteFile;
+import io.barnabas.tables.parquet.RowReader;
+import io.barnabas.tables.parquet.RowWriter;
 import io.barnabas.tables.rules.FileName;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import org.apache.avro.util.Utf8;
+import org.apache.iceberg.DeleteFile;
+import org.apache.iceberg.FileFormat;
+import org.apache.iceberg.FileMetadata;
+import org.apache.iceberg.MetadataColumns;
+import org.apache.iceberg.Metrics;
 import org.apache.iceberg.PartitionSpec;
-
+import org.apache.iceberg.Schema;
+import org.apache.iceberg.StructLike;
 import org.apache.iceberg.data.GenericRecord;
+import org.roaringbitmap.RoaringBitmap;
 
 /** Reads and writes Iceberg's files of position deletes. The positions are grouped by the addresses of their data files. */
 public final class PositionDeletes {
@@ -39,12 +38,15 @@ public final class PositionDeletes {
         Map<String, RoaringBitmap> positions = new HashMap<>();
         RowReader.Rows rows = file.open(SCHEMA);
         for (StructLike row = rows.next(); row != null; row = rows.next()) {
-            positions.computeIfAbsent(row.get(0, String.class), _ -> new RoaringBitmap()).add(Math.toIntExact(row.get(1, Long.class)));
+            positions
+                    .computeIfAbsent(row.get(0, String.class), _ -> new RoaringBitmap())
+                    .add(Math.toIntExact(row.get(1, Long.class)));
         }
         return positions;
     }
 
-    static List<DeleteFile> write(TableVersion table, long day, SortedMap<String, RoaringBitmap> positions) throws IOException {
+    static List<DeleteFile> write(TableVersion table, long day, SortedMap<String, RoaringBitmap> positions)
+            throws IOException {
         List<DeleteFile> files = new ArrayList<>();
         SortedMap<String, RoaringBitmap> some = new TreeMap<>();
         long count = 0;
@@ -60,8 +62,8 @@ public final class PositionDeletes {
         return files;
     }
 
-    private static DeleteFile writeOne(TableVersion table, long day, SortedMap<String, RoaringBitmap> positions, long count)
-            throws IOException {
+    private static DeleteFile writeOne(
+            TableVersion table, long day, SortedMap<String, RoaringBitmap> positions, long count) throws IOException {
         RowWriter writer = new RowWriter(SCHEMA, RowWriter.Layout.DELETES);
         GenericRecord row = GenericRecord.create(SCHEMA);
         for (Map.Entry<String, RoaringBitmap> one : positions.entrySet()) {
@@ -77,7 +79,11 @@ public final class PositionDeletes {
         int path = MetadataColumns.DELETE_FILE_PATH.fieldId();
         // With these bounds, a reader loads it only for the data files between them.
         Metrics metrics = new Metrics(
-                count, null, null, null, null,
+                count,
+                null,
+                null,
+                null,
+                null,
                 Map.of(path, StandardCharsets.UTF_8.encode(positions.firstKey())),
                 Map.of(path, StandardCharsets.UTF_8.encode(positions.lastKey())));
         return FileMetadata.deleteFileBuilder(PartitionSpec.unpartitioned())

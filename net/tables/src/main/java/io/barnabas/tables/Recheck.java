@@ -1,19 +1,19 @@
 package io.barnabas.tables;
 
+import io.barnabas.log.tier.rules.Manifest;
 import io.barnabas.net.feature.table.shared.TableState.Position;
-import java.util.SortedMap;
-import java.util.HashMap;
-import org.roaringbitmap.longlong.Roaring64Bitmap;
-import java.io.IOException;
-import org.apache.iceberg.DataFile;
-import java.util.Optional;
-import io.barnabas.tables.rules.KafkaColumn;
 import io.barnabas.tables.rules.Cursor;
+import io.barnabas.tables.rules.KafkaColumn;
+import java.io.IOException;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.apache.iceberg.DataFile;
 import org.apache.iceberg.RowDelta;
 import org.roaringbitmap.RoaringBitmap;
-import io.barnabas.log.tier.rules.Manifest;
-import java.util.TreeMap;
+import org.roaringbitmap.longlong.Roaring64Bitmap;
 
 /**
  * Deletes the rows of keys whose tombstones compaction has removed before they were read. Compaction removes a record only for a
@@ -35,7 +35,8 @@ record Recheck(ConversionContext context, TableVersion table) {
         long deadlineNs = System.nanoTime() + Merger.MAX_TIME.toNanos();
         for (Map.Entry<Integer, Position> entry : positions.entrySet()) {
             Position position = entry.getValue();
-            if (position.recheckFrom() instanceof Long from && (scanned.isEmpty() || System.nanoTime() - deadlineNs < 0)) {
+            if (position.recheckFrom() instanceof Long from
+                    && (scanned.isEmpty() || System.nanoTime() - deadlineNs < 0)) {
                 scan(entry.getKey(), position, from, deadlineNs).ifPresent(done -> {
                     scanned.put(entry.getKey(), done);
                     long next = done.range().nextOffset();
@@ -56,7 +57,8 @@ record Recheck(ConversionContext context, TableVersion table) {
         UploadedLog log = new UploadedLog(context.partition(partition));
         Manifest manifest = log.manifest();
         if (manifest.endOffset() != position.nextOffset()
-                && (manifest.endOffset() < position.nextOffset() || !manifest.rewrittenAfter(position.readMs()).isEmpty())) {
+                && (manifest.endOffset() < position.nextOffset()
+                        || !manifest.rewrittenAfter(position.readMs()).isEmpty())) {
             return Optional.empty();
         }
         Cursor cursor = Cursor.at(Math.max(from, manifest.startOffset()));
@@ -74,8 +76,11 @@ record Recheck(ConversionContext context, TableVersion table) {
         SortedMap<String, RoaringBitmap> deletes = new TreeMap<>();
         for (DataFile file : files.data()) {
             files.read(file, KafkaColumn.OWN_FIELDS, (row, position, isDeleted) -> {
-                if (!isDeleted && scanned.get(KafkaColumn.partition(row)) instanceof Scanned log && log.lacks(KafkaColumn.offset(row))) {
-                    deletes.computeIfAbsent(file.location(), _ -> new RoaringBitmap()).add(position);
+                if (!isDeleted
+                        && scanned.get(KafkaColumn.partition(row)) instanceof Scanned log
+                        && log.lacks(KafkaColumn.offset(row))) {
+                    deletes.computeIfAbsent(file.location(), _ -> new RoaringBitmap())
+                            .add(position);
                 }
             });
         }

@@ -1,18 +1,17 @@
 package io.barnabas.tables;
 
-import io.barnabas.net.schema.format.typed.TypedValue;
-import io.barnabas.tables.rules.Columns;
-import java.io.IOException;
-import java.util.Optional;
-import io.barnabas.net.schema.format.typed.DataType.Scalar;
-import org.jspecify.annotations.Nullable;
-import java.nio.ByteBuffer;
+import com.google.protobuf.ByteString;
 import io.barnabas.net.schema.format.SchemaId;
+import io.barnabas.net.schema.format.typed.DataType.Scalar;
+import io.barnabas.net.schema.format.typed.TypedValue;
+import io.barnabas.net.schema.format.typed.Typing;
+import io.barnabas.tables.rules.Columns;
 import io.barnabas.tables.rules.LogRecord;
 import io.barnabas.tables.rules.RowKey;
-import io.barnabas.net.schema.format.typed.Typing;
-
-import com.google.protobuf.ByteString;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Decodes the keys of records. */
 record RecordKeys(Schemas schemas) {
@@ -40,18 +39,23 @@ record RecordKeys(Schemas schemas) {
         Decoded decoded = Decoded.RAW;
         if (framed.isEmpty()) {
             decoded = Decoded.ofJson(record, bytes, Typing.KEY);
-        } else if (schemas.withId(record, true, framed.get().id()) instanceof Schemas.Found found && (found.isOwn() || takesAnySchema)) {
+        } else if (schemas.withId(record, true, framed.get().id()) instanceof Schemas.Found found
+                && (found.isOwn() || takesAnySchema)) {
             decoded = Decoded.with(found, framed.get().payload(), Typing.KEY);
         }
         if (decoded.value() instanceof TypedValue value && value.isComplete()) {
-            return new Key(RowKey.ofValue(value.type(), value.value()), RowKey.formOf(value.type()), value, decoded.schema());
+            return new Key(
+                    RowKey.ofValue(value.type(), value.value()), RowKey.formOf(value.type()), value, decoded.schema());
         }
-        return new Key(RowKey.ofBytes(bytes), 0, decoded.value() == null ? text(bytes) : decoded.value(), decoded.schema());
+        return new Key(
+                RowKey.ofBytes(bytes), 0, decoded.value() == null ? text(bytes) : decoded.value(), decoded.schema());
     }
 
     private static @Nullable TypedValue text(ByteBuffer key) {
         ByteString bytes = ByteString.copyFrom(key.duplicate());
         String text = bytes.toStringUtf8();
-        return bytes.isValidUtf8() && text.chars().noneMatch(Character::isISOControl) ? new TypedValue(Scalar.STRING, text, true) : null;
+        return bytes.isValidUtf8() && text.chars().noneMatch(Character::isISOControl)
+                ? new TypedValue(Scalar.STRING, text, true)
+                : null;
     }
 }

@@ -1,28 +1,27 @@
 package io.barnabas.tables;
 
-import io.barnabas.tables.rules.ChangeEvent;
-import io.barnabas.net.schema.format.typed.JsonTypes;
-import java.util.EnumSet;
-import java.util.ArrayList;
 import io.barnabas.net.common.text.Causes;
-import io.barnabas.net.schema.format.typed.DataType;
-import java.nio.ByteBuffer;
-import io.barnabas.net.schema.format.typed.Typing;
-import java.util.Set;
 import io.barnabas.net.common.text.Words;
-import io.barnabas.tables.rules.KafkaColumn;
-import org.apache.iceberg.StructLike;
 import io.barnabas.net.feature.table.shared.Notice;
-import io.barnabas.tables.rules.Columns;
-import java.io.IOException;
-import io.barnabas.net.schema.format.typed.TypedValue;
 import io.barnabas.net.feature.table.shared.TableState;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
+import io.barnabas.net.schema.format.typed.DataType;
+import io.barnabas.net.schema.format.typed.JsonTypes;
+import io.barnabas.net.schema.format.typed.TypedValue;
+import io.barnabas.net.schema.format.typed.Typing;
+import io.barnabas.tables.rules.ChangeEvent;
+import io.barnabas.tables.rules.Columns;
+import io.barnabas.tables.rules.KafkaColumn;
+import io.barnabas.tables.rules.KafkaColumn.Value;
 import io.barnabas.tables.rules.LogRecord;
 import io.barnabas.tables.rules.RowKey;
-
-import io.barnabas.tables.rules.KafkaColumn.Value;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import org.apache.iceberg.StructLike;
+import org.jspecify.annotations.Nullable;
 
 /** Turns the records of one order into rows. A value that cannot be decoded becomes a row with its bytes and the reason. */
 final class RecordRows {
@@ -42,7 +41,8 @@ final class RecordRows {
         this.columns = new Columns(table.columns());
         this.values = new RecordValues(
                 schemas,
-                new Typing(keepsLatest, false, JsonTypes.parse(context.settings().columns())),
+                new Typing(
+                        keepsLatest, false, JsonTypes.parse(context.settings().columns())),
                 !context.settings().valueSubject().isEmpty());
         this.keys = new RecordKeys(schemas);
         this.keyForms = new ArrayList<>(table.remarks().keyForms());
@@ -58,7 +58,9 @@ final class RecordRows {
 
     /** Adds what the records so far have shown. */
     TableState.Remarks addTo(TableState.Remarks remarks, long nowMs) {
-        return new TableState.Remarks(remarks.noticedMs(), List.copyOf(keyForms)).with(notices, nowMs).with(columns.notices(), nowMs);
+        return new TableState.Remarks(remarks.noticedMs(), List.copyOf(keyForms))
+                .with(notices, nowMs)
+                .with(columns.notices(), nowMs);
     }
 
     /**
@@ -71,7 +73,9 @@ final class RecordRows {
         Decoded decoded = record.omission() != null
                 ? Decoded.failed(record.omission(), Notice.OMITTED_VALUES)
                 : record.value() instanceof ByteBuffer bytes ? values.decode(record, bytes.slice()) : Decoded.RAW;
-        return keepsLatest ? change(partition, record, decoded) : KafkaColumn.row(partition, record, null, mapped(decoded));
+        return keepsLatest
+                ? change(partition, record, decoded)
+                : KafkaColumn.row(partition, record, null, mapped(decoded));
     }
 
     private @Nullable StructLike change(int partition, LogRecord record, Decoded decoded) throws IOException {
@@ -90,7 +94,11 @@ final class RecordRows {
         Decoded row = decoded;
         if (event instanceof ChangeEvent.Upsert(TypedValue value, boolean isPartial)) {
             row = isPartial
-                    ? new Decoded(value, decoded.schema(), "a column has " + ChangeEvent.PLACEHOLDER + " instead of its value", Notice.UNAVAILABLE_VALUES)
+                    ? new Decoded(
+                            value,
+                            decoded.schema(),
+                            "a column has " + ChangeEvent.PLACEHOLDER + " instead of its value",
+                            Notice.UNAVAILABLE_VALUES)
                     : new Decoded(value, decoded.schema(), decoded.error(), decoded.notice());
         }
         return KafkaColumn.row(partition, record, new KafkaColumn.Key(mapped(key), sortKey), mapped(row));
@@ -102,7 +110,8 @@ final class RecordRows {
                 notices.add(Notice.KEY_FORMS);
             }
             keyForms.addFirst(form);
-            keyForms.subList(Math.min(keyForms.size(), MAX_KEY_FORMS), keyForms.size()).clear();
+            keyForms.subList(Math.min(keyForms.size(), MAX_KEY_FORMS), keyForms.size())
+                    .clear();
         }
     }
 
@@ -138,6 +147,7 @@ final class RecordRows {
             notices.add(notice);
         }
         boolean keepsRaw = typed == null || !typed.isComplete() || error != null;
-        return new Value(fields, decoded.schema().id(), keepsRaw, error == null ? null : Words.shortened(error, MAX_ERROR));
+        return new Value(
+                fields, decoded.schema().id(), keepsRaw, error == null ? null : Words.shortened(error, MAX_ERROR));
     }
 }

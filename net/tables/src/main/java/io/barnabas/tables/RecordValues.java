@@ -1,20 +1,19 @@
 package io.barnabas.tables;
 
-import io.barnabas.tables.rules.AvroReadings;
-import io.barnabas.net.schema.format.typed.TypedValue;
-import java.io.IOException;
-import io.barnabas.net.schema.format.typed.Typing;
-import java.util.Optional;
-import java.util.List;
-import java.util.Objects;
-import io.barnabas.net.schema.rules.SchemaType;
-import java.nio.ByteBuffer;
 import io.barnabas.net.feature.table.shared.Notice;
 import io.barnabas.net.schema.format.SchemaId;
-import io.barnabas.tables.rules.LogRecord;
-import java.util.ArrayList;
-
+import io.barnabas.net.schema.format.typed.TypedValue;
+import io.barnabas.net.schema.format.typed.Typing;
+import io.barnabas.net.schema.rules.SchemaType;
 import io.barnabas.tables.Schemas.Found;
+import io.barnabas.tables.rules.AvroReadings;
+import io.barnabas.tables.rules.LogRecord;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 
 /** Finds the schema of a record's value, and decodes it. */
 final class RecordValues {
@@ -43,9 +42,13 @@ final class RecordValues {
             // Plain Avro can begin like an id, but plain Protobuf and JSON cannot.
             return framed.isPresent() ? plainOrFramed(record, payload, framed.get()) : plainAvro(payload);
         } else if (framed.isPresent()) {
-            return Decoded.with(schemas.withId(record, false, framed.get().id()), framed.get().payload(), typing);
+            return Decoded.with(
+                    schemas.withId(record, false, framed.get().id()),
+                    framed.get().payload(),
+                    typing);
         } else if (named != null) {
-            return Decoded.with(named, named.is(SchemaType.PROTOBUF) ? joined(FIRST_MESSAGE, payload) : payload, typing);
+            return Decoded.with(
+                    named, named.is(SchemaType.PROTOBUF) ? joined(FIRST_MESSAGE, payload) : payload, typing);
         }
         return Decoded.ofJson(record, payload, typing);
     }
@@ -53,7 +56,8 @@ final class RecordValues {
     /** Returns the versions of the subject, the newest first. */
     private List<Found> avroVersions() throws IOException {
         List<Found> versions = new ArrayList<>();
-        while (versions.size() < MAX_VERSIONS && schemas.ofSubject(versions.size()).is(SchemaType.AVRO)) {
+        while (versions.size() < MAX_VERSIONS
+                && schemas.ofSubject(versions.size()).is(SchemaType.AVRO)) {
             versions.add(schemas.ofSubject(versions.size()));
         }
         return versions;
@@ -72,7 +76,8 @@ final class RecordValues {
             } else if (chosen.value() instanceof TypedValue newer
                     && reading.value() instanceof TypedValue older
                     && !AvroReadings.agree(newer, older)) {
-                String error = "the columns may be wrong: the schema with id " + reading.schema().id() + " finds other values in these bytes";
+                String error = "the columns may be wrong: the schema with id "
+                        + reading.schema().id() + " finds other values in these bytes";
                 return new Decoded(newer, chosen.schema(), error, Notice.AMBIGUOUS_AVRO);
             }
         }
@@ -90,7 +95,9 @@ final class RecordValues {
             return byId.schemas().all().findAny().isPresent() ? Decoded.with(byId, framed.payload(), typing) : plain;
         }
         for (Found version : avroVersions()) {
-            if (framed.id().equals(new SchemaId.Numeric(version.only().orElseThrow().source().id()))
+            if (framed.id()
+                            .equals(new SchemaId.Numeric(
+                                    version.only().orElseThrow().source().id()))
                     && Decoded.with(version, framed.payload().slice(), typing).value() != null) {
                 return Decoded.failed(
                         "the value is valid both as plain Avro and with the schema " + framed.id()
@@ -102,6 +109,9 @@ final class RecordValues {
     }
 
     private static ByteBuffer joined(ByteBuffer first, ByteBuffer second) {
-        return ByteBuffer.allocate(first.remaining() + second.remaining()).put(first.duplicate()).put(second.duplicate()).flip();
+        return ByteBuffer.allocate(first.remaining() + second.remaining())
+                .put(first.duplicate())
+                .put(second.duplicate())
+                .flip();
     }
 }

@@ -1,44 +1,43 @@
 package io.barnabas.tables;
 
-import java.util.Optional;
-import org.apache.iceberg.Schema;
-import java.util.LinkedHashMap;
-import java.util.function.Predicate;
-import java.util.Map;
-import java.util.Comparator;
-import java.util.Objects;
-import java.util.Iterator;
-import java.util.stream.Collectors;
-import java.util.ArrayList;
-import java.util.Collections;
-import io.barnabas.tables.rules.Rewrite;
+import io.barnabas.net.feature.table.shared.TableState;
+import io.barnabas.tables.parquet.RowReader;
+import io.barnabas.tables.parquet.RowWriter.Layout;
 import io.barnabas.tables.rules.ErasedRecords;
-import java.nio.ByteBuffer;
-import java.util.Arrays;
-import org.apache.iceberg.DeleteFile;
-import org.apache.iceberg.RewriteFiles;
-import java.util.Set;
-import java.util.SortedMap;
-import java.util.HashMap;
+import io.barnabas.tables.rules.FileFacts;
+import io.barnabas.tables.rules.FileName;
 import io.barnabas.tables.rules.KafkaColumn;
 import io.barnabas.tables.rules.KeyMergeRule;
-import org.apache.iceberg.util.ByteBuffers;
-import io.barnabas.tables.parquet.RowReader;
-import java.util.PriorityQueue;
-import org.apache.iceberg.StructLike;
-import org.roaringbitmap.RoaringBitmap;
-import java.util.TreeMap;
-import io.barnabas.tables.rules.FileFacts;
-import java.io.IOException;
-import org.apache.iceberg.DataFile;
-import io.barnabas.net.feature.table.shared.TableState;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import org.apache.iceberg.RowDelta;
 import io.barnabas.tables.rules.MergeRule;
-import io.barnabas.tables.rules.FileName;
-
-import io.barnabas.tables.parquet.RowWriter.Layout;
+import io.barnabas.tables.rules.Rewrite;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.apache.iceberg.DataFile;
+import org.apache.iceberg.DeleteFile;
+import org.apache.iceberg.RewriteFiles;
+import org.apache.iceberg.RowDelta;
+import org.apache.iceberg.Schema;
+import org.apache.iceberg.StructLike;
+import org.apache.iceberg.util.ByteBuffers;
+import org.jspecify.annotations.Nullable;
+import org.roaringbitmap.RoaringBitmap;
 
 /**
  * Carries out rewrites, and makes one snapshot of them. It reads the files and not the log, so rows stay as they are when records
@@ -126,7 +125,10 @@ final class Rewriter {
             case Rewrite.Drop drop -> drop.files().forEach(this::drop);
             case Rewrite.Copy(FileFacts file) -> {
                 FileName name = file.name();
-                merge(List.of(List.of(file)), new NewFiles(table, layout(name.isSorted()), dayOf(List.of(file)), name.run(), name.part()), 1);
+                merge(
+                        List.of(List.of(file)),
+                        new NewFiles(table, layout(name.isSorted()), dayOf(List.of(file)), name.run(), name.part()),
+                        1);
             }
             case Rewrite.Sort sort -> sort(sort.files());
             case Rewrite.Merge merge -> merge(withinHeap(merge.runs()));
@@ -158,7 +160,9 @@ final class Rewriter {
     }
 
     private long dayOf(List<FileFacts> inputs) {
-        return keepsLatest ? context.today() : inputs.stream().mapToLong(file -> file.name().day()).max().orElseThrow();
+        return keepsLatest
+                ? context.today()
+                : inputs.stream().mapToLong(file -> file.name().day()).max().orElseThrow();
     }
 
     private byte[] keyOf(StructLike row) {
@@ -241,16 +245,23 @@ final class Rewriter {
     private void merge(List<List<FileFacts>> runs) throws IOException {
         List<FileFacts> inputs = runs.stream().flatMap(List::stream).toList();
         boolean hasKeys = inputs.stream().anyMatch(FileFacts::hasKeys);
-        long bytes = inputs.stream().mapToLong(file -> (long) (file.size() * (1 - (double) file.deleted() / file.rows()))).sum();
+        long bytes = inputs.stream()
+                .mapToLong(file -> (long) (file.size() * (1 - (double) file.deleted() / file.rows())))
+                .sum();
         int ranges = keepsLatest ? KeyMergeRule.keyRanges(bytes) : hasKeys ? MergeRule.keyRanges(bytes) : 1;
         merge(runs, new NewFiles(table, layout(hasKeys), dayOf(inputs)), ranges);
     }
 
     private void merge(List<List<FileFacts>> runs, NewFiles output, int ranges) throws IOException {
-        PriorityQueue<Input> inputs = new PriorityQueue<>(Comparator.comparing(input -> input.key, Arrays::compareUnsigned));
+        PriorityQueue<Input> inputs =
+                new PriorityQueue<>(Comparator.comparing(input -> input.key, Arrays::compareUnsigned));
         long rows = 0;
         for (List<FileFacts> run : runs) {
-            rows += run.stream().mapToLong(file -> file.rows() - file.deleted() + (keepsLatest ? file.keys().nulls() : 0)).sum();
+            rows += run.stream()
+                    .mapToLong(file -> file.rows()
+                            - file.deleted()
+                            + (keepsLatest ? file.keys().nulls() : 0))
+                    .sum();
             Input input = new Input(run);
             if (input.advance()) {
                 inputs.add(input);
@@ -269,7 +280,9 @@ final class Rewriter {
     private void write(StructLike row, NewFiles output, long rowsPerFile, boolean mayCut) throws IOException {
         output.add(schema, row);
         if (keepsLatest && KafkaColumn.key(row) == null) {
-            tally.deletes.computeIfAbsent(output.location(), _ -> new RoaringBitmap()).add((int) output.rows() - 1);
+            tally.deletes
+                    .computeIfAbsent(output.location(), _ -> new RoaringBitmap())
+                    .add((int) output.rows() - 1);
         }
         if (output.rows() >= rowsPerFile || (mayCut && output.size() >= FileFacts.TARGET_BYTES * 3 / 2)) {
             output.finish();
@@ -282,7 +295,7 @@ final class Rewriter {
         for (boolean hasMore = input.advance(); hasMore; ) {
             StructLike row = input.row();
             buffer.add(FileFacts.dayOf(KafkaColumn.timestampMs(row)), input.key, row);
-hasMore = input.advance();
+            hasMore = input.advance();
             if (!hasMore || buffer.isFull()) {
                 writeDays(buffer, dayOf(inputs));
             }
@@ -290,14 +303,19 @@ hasMore = input.advance();
     }
 
     private void writeDays(SortBuffer buffer, long writtenDay) throws IOException {
-        Map<Long, List<SortBuffer.Entry>> days = buffer.drain(Comparator.comparing(SortBuffer.Entry::key, Arrays::compareUnsigned)).stream()
-                .collect(Collectors.groupingBy(SortBuffer.Entry::day));
+        Map<Long, List<SortBuffer.Entry>> days =
+                buffer.drain(Comparator.comparing(SortBuffer.Entry::key, Arrays::compareUnsigned)).stream()
+                        .collect(Collectors.groupingBy(SortBuffer.Entry::day));
         for (List<SortBuffer.Entry> day : days.values()) {
             boolean hasKeys = day.getLast().key().length > 0;
             long bytes = day.stream().mapToLong(entry -> entry.row().length).sum() / COMPRESSION;
             NewFiles output = new NewFiles(table, Layout.SORTED, writtenDay);
             for (SortBuffer.Entry entry : day) {
-                write(buffer.rowOf(entry), output, Math.ceilDiv(day.size(), hasKeys ? MergeRule.keyRanges(bytes) : 1), false);
+                write(
+                        buffer.rowOf(entry),
+                        output,
+                        Math.ceilDiv(day.size(), hasKeys ? MergeRule.keyRanges(bytes) : 1),
+                        false);
             }
             tally.added.addAll(output.finish());
         }
@@ -319,7 +337,9 @@ hasMore = input.advance();
             table.apply(delta);
         } else {
             // Readers of changes skip such a snapshot.
-            RewriteFiles rewrite = table.table().newRewrite().validateFromSnapshot(table.current().currentSnapshot().snapshotId());
+            RewriteFiles rewrite = table.table()
+                    .newRewrite()
+                    .validateFromSnapshot(table.current().currentSnapshot().snapshotId());
             removed.forEach(rewrite::deleteFile);
             oldDeletes.forEach(rewrite::deleteFile);
             added.forEach(rewrite::addFile);
@@ -336,14 +356,16 @@ hasMore = input.advance();
     private List<DeleteFile> replacedDeleteFiles() {
         Set<String> gone = removed.stream().map(DataFile::location).collect(Collectors.toSet());
         Predicate<DeleteFile> isSmall = file -> file.recordCount() < PositionDeletes.FULL_POSITIONS / 2;
-        boolean mergesSmall = files.deleteFiles().keySet().stream().filter(isSmall).count() >= SMALL_DELETE_FILES;
+        boolean mergesSmall =
+                files.deleteFiles().keySet().stream().filter(isSmall).count() >= SMALL_DELETE_FILES;
         List<DeleteFile> replaced = new ArrayList<>();
         files.deleteFiles().forEach((file, positions) -> {
             if ((mergesSmall && isSmall.test(file)) || !Collections.disjoint(gone, positions.keySet())) {
                 replaced.add(file);
                 positions.forEach((location, rows) -> {
                     if (!gone.contains(location)) {
-                        deletes.computeIfAbsent(location, _ -> new RoaringBitmap()).or(rows);
+                        deletes.computeIfAbsent(location, _ -> new RoaringBitmap())
+                                .or(rows);
                     }
                 });
             }

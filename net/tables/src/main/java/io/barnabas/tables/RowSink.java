@@ -1,12 +1,12 @@
 package io.barnabas.tables;
 
-import java.util.Set;
-import java.util.List;
-import org.apache.iceberg.StructLike;
 import io.barnabas.net.feature.table.shared.Notice;
 import java.io.IOException;
+import java.util.List;
+import java.util.Set;
 import org.apache.iceberg.DataFile;
 import org.apache.iceberg.Schema;
+import org.apache.iceberg.StructLike;
 
 /** Stores the rows of one conversion. */
 interface RowSink {
@@ -14,7 +14,7 @@ interface RowSink {
     void add(Schema schema, StructLike row) throws IOException;
 
     /** The files that it has uploaded. */
-List<DataFile> files();
+    List<DataFile> files();
 
     /** Adds a snapshot with all rows. Returns false if they change nothing. */
     boolean apply() throws IOException;

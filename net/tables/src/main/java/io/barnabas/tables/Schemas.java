@@ -1,22 +1,22 @@
 package io.barnabas.tables;
 
-import io.barnabas.net.schema.format.ParsedSchema;
+import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.common.text.Words;
-import java.util.HashMap;
-import java.util.Optional;
-import io.barnabas.net.schema.format.Candidates;
+import io.barnabas.net.feature.table.shared.ConverterMessages.Answer;
 import io.barnabas.net.feature.table.shared.ConverterMessages.SchemaQuestion;
-import io.barnabas.net.schema.rules.Resolver;
-import java.util.Map;
+import io.barnabas.net.schema.format.Candidates;
+import io.barnabas.net.schema.format.ParsedSchema;
 import io.barnabas.net.schema.format.SchemaException;
 import io.barnabas.net.schema.format.SchemaId;
-import io.barnabas.net.feature.table.shared.ConverterMessages.Answer;
-import io.barnabas.net.common.text.Causes;
+import io.barnabas.net.schema.rules.Resolver;
+import io.barnabas.net.schema.rules.SchemaType;
 import io.barnabas.tables.rules.Columns;
+import io.barnabas.tables.rules.LogRecord;
 import java.io.IOException;
 import java.time.Duration;
-import io.barnabas.net.schema.rules.SchemaType;
-import io.barnabas.tables.rules.LogRecord;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
 
 /** The schemas that the node has named during one order, parsed. */
 final class Schemas {
@@ -89,10 +89,12 @@ final class Schemas {
     private Found parsed(Answer answer) {
         try {
             Candidates<Parsed> parsed = answer.schemas()
-                    .parse(source -> new Parsed(source, context.parsers().parse(source.type(), source.text(), source.references())));
+                    .parse(source -> new Parsed(
+                            source, context.parsers().parse(source.type(), source.text(), source.references())));
             return new Found(parsed, answer.absence(), answer.mayArrive(), answer.isOwn());
         } catch (SchemaException e) {
-            return new Found(Candidates.of(Optional.empty()), "the schema is not valid: " + Causes.message(e), false, false);
+            return new Found(
+                    Candidates.of(Optional.empty()), "the schema is not valid: " + Causes.message(e), false, false);
         }
     }
 }

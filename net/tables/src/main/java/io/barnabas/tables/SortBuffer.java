@@ -2,20 +2,19 @@ package io.barnabas.tables;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import org.apache.iceberg.avro.AvroSchemaUtil;
-import org.apache.iceberg.Schema;
-import java.util.List;
-import org.apache.iceberg.StructLike;
-import org.jspecify.annotations.Nullable;
-import java.util.Comparator;
 import java.util.ArrayList;
-
+import java.util.Comparator;
+import java.util.List;
 import org.apache.avro.io.BinaryDecoder;
 import org.apache.avro.io.BinaryEncoder;
 import org.apache.avro.io.DecoderFactory;
 import org.apache.avro.io.EncoderFactory;
+import org.apache.iceberg.Schema;
+import org.apache.iceberg.StructLike;
+import org.apache.iceberg.avro.AvroSchemaUtil;
 import org.apache.iceberg.avro.InternalReader;
 import org.apache.iceberg.avro.InternalWriter;
+import org.jspecify.annotations.Nullable;
 
 /** Rows of one schema that wait to be sorted. They are kept as Avro, because objects would take five times the heap. */
 final class SortBuffer {

@@ -1,12 +1,11 @@
 package io.barnabas.tables;
 
-import java.util.Map;
-
 import io.barnabas.log.store.ObjectStore;
 import io.barnabas.net.feature.table.shared.TableStore;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.apache.iceberg.ManifestFile;
 import org.apache.iceberg.Snapshot;
@@ -74,9 +73,9 @@ record Sweeper(ConversionContext context, TableVersion table) {
                 if (read.add(manifest.path())) {
                     keys.remove(io.keyOf(manifest.path()));
                     table.forEachFile(List.of(manifest), file -> keys.remove(io.keyOf(file.location())));
-}
-}
-}
-return keys;
-}
+                }
+            }
+        }
+        return keys;
+    }
 }

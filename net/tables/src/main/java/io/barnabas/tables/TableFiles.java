@@ -1,31 +1,30 @@
 package io.barnabas.tables;
 
-import java.util.Set;
-import java.util.HashMap;
-import java.util.Optional;
-import java.util.LinkedHashMap;
-import org.apache.iceberg.Schema;
-import io.barnabas.tables.rules.KafkaColumn;
-import io.barnabas.tables.parquet.RowReader;
-import java.util.Map;
-import org.apache.iceberg.StructLike;
-import java.util.Objects;
-import org.roaringbitmap.RoaringBitmap;
-import java.util.ArrayList;
-import io.barnabas.tables.rules.FileFacts;
-import java.io.IOException;
-import org.apache.iceberg.DataFile;
-import java.util.List;
-import org.apache.iceberg.Snapshot;
-import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
-import java.nio.ByteBuffer;
-import org.apache.iceberg.DeleteFile;
-import io.barnabas.tables.rules.FileName;
-
 import com.google.protobuf.ByteString;
+import io.barnabas.tables.parquet.RowReader;
+import io.barnabas.tables.rules.FileFacts;
+import io.barnabas.tables.rules.FileName;
+import io.barnabas.tables.rules.KafkaColumn;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.apache.iceberg.DataFile;
+import org.apache.iceberg.DeleteFile;
+import org.apache.iceberg.Schema;
+import org.apache.iceberg.Snapshot;
+import org.apache.iceberg.StructLike;
 import org.apache.iceberg.types.Conversions;
 import org.apache.iceberg.types.Types;
+import org.jspecify.annotations.Nullable;
+import org.roaringbitmap.RoaringBitmap;
 
 /** The data files of a table's present snapshot, with their deleted rows. */
 final class TableFiles {
@@ -47,9 +46,11 @@ final class TableFiles {
         if (snapshot == null) {
             return;
         }
-        table.forEachFile(snapshot.dataManifests(table.io()), file -> data.add((DataFile) file.copyWithStats(USED_STATISTICS)));
+        table.forEachFile(
+                snapshot.dataManifests(table.io()), file -> data.add((DataFile) file.copyWithStats(USED_STATISTICS)));
         List<DeleteFile> deletes = new ArrayList<>();
-        table.forEachFile(snapshot.deleteManifests(table.io()), file -> deletes.add((DeleteFile) file.copyWithoutStats()));
+        table.forEachFile(
+                snapshot.deleteManifests(table.io()), file -> deletes.add((DeleteFile) file.copyWithoutStats()));
         table.requireWhole(snapshot);
         for (DeleteFile file : deletes) {
             Map<String, RoaringBitmap> positions = cache.deletes.getIfPresent(file.location());
@@ -58,7 +59,8 @@ final class TableFiles {
                 cache.deletes.put(file.location(), positions);
             }
             deleteFiles.put(file, positions);
-            positions.forEach((location, rows) -> deleted.computeIfAbsent(location, _ -> new RoaringBitmap()).or(rows));
+            positions.forEach((location, rows) ->
+                    deleted.computeIfAbsent(location, _ -> new RoaringBitmap()).or(rows));
         }
     }
 
@@ -100,14 +102,18 @@ final class TableFiles {
         FileFacts.Times times = nulls(file, KafkaColumn.ERROR_ID).isEmpty()
                 ? FileFacts.Times.UNKNOWN
                 : new FileFacts.Times(
-                        nulls(file, KafkaColumn.TIMESTAMP_ID).orElse(0L) > 0 ? -1 : timeIn(file.lowerBounds()), timeIn(file.upperBounds()));
+                        nulls(file, KafkaColumn.TIMESTAMP_ID).orElse(0L) > 0 ? -1 : timeIn(file.lowerBounds()),
+                        timeIn(file.upperBounds()));
         return new FileFacts(
                 FileName.parse(file.location()),
                 FileFacts.size(file.fileSizeInBytes(), file.splitOffsets().size()),
                 file.recordCount(),
                 deletedIn(file).getLongCardinality(),
                 times,
-                new FileFacts.Keys(nulls(file, KafkaColumn.KEY_ID).orElse(0L), sortKeyIn(file.lowerBounds()), sortKeyIn(file.upperBounds())));
+                new FileFacts.Keys(
+                        nulls(file, KafkaColumn.KEY_ID).orElse(0L),
+                        sortKeyIn(file.lowerBounds()),
+                        sortKeyIn(file.upperBounds())));
     }
 
     /** Returns the rows with an error; 0 for a file from release 0.4.0. */
@@ -127,7 +133,8 @@ final class TableFiles {
 
     private ByteString sortKeyIn(Map<Integer, ByteBuffer> bounds) {
         return table.state().keepsLatest()
-                ? ByteString.copyFrom(Objects.requireNonNull(bounds.get(KafkaColumn.SORT_KEY_ID)).duplicate())
+                ? ByteString.copyFrom(Objects.requireNonNull(bounds.get(KafkaColumn.SORT_KEY_ID))
+                        .duplicate())
                 : ByteString.EMPTY;
     }
 }

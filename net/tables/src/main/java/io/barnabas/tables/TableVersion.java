@@ -1,34 +1,24 @@
 package io.barnabas.tables;
 
-import org.apache.iceberg.LocationProviders;
-
-import java.util.Set;
-import io.barnabas.net.common.config.TopicConfigs;
-import io.barnabas.net.feature.table.shared.TableState.Position;
-import java.util.Optional;
-import io.barnabas.tables.parquet.RowReader;
-import org.jspecify.annotations.Nullable;
-import io.barnabas.tables.rules.EarlierStates;
-import io.barnabas.net.feature.table.shared.Notice;
-import org.apache.iceberg.RowDelta;
-import org.apache.iceberg.ContentFile;
-import io.barnabas.log.tier.StoredPartition;
-import io.barnabas.tables.rules.FileName;
-
-import org.apache.iceberg.ManifestContent;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.ByteBufferBackedInputStream;
 import io.barnabas.log.store.ObjectStore;
+import io.barnabas.log.tier.StoredPartition;
 import io.barnabas.net.admin.field.ReportJson;
 import io.barnabas.net.admin.message.TableMessages.Totals;
+import io.barnabas.net.common.config.TopicConfigs;
 import io.barnabas.net.feature.table.shared.Column;
 import io.barnabas.net.feature.table.shared.ConverterMessages;
+import io.barnabas.net.feature.table.shared.Notice;
 import io.barnabas.net.feature.table.shared.TableState;
+import io.barnabas.net.feature.table.shared.TableState.Position;
 import io.barnabas.net.feature.table.shared.TableStore;
 import io.barnabas.net.feature.table.shared.TableStore.StoredBuild;
+import io.barnabas.tables.parquet.RowReader;
 import io.barnabas.tables.rules.ColumnTypes;
+import io.barnabas.tables.rules.EarlierStates;
+import io.barnabas.tables.rules.FileName;
 import io.barnabas.tables.rules.KafkaColumn;
 import io.barnabas.tables.rules.VersionRules;
 import java.io.IOException;
@@ -37,15 +27,21 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.apache.iceberg.BaseTable;
+import org.apache.iceberg.ContentFile;
 import org.apache.iceberg.ExpireSnapshots;
+import org.apache.iceberg.LocationProviders;
+import org.apache.iceberg.ManifestContent;
 import org.apache.iceberg.ManifestFile;
 import org.apache.iceberg.ManifestFiles;
 import org.apache.iceberg.ManifestReader;
 import org.apache.iceberg.PartitionSpec;
+import org.apache.iceberg.RowDelta;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.SnapshotSummary;
@@ -58,6 +54,7 @@ import org.apache.iceberg.TableOperations;
 import org.apache.iceberg.TableProperties;
 import org.apache.iceberg.io.LocationProvider;
 import org.apache.iceberg.util.JsonUtil;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One version of a table, and the changes that will make the next. Iceberg's commits only change this object. {@link #publish}
@@ -119,7 +116,10 @@ final class TableVersion implements TableOperations {
                         new TreeMap<>(),
                         "",
                         List.of(),
-                        columns, context.settings().mode(), TableState.Remarks.NONE.with(inherited, context.nowMs()), TableState.Forgotten.NOTHING));
+                        columns,
+                        context.settings().mode(),
+                        TableState.Remarks.NONE.with(inherited, context.nowMs()),
+                        TableState.Forgotten.NOTHING));
         table.publish(table.state);
         return table;
     }
@@ -147,10 +147,15 @@ final class TableVersion implements TableOperations {
         }
         TableState state = TableState.of(metadata.properties());
         if (!state.topic().equals(build.topic())) {
-            throw new IOException("topic '" + state.topic() + "' has the same directory in table.url, whose file system ignores case");
+            throw new IOException("topic '" + state.topic()
+                    + "' has the same directory in table.url, whose file system ignores case");
         }
         return new TableVersion(
-                context, build, metadata, EarlierStates.converted(state, !context.settings().valueSubject().isEmpty(), context.nowMs()));
+                context,
+                build,
+                metadata,
+                EarlierStates.converted(
+                        state, !context.settings().valueSubject().isEmpty(), context.nowMs()));
     }
 
     /** Iceberg refuses a commit that is older than the last one, so a clock that was ahead once would stop the table. */
@@ -193,7 +198,10 @@ final class TableVersion implements TableOperations {
 
     /** Stores a file, unless this version is outdated: its rows may have been erased since. */
     void upload(String location, ObjectStore.Content content) throws IOException {
-        if (!context.tables().build(build.topic(), build.number()).map(StoredBuild::hint).equals(Optional.of(build.hint()))) {
+        if (!context.tables()
+                .build(build.topic(), build.number())
+                .map(StoredBuild::hint)
+                .equals(Optional.of(build.hint()))) {
             throw new IOException("another process has changed the table at the same time");
         }
         files.store().put(files.keyOf(location), content);
@@ -202,7 +210,9 @@ final class TableVersion implements TableOperations {
     /** Begins a change of rows. No other snapshot can come before it, so Iceberg need not read the earlier ones. */
     RowDelta newDelta() {
         RowDelta delta = table().newRowDelta();
-        return metadata.currentSnapshot() == null ? delta : delta.validateFromSnapshot(metadata.currentSnapshot().snapshotId());
+        return metadata.currentSnapshot() == null
+                ? delta
+                : delta.validateFromSnapshot(metadata.currentSnapshot().snapshotId());
     }
 
     /** Adds a snapshot. */
@@ -214,8 +224,11 @@ final class TableVersion implements TableOperations {
 
     /** Avro takes a file that is cut off for a shorter one. The files behind the cut would be dropped, and then deleted. */
     void requireWhole(Snapshot snapshot) throws IOException {
-        long listed = snapshot.allManifests(files).stream().mapToLong(TableVersion::filesIn).sum();
-        long expected = total(snapshot, SnapshotSummary.TOTAL_DATA_FILES_PROP) + total(snapshot, SnapshotSummary.TOTAL_DELETE_FILES_PROP);
+        long listed = snapshot.allManifests(files).stream()
+                .mapToLong(TableVersion::filesIn)
+                .sum();
+        long expected = total(snapshot, SnapshotSummary.TOTAL_DATA_FILES_PROP)
+                + total(snapshot, SnapshotSummary.TOTAL_DELETE_FILES_PROP);
         if (listed != expected) {
             throw new IOException("the manifests of the table are damaged: they list " + listed + " of " + expected
                     + " files; 'barnabas table rebuild " + state.topic() + "' begins a new table");
@@ -294,7 +307,8 @@ final class TableVersion implements TableOperations {
             changed.format = Math.max(given.format(), context.order().format());
             changed.totals = totals(given);
             if (build.isReadable()) {
-                changed.checkpoints = VersionRules.checkpoints(given.checkpoints(), context.order().ownership().undoPeriod(), build.hint());
+                changed.checkpoints = VersionRules.checkpoints(
+                        given.checkpoints(), context.order().ownership().undoPeriod(), build.hint());
             }
         });
         metadata = TableMetadata.buildFrom(metadata)
@@ -318,7 +332,11 @@ final class TableVersion implements TableOperations {
             StoredPartition stored = context.partition(position.getKey());
             boolean agrees = stored.manifestWithoutSegments().isEmpty()
                     ? position.getValue().nextOffset() == 0
-                    : new UploadedLog(stored).compareWith(position.getValue(), context.settings().compacts()) == UploadedLog.Agreement.SAME;
+                    : new UploadedLog(stored)
+                                    .compareWith(
+                                            position.getValue(),
+                                            context.settings().compacts())
+                            == UploadedLog.Agreement.SAME;
             if (!agrees) {
                 ObjectStore.requireMarker(stored.store());
                 return false;
@@ -340,13 +358,15 @@ final class TableVersion implements TableOperations {
     private Totals totals(TableState next) {
         Snapshot snapshot = metadata.currentSnapshot();
         return new Totals(
-                total(snapshot, SnapshotSummary.TOTAL_RECORDS_PROP) - total(snapshot, SnapshotSummary.TOTAL_POS_DELETES_PROP),
+                total(snapshot, SnapshotSummary.TOTAL_RECORDS_PROP)
+                        - total(snapshot, SnapshotSummary.TOTAL_POS_DELETES_PROP),
                 next.totals().badRows(),
                 next.positions().values().stream()
                         .flatMap(position -> position.gaps().stream())
                         .mapToLong(gap -> gap.toOffset() - gap.fromOffset())
                         .sum(),
-                total(snapshot, SnapshotSummary.TOTAL_DATA_FILES_PROP) + total(snapshot, SnapshotSummary.TOTAL_DELETE_FILES_PROP),
+                total(snapshot, SnapshotSummary.TOTAL_DATA_FILES_PROP)
+                        + total(snapshot, SnapshotSummary.TOTAL_DELETE_FILES_PROP),
                 total(snapshot, SnapshotSummary.TOTAL_FILE_SIZE_PROP));
     }
 
@@ -378,6 +398,6 @@ final class TableVersion implements TableOperations {
     @Override
     public LocationProvider locationProvider() {
         // Iceberg asks for it, but uses it only for deletion vectors, which format 2 does not have.
-return LocationProviders.locationsFor(metadata.location(), Map.of());
+        return LocationProviders.locationsFor(metadata.location(), Map.of());
     }
 }

@@ -12,9 +12,9 @@ final class UpkeepSchedule {
     private static final int FILES_PER_MERGE = 8;
 
     /** @param retentionMs the table's {@code table.retention.ms} at that time */
-private record Sweep(long ms, long retentionMs) {}
+    private record Sweep(long ms, long retentionMs) {}
 
-private final Map<String, Sweep> sweeps = new HashMap<>();
+    private final Map<String, Sweep> sweeps = new HashMap<>();
     private final Map<String, Integer> addedFiles = new HashMap<>();
 
     /** Returns whether a sweep is due, and if so, counts it as done and makes a merge due. */

@@ -25,7 +25,7 @@ import java.util.function.BooleanSupplier;
 final class UploadedLog {
     private static final int ATTEMPTS = 5;
 
-private final StoredPartition stored;
+    private final StoredPartition stored;
     private final Manifest manifest;
     private final boolean hasLostPages;
     private final RemoteBatches batches;
@@ -66,8 +66,11 @@ private final StoredPartition stored;
     /** @param isCompacted whether compaction may change a batch at any time, so that only its leader epoch identifies it */
     Agreement compareWith(Position position, boolean isCompacted) throws IOException {
         Mark last = position.last();
-        if (last != null && last.epoch() != null && manifest.epochOf(last.offset()) > last.epoch()
-                && last.offset() < manifest.endOffset() && (isCompacted || manifest.cleanedTo() > 0)) {
+        if (last != null
+                && last.epoch() != null
+                && manifest.epochOf(last.offset()) > last.epoch()
+                && last.offset() < manifest.endOffset()
+                && (isCompacted || manifest.cleanedTo() > 0)) {
             return Agreement.DIFFERENT;
         }
         Optional<RemoteSegment> segment = Optional.ofNullable(last)
@@ -114,7 +117,7 @@ private final StoredPartition stored;
                     readChunk(chunk.get(), new AbortedLookup(batches.aborted()), segment, cursor, end, records, goesOn);
                 } else if (segment.toOffset() == segment.name().nextOffset()) {
                     cursor.noteHole();
-cursor.advanceTo(Math.min(segment.toOffset(), end));
+                    cursor.advanceTo(Math.min(segment.toOffset(), end));
                 } else {
                     seek = segment.toOffset();
                 }

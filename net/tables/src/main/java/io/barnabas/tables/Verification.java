@@ -1,29 +1,28 @@
 package io.barnabas.tables;
 
-import java.util.Map;
-import java.util.Objects;
+import com.google.common.collect.Range;
 import com.google.common.collect.RangeSet;
-import java.util.function.Consumer;
-import io.barnabas.tables.rules.ErasedRecords;
 import com.google.common.collect.TreeRangeSet;
-import io.barnabas.tables.rules.Cursor;
-import java.util.Set;
-import io.barnabas.net.common.text.Words;
-import io.barnabas.net.feature.table.shared.TableState.Position;
-import java.util.HashMap;
+import io.barnabas.log.tier.rules.Manifest;
 import io.barnabas.net.admin.message.TableMessages.Comparison;
-import io.barnabas.tables.rules.KafkaColumn;
+import io.barnabas.net.common.text.Words;
+import io.barnabas.net.feature.table.shared.TableState;
+import io.barnabas.net.feature.table.shared.TableState.Position;
 import io.barnabas.tables.parquet.RowReader;
-import org.apache.iceberg.StructLike;
-import java.util.LinkedHashSet;
-import java.util.TreeMap;
+import io.barnabas.tables.rules.Cursor;
+import io.barnabas.tables.rules.ErasedRecords;
+import io.barnabas.tables.rules.KafkaColumn;
 import io.barnabas.tables.rules.RowDigest;
 import java.io.IOException;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.apache.iceberg.DataFile;
-import io.barnabas.net.feature.table.shared.TableState;
-import io.barnabas.log.tier.rules.Manifest;
-
-import com.google.common.collect.Range;
+import org.apache.iceberg.StructLike;
 
 /** Reads every row of a table, converts the records that the log still has again, and compares the two. It changes nothing. */
 final class Verification {
@@ -45,7 +44,10 @@ final class Verification {
     Verification(ConversionContext context, int build) throws IOException {
         this.context = context;
         this.table = TableVersion.read(
-                context, context.tables().build(context.topic(), build).orElseThrow(() -> new IOException("the table was deleted")));
+                context,
+                context.tables()
+                        .build(context.topic(), build)
+                        .orElseThrow(() -> new IOException("the table was deleted")));
         this.state = table.state();
         this.erased = context.erased();
     }
@@ -61,7 +63,10 @@ final class Verification {
         }
         Counts counts = state.keepsLatest() ? new LatestComparison(this).run() : compareAppended();
         return new Comparison(
-                counts.compared(), counts.others(), state.totals().gapOffsets(), differences.stream().limit(MAX_DIFFERENCES).toList());
+                counts.compared(),
+                counts.others(),
+                state.totals().gapOffsets(),
+                differences.stream().limit(MAX_DIFFERENCES).toList());
     }
 
     private RangeSet<Long> comparedOffsets(int partition, Position position) throws IOException {
@@ -119,7 +124,8 @@ final class Verification {
             }
         }
         if (read[0] != state.totals().rows()) {
-            differences.add("the table should have " + Words.count(state.totals().rows(), "row") + ", and has " + read[0]);
+            differences.add(
+                    "the table should have " + Words.count(state.totals().rows(), "row") + ", and has " + read[0]);
         }
     }
 
@@ -160,7 +166,8 @@ final class Verification {
 
     private void compare(int partition, RowDigest ofTable, RowDigest ofLog) {
         if (ofTable.rows() != ofLog.rows()) {
-            differences.add("partition " + partition + " has " + Words.count(ofLog.rows(), "record") + " and " + Words.count(ofTable.rows(), "row"));
+            differences.add("partition " + partition + " has " + Words.count(ofLog.rows(), "record") + " and "
+                    + Words.count(ofTable.rows(), "row"));
         } else if (!ofTable.hasSameRecords(ofLog)) {
             differences.add("partition " + partition + " has rows with other offsets, timestamps, keys or headers");
         } else if (!ofTable.hasSameValues(ofLog)) {
@@ -169,7 +176,8 @@ final class Verification {
     }
 
     void noteOtherValues(int partition) {
-        differences.add("partition " + partition + " has rows with other values than its records now decode to; a schema or a"
-                + " setting may have changed since their conversion, which does not make them wrong");
+        differences.add(
+                "partition " + partition + " has rows with other values than its records now decode to; a schema or a"
+                        + " setting may have changed since their conversion, which does not make them wrong");
     }
 }

@@ -1,9 +1,8 @@
 package io.barnabas.tables;
 
-import io.barnabas.net.feature.table.shared.ConverterMessages;
-
 import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.common.text.Words;
+import io.barnabas.net.feature.table.shared.ConverterMessages;
 import io.barnabas.net.feature.table.shared.ConverterMessages.Outcome;
 import io.barnabas.net.feature.table.shared.ConverterMessages.Places;
 import io.barnabas.net.feature.table.shared.ConverterMessages.TableWork;
@@ -25,7 +24,7 @@ final class Work {
     private final Function<Places, Stores> opener;
     private final Parsers parsers = new ParserCache();
     private final FileCache cache = new FileCache();
-private final UpkeepSchedule schedule = new UpkeepSchedule();
+    private final UpkeepSchedule schedule = new UpkeepSchedule();
     private @Nullable Places places;
     private @Nullable Stores stores;
 

@@ -1,19 +1,20 @@
 package io.barnabas.tables;
 
-import io.barnabas.net.schema.rules.SchemaType;
-import java.util.stream.IntStream;
-import java.util.stream.Collectors;
-import org.junit.jupiter.api.Test;
-import org.apache.kafka.common.record.internal.SimpleRecord;
-import io.barnabas.net.feature.table.shared.Notice;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.Map;
-import java.util.List;
-import java.util.stream.Stream;
-import java.io.IOException;
-import io.barnabas.net.feature.table.shared.Column;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.net.feature.table.shared.Column;
+import io.barnabas.net.feature.table.shared.Notice;
+import io.barnabas.net.schema.rules.SchemaType;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The columns that hold a field as its schema changes, and what is reported when one column cannot hold it. */
 class ColumnsTest {
@@ -64,9 +65,14 @@ class ColumnsTest {
         avro("O", "{'name':'net','aliases':['price'],'type':'long'}");
         avro("O", "{'name':'price','type':'long'},{'name':'net','aliases':['price'],'type':'long'}");
         for (char version : order.toCharArray()) {
-            send(version - '0', List.of("{'price':10}", "{'net':10}", "{'price':12,'net':10}").get(version - '1'));
+            send(
+                    version - '0',
+                    List.of("{'price':10}", "{'net':10}", "{'price':12,'net':10}")
+                            .get(version - '1'));
         }
-        assertRows(order.chars().mapToObj(version -> version == '3' ? "{'net':10,'price':12}" : "{'net':10}").toArray(String[]::new));
+        assertRows(order.chars()
+                .mapToObj(version -> version == '3' ? "{'net':10,'price':12}" : "{'net':10}")
+                .toArray(String[]::new));
     }
 
     @Test
@@ -109,7 +115,10 @@ class ColumnsTest {
         send(id, "{'id':7,'wei':2000000000000000000}");
         send(id, "{'id':1790000000000000001,'wei':9007199254740993,'at':'1970-01-01T00:00:01Z'}");
         assertRows("{'id':7,'wei':2.0E18}", "{'id':1790000000000000001,'wei':9.007199254740992E15,'at':1000000}");
-        assertThat(rig.raws()).as("the digits that a double lacks are kept").map(String::isEmpty).containsExactly(true, false);
+        assertThat(rig.raws())
+                .as("the digits that a double lacks are kept")
+                .map(String::isEmpty)
+                .containsExactly(true, false);
         assertThat(rig.notices()).isEmpty();
     }
 
@@ -120,10 +129,11 @@ class ColumnsTest {
         sendPlain(
                 "{'id':'1790000000000000001','items':[{'price':19.9}],'qty':{'a':1},'at':'1970-01-01T00:00:01Z','zip':1234,'extra':[1]}",
                 "{'id':'none'}");
-        assertThat(rig.values()).containsExactly(
-                "{'id_2':1.0}",
-                "{'id':1790000000000000001,'items':[{'price':19.90}],'qty':{'a':1},'at':1000000,'zip':'1234','extra':'[1]'}",
-                "{'id_3':'none'}");
+        assertThat(rig.values())
+                .containsExactly(
+                        "{'id_2':1.0}",
+                        "{'id':1790000000000000001,'items':[{'price':19.90}],'qty':{'a':1},'at':1000000,'zip':'1234','extra':'[1]'}",
+                        "{'id_3':'none'}");
         assertThat(rig.notices()).containsExactly(Notice.SPLIT_FIELD);
     }
 
@@ -163,7 +173,9 @@ class ColumnsTest {
                   confluent.type.Decimal any = 2;
                   google.type.Date day = 3;
                 }""");
-        send(id, "{'price':{'value':'B88=','scale':1},'any':{'value':'B88=','scale':3},'day':{'year':1970,'month':1,'day':3}}");
+        send(
+                id,
+                "{'price':{'value':'B88=','scale':1},'any':{'value':'B88=','scale':3},'day':{'year':1970,'month':1,'day':3}}");
         assertThat(rig.notices()).isEmpty();
         send(id, "{'price':{'value':'AQ=='},'day':{'month':2,'day':29}}");
         assertRows("{'price':199.90,'any':'1.999','day':2}", "{'price':1.00}");
@@ -177,7 +189,8 @@ class ColumnsTest {
         int second = protobuf("message P { int32 amount_old = 1; int32 amount = 2; }");
         send(first, "{'amount':100}");
         Column kafka = rig.state().columns().children().getFirst();
-        Column amount = new Column(14, "amount", "int", List.of("P#1", "amount", "amount_old"), List.of(), false, List.of());
+        Column amount =
+                new Column(14, "amount", "int", List.of("P#1", "amount", "amount_old"), List.of(), false, List.of());
         TableVersion table = rig.version(rig.build());
         table.publish(table.state().with(next -> {
             next.mode = null;

@@ -1,33 +1,32 @@
 package io.barnabas.tables;
 
-import io.barnabas.net.feature.table.shared.ConverterMessages.Outcome;
-import java.util.TreeMap;
-import java.util.ArrayList;
-import java.nio.charset.StandardCharsets;
-import org.apache.kafka.common.record.internal.SimpleRecord;
-import java.nio.ByteBuffer;
-import org.junit.jupiter.params.provider.ValueSource;
-import java.util.Map;
-import java.time.Duration;
-import java.io.IOException;
-import java.io.ByteArrayInputStream;
-import org.apache.iceberg.StructLike;
-import io.barnabas.net.schema.rules.SchemaType;
-import io.barnabas.tables.parquet.RowReader;
-import org.junit.jupiter.api.Test;
-import io.barnabas.tables.rules.KafkaColumn;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.barnabas.net.feature.table.shared.ConverterMessages;
-import io.barnabas.net.feature.table.shared.TableStore;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.net.feature.table.shared.ConverterMessages;
+import io.barnabas.net.feature.table.shared.ConverterMessages.Outcome;
 import io.barnabas.net.feature.table.shared.ConverterMessages.Ownership;
-
+import io.barnabas.net.feature.table.shared.TableStore;
+import io.barnabas.net.schema.rules.SchemaType;
+import io.barnabas.tables.parquet.RowReader;
+import io.barnabas.tables.rules.KafkaColumn;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.apache.avro.file.DataFileStream;
 import org.apache.avro.generic.GenericDatumReader;
+import org.apache.iceberg.StructLike;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Retention, and the erasure of keys. */
 class ForgettingTest {
@@ -48,13 +47,16 @@ class ForgettingTest {
         for (Map.Entry<String, byte[]> object : objects.entrySet()) {
             StringBuilder text = new StringBuilder(new String(object.getValue(), StandardCharsets.ISO_8859_1));
             if (object.getKey().endsWith(".avro")) {
-                try (var entries = new DataFileStream<>(new ByteArrayInputStream(object.getValue()), new GenericDatumReader<>())) {
+                try (var entries =
+                        new DataFileStream<>(new ByteArrayInputStream(object.getValue()), new GenericDatumReader<>())) {
                     entries.forEach(text::append);
                 }
             } else if (object.getKey().endsWith(".parquet") && !object.getKey().contains(".deletes.")) {
-                RowReader.Rows rows = new RowReader(rig.files, object.getKey(), object.getValue().length).open(KafkaColumn.OWN_FIELDS);
+                RowReader.Rows rows = new RowReader(rig.files, object.getKey(), object.getValue().length)
+                        .open(KafkaColumn.OWN_FIELDS);
                 for (StructLike row = rows.next(); row != null; row = rows.next()) {
-                    text.append(KafkaColumn.key(row) instanceof ByteBuffer key ? StandardCharsets.UTF_8.decode(key) : "");
+                    text.append(
+                            KafkaColumn.key(row) instanceof ByteBuffer key ? StandardCharsets.UTF_8.decode(key) : "");
                 }
             }
             if (text.indexOf(KEY) >= 0) {
@@ -90,7 +92,9 @@ class ForgettingTest {
     @ValueSource(strings = {"append", "latest"})
     void anErasureSurvivesAKillAfterEachChangeOfTheStore(String mode) throws Exception {
         Rig prepared = withHistory(mode);
-        assertThat(objectsWithKey(prepared)).anyMatch(key -> key.endsWith(".avro")).anyMatch(key -> key.contains("/1/data/"));
+        assertThat(objectsWithKey(prepared))
+                .anyMatch(key -> key.endsWith(".avro"))
+                .anyMatch(key -> key.contains("/1/data/"));
         Map<String, byte[]> files = Map.copyOf(prepared.files.objects);
         for (int step = 1, changes = Integer.MAX_VALUE; step <= changes; step++) {
             prepared.files.objects.clear();
@@ -112,7 +116,9 @@ class ForgettingTest {
                 assertThat(isStored ? 3 : prepared.beginErasure(KEY)).isEqualTo(3);
                 finish(prepared);
             }
-            assertThat(objectsWithKey(prepared)).as("after a kill at change %d", step).isEmpty();
+            assertThat(objectsWithKey(prepared))
+                    .as("after a kill at change %d", step)
+                    .isEmpty();
         }
         prepared.files.before = _ -> {};
         prepared.convert();
@@ -143,8 +149,13 @@ class ForgettingTest {
 
     @Test
     void rowsWhoseRecordsHaveExpiredAreFoundByTheirDecodedKey() throws Exception {
-        int id = rig.register(SchemaType.AVRO, "{\"type\":\"record\",\"name\":\"K\",\"fields\":[{\"name\":\"id\",\"type\":\"int\"}]}");
-        rig.upload(0, new SimpleRecord(1, rig.encode(id, "{\"id\":7}"), Rig.utf8("a")), new SimpleRecord(1, rig.encode(id, "{\"id\":8}"), Rig.utf8("b")));
+        int id = rig.register(
+                SchemaType.AVRO,
+                "{\"type\":\"record\",\"name\":\"K\",\"fields\":[{\"name\":\"id\",\"type\":\"int\"}]}");
+        rig.upload(
+                0,
+                new SimpleRecord(1, rig.encode(id, "{\"id\":7}"), Rig.utf8("a")),
+                new SimpleRecord(1, rig.encode(id, "{\"id\":8}"), Rig.utf8("b")));
         rig.convert();
         rig.partition(0).change(manifest -> manifest.startingAt(2, 1).forgetting(1));
         assertThat(rig.beginErasure("{ \"id\": 7 }")).isOne();
@@ -182,7 +193,10 @@ class ForgettingTest {
                 }
             }
         };
-        assertThat(rig.newConverter().carryOut(rig.order(new ConverterMessages.Convert())).problem()).contains("another process");
+        assertThat(rig.newConverter()
+                        .carryOut(rig.order(new ConverterMessages.Convert()))
+                        .problem())
+                .contains("another process");
         assertThat(objectsWithKey(rig)).isEmpty();
     }
 
@@ -202,9 +216,12 @@ class ForgettingTest {
     void retentionDropsOldRowsAndTheirFilesButNotDuringAHold() throws Exception {
         long nowMs = rig.nowMs + 12 * HOUR_MS;
         rig.nowMs = nowMs;
-        rig.upload(0, Stream.of(72, 5, 1)
-                .map(hours -> new SimpleRecord(nowMs - hours * HOUR_MS, Rig.utf8(hours > 1 ? KEY : "k"), Rig.utf8(hours + " h")))
-                .toArray(SimpleRecord[]::new));
+        rig.upload(
+                0,
+                Stream.of(72, 5, 1)
+                        .map(hours -> new SimpleRecord(
+                                nowMs - hours * HOUR_MS, Rig.utf8(hours > 1 ? KEY : "k"), Rig.utf8(hours + " h")))
+                        .toArray(SimpleRecord[]::new));
         rig.upload(0, new SimpleRecord(-1, null, Rig.utf8("no time")));
         rig.retentionMs = 3 * HOUR_MS;
         rig.ownership = new Ownership(0, false, false);
@@ -217,7 +234,8 @@ class ForgettingTest {
             rig.convert();
             assertThat(rig.raws()).containsExactly("1 h", "no time");
         }
-        assertThat(objectsWithKey(rig).stream().filter(key -> key.endsWith(".parquet"))).isEmpty();
+        assertThat(objectsWithKey(rig).stream().filter(key -> key.endsWith(".parquet")))
+                .isEmpty();
         assertThat(rig.verify().differences()).isEmpty();
         rig.nowMs += 24 * HOUR_MS;
         rig.convert();

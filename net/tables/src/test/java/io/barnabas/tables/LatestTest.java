@@ -1,28 +1,29 @@
 package io.barnabas.tables;
 
-import java.util.TreeMap;
-import org.apache.kafka.common.record.TimestampType;
-import java.util.ArrayList;
-import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.apache.kafka.common.record.internal.SimpleRecord;
-import java.util.TreeSet;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.barnabas.net.feature.table.shared.Notice;
-import java.nio.ByteBuffer;
-import io.barnabas.seeds.Seeds;
-import java.util.Map;
-import java.time.Duration;
-import org.apache.kafka.common.compress.Compression;
-import java.io.IOException;
-import io.barnabas.tables.rules.ChangeEvent;
+import io.barnabas.net.feature.table.shared.TableState;
+import io.barnabas.net.feature.table.shared.TableStore;
 import io.barnabas.net.schema.rules.SchemaType;
+import io.barnabas.seeds.Seeds;
+import io.barnabas.tables.rules.ChangeEvent;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.TimestampType;
+import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MemoryRecordsBuilder;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import io.barnabas.net.feature.table.shared.TableStore;
-import io.barnabas.net.feature.table.shared.TableState;
-import java.util.List;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tables that keep one row for each key. */
 class LatestTest {
@@ -52,7 +53,8 @@ class LatestTest {
     /** Leaves only some offsets of partition 0, as compaction does. */
     private void compact(Map<Long, SimpleRecord> kept) throws IOException {
         long end = rig.partition(0).manifest().endOffset();
-        MemoryRecordsBuilder batch = MemoryRecords.builder(ByteBuffer.allocate(1_000), Compression.NONE, TimestampType.CREATE_TIME, 0);
+        MemoryRecordsBuilder batch =
+                MemoryRecords.builder(ByteBuffer.allocate(1_000), Compression.NONE, TimestampType.CREATE_TIME, 0);
         new TreeMap<>(kept).forEach(batch::appendWithOffset);
         batch.overrideLastOffset(end - 1);
         rig.partition(0).upload(List.of(batch.build().buffer()), List.of(), rig.nowMs);
@@ -77,7 +79,8 @@ class LatestTest {
                     String key = "k" + (2 * random.nextInt(2_000) + partition);
                     String value = random.nextInt(4) == 0 ? null : "v" + random.nextInt();
                     records.add(faulty.record(key, value == null ? null : "{'v':'" + value + "'}"));
-                    expected.compute(key, (_, _) -> value == null ? null : "{'_key':'" + key + "','v':'" + value + "'}");
+                    expected.compute(
+                            key, (_, _) -> value == null ? null : "{'_key':'" + key + "','v':'" + value + "'}");
                 }
                 faulty.upload(partition, records.toArray(SimpleRecord[]::new));
                 faulty.nowMs += random.nextInt(3) == 0 ? random.nextInt(30) * HOUR_MS : 1;
@@ -92,7 +95,9 @@ class LatestTest {
                 faulty.nowMs += 7 * 24 * HOUR_MS;
             }
             assertThat(faulty.verify().differences()).isEmpty();
-            assertThat(faulty.files.keys(faulty.build().directory() + TableStore.DATA)).as("deleted rows are merged away").hasSize(1);
+            assertThat(faulty.files.keys(faulty.build().directory() + TableStore.DATA))
+                    .as("deleted rows are merged away")
+                    .hasSize(1);
             assertThat(faulty.notices()).isEmpty();
         });
     }
@@ -151,9 +156,10 @@ class LatestTest {
         rig.upload(0, rig.record("a", "{'v':1}"), rig.record("b", null));
         rig.convert();
         compact(Map.of(1L, rig.record("b", "{'v':2}")));
-        assertThat(rig.verify().differences()).containsExactly(
-                "offset 0 of partition 0 has a row, and is not the last record of its key",
-                "offset 1 of partition 0 is the last record of its key, and has no row");
+        assertThat(rig.verify().differences())
+                .containsExactly(
+                        "offset 0 of partition 0 has a row, and is not the last record of its key",
+                        "offset 1 of partition 0 is the last record of its key, and has no row");
     }
 
     @Test
@@ -183,10 +189,12 @@ class LatestTest {
                   {'field':'any','type':'struct','name':'io.debezium.data.VariableScaleDecimal'},
                   {'field':'note','type':'string'}]}]},
                  'payload':{'before':null,'source':{},'op':'%s','after':%s}}""";
-        String row = "{'day':2,'at':9223372036825200000,'t':86400000000,'sum':'B88=','any':{'scale':3,'value':'B88='},'note':'%s'}";
+        String row =
+                "{'day':2,'at':9223372036825200000,'t':86400000000,'sum':'B88=','any':{'scale':3,'value':'B88='},'note':'%s'}";
         send(0, "a", event.formatted("r", row.formatted("n")));
         assertRows("{'_key':'a','day':2,'at':253402300799999999,'t':'24:00:00','sum':19.99,'any':'1.999','note':'n'}");
-        assertThat(rig.state().columns().typesByPath()).contains(Map.entry("day", "date"), Map.entry("at", "timestamp"), Map.entry("sum", "decimal(38,2)"));
+        assertThat(rig.state().columns().typesByPath())
+                .contains(Map.entry("day", "date"), Map.entry("at", "timestamp"), Map.entry("sum", "decimal(38,2)"));
         send(0, "a", event.formatted("u", row.formatted(ChangeEvent.PLACEHOLDER)));
         rig.convert();
         assertThat(rig.notices()).containsExactly(Notice.UNAVAILABLE_VALUES);

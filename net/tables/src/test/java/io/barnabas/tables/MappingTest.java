@@ -1,13 +1,12 @@
 package io.barnabas.tables;
 
-import io.barnabas.tables.rules.FileFacts;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.barnabas.net.schema.rules.SchemaType;
 import io.barnabas.seeds.Seeds;
+import io.barnabas.tables.rules.FileFacts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -57,7 +56,10 @@ class MappingTest {
     }
 
     private long days() throws IOException {
-        return rig.rows().stream().map(row -> FileFacts.dayOf(row.at("/_kafka/timestamp").asLong(-1000) / 1000)).distinct().count();
+        return rig.rows().stream()
+                .map(row -> FileFacts.dayOf(row.at("/_kafka/timestamp").asLong(-1000) / 1000))
+                .distinct()
+                .count();
     }
 
     private String columns() throws IOException {

@@ -1,18 +1,20 @@
 package io.barnabas.tables;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.net.feature.table.shared.Notice;
 import io.barnabas.net.feature.table.shared.Stage;
 import io.barnabas.net.feature.table.shared.TableStore;
-import org.junit.jupiter.api.Test;
 import java.io.IOException;
-import io.barnabas.net.feature.table.shared.Notice;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.Test;
 
 /** The replacement of one build by another. */
 class RebuildTest {
     private final Rig rig = new Rig(1);
 
     private TableStore.StoredBuild request() throws IOException {
-        TableStore.StoredBuild next = rig.tables.unused("orders", rig.tables.lineup("orders").nextNumber());
+        TableStore.StoredBuild next =
+                rig.tables.unused("orders", rig.tables.lineup("orders").nextNumber());
         rig.tables.changeStage(next, _ -> Stage.BUILDING);
         return rig.tables.commit(next, TableStore.REQUESTED);
     }

@@ -1,20 +1,12 @@
 package io.barnabas.tables;
 
-import java.util.stream.IntStream;
-import java.util.Set;
-import io.barnabas.net.feature.table.shared.Notice;
-
-import org.apache.iceberg.expressions.Expression;
-import org.apache.iceberg.Table;
-import org.apache.iceberg.Schema;
-import com.google.common.collect.Streams;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.collect.Streams;
 import io.barnabas.log.store.ObjectStore;
 import io.barnabas.log.tier.UploadedPartition;
 import io.barnabas.net.admin.message.TableMessages.Comparison;
@@ -24,6 +16,7 @@ import io.barnabas.net.feature.table.shared.ConverterMessages.Answer;
 import io.barnabas.net.feature.table.shared.ConverterMessages.Outcome;
 import io.barnabas.net.feature.table.shared.ConverterMessages.Ownership;
 import io.barnabas.net.feature.table.shared.ConverterMessages.TableWork;
+import io.barnabas.net.feature.table.shared.Notice;
 import io.barnabas.net.feature.table.shared.TableState;
 import io.barnabas.net.feature.table.shared.TableStore;
 import io.barnabas.net.schema.cache.ParserCache;
@@ -43,8 +36,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.iceberg.Schema;
 import org.apache.iceberg.StructLike;
+import org.apache.iceberg.Table;
+import org.apache.iceberg.expressions.Expression;
 import org.apache.iceberg.types.Type;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -94,7 +92,9 @@ final class Rig implements Node {
 
     @Override
     public Answer ask(ConverterMessages.Report question) {
-        if (question instanceof ConverterMessages.Permission(boolean deletes, var _) && deletes && !ownership.allowsDeletion()) {
+        if (question instanceof ConverterMessages.Permission(boolean deletes, var _)
+                && deletes
+                && !ownership.allowsDeletion()) {
             return Answer.refused("deletions are held");
         }
         if (!(question instanceof ConverterMessages.SchemaQuestion(var _, var _, Integer id, var _, int back))
@@ -108,7 +108,8 @@ final class Rig implements Node {
                 "",
                 new Candidates<>(found, List.of(), true, "two schemas"),
                 "no such schema",
-                isStandby && found.isEmpty(), true);
+                isStandby && found.isEmpty(),
+                true);
     }
 
     UploadedPartition partition(int partition) {
@@ -158,17 +159,30 @@ final class Rig implements Node {
 
     /** Returns a record of the present time. A null value makes a tombstone. */
     SimpleRecord record(String key, String json) {
-        return new SimpleRecord(nowMs, key == null ? null : utf8(key), json == null ? null : utf8(json.replace('\'', '"')));
+        return new SimpleRecord(
+                nowMs, key == null ? null : utf8(key), json == null ? null : utf8(json.replace('\'', '"')));
     }
 
     TableWork order(ConverterMessages.Job job) {
         return new TableWork(
                 new ConverterMessages.Places("", "", "id"),
                 new ConverterMessages.Topic(
-                        "orders", source, partitions,
-                        new ConverterMessages.Settings(mode, valueSubject, columns, retentionMs, compacts, Duration.ofDays(1).toMillis()),
+                        "orders",
+                        source,
+                        partitions,
+                        new ConverterMessages.Settings(
+                                mode,
+                                valueSubject,
+                                columns,
+                                retentionMs,
+                                compacts,
+                                Duration.ofDays(1).toMillis()),
                         trimmedBelow),
-                ownership, job, TableState.VERSION, nowMs, nowMs);
+                ownership,
+                job,
+                TableState.VERSION,
+                nowMs,
+                nowMs);
     }
 
     Outcome run(ConverterMessages.Job job) {
@@ -182,8 +196,10 @@ final class Rig implements Node {
     /** Searches a key and stores its records as erased, as a node does. Returns their number; -1 if the search has failed. */
     long beginErasure(String key) {
         Map<Integer, Long> ends = new HashMap<>();
-        IntStream.range(0, partitions).forEach(id -> ends.put(id, partition(id).manifest().endOffset()));
-        ConverterMessages.Found found = run(new ConverterMessages.Search(utf8(key), ends, false)).found();
+        IntStream.range(0, partitions)
+                .forEach(id -> ends.put(id, partition(id).manifest().endOffset()));
+        ConverterMessages.Found found =
+                run(new ConverterMessages.Search(utf8(key), ends, false)).found();
         if (found == null) {
             return -1;
         }
@@ -221,7 +237,13 @@ final class Rig implements Node {
 
     TableVersion version(TableStore.StoredBuild build) throws IOException {
         return TableVersion.read(
-                new ConversionContext(order(new ConverterMessages.Convert()), new Stores(log, tables), this, new ParserCache(), new FileCache()), build);
+                new ConversionContext(
+                        order(new ConverterMessages.Convert()),
+                        new Stores(log, tables),
+                        this,
+                        new ParserCache(),
+                        new FileCache()),
+                build);
     }
 
     /** Returns the rows of the newest version by partition and offset. Nulls are left out, and bytes are shown as text. */
@@ -232,7 +254,8 @@ final class Rig implements Node {
     List<ObjectNode> rows(TableVersion table) throws IOException {
         List<ObjectNode> rows = new ArrayList<>();
         Schema schema = table.current().schema();
-        new TableFiles(table, new FileCache()).readLive(schema, row -> rows.add((ObjectNode) json(schema.asStruct(), row)));
+        new TableFiles(table, new FileCache())
+                .readLive(schema, row -> rows.add((ObjectNode) json(schema.asStruct(), row)));
         rows.sort(Comparator.comparingLong(
                         (ObjectNode row) -> row.at("/_kafka/partition").asLong())
                 .thenComparingLong(row -> row.at("/_kafka/offset").asLong()));
@@ -249,9 +272,14 @@ final class Rig implements Node {
     /** Returns the part of the table's bytes that Iceberg plans to read for a filter. */
     double plannedShare(Expression filter) throws IOException {
         Table table = version(build()).table();
-        try (var some = table.newScan().filter(filter).planFiles(); var all = table.newScan().planFiles()) {
-            return (double) Streams.stream(some).mapToLong(task -> task.file().fileSizeInBytes()).sum()
-                    / Streams.stream(all).mapToLong(task -> task.file().fileSizeInBytes()).sum();
+        try (var some = table.newScan().filter(filter).planFiles();
+                var all = table.newScan().planFiles()) {
+            return (double) Streams.stream(some)
+                            .mapToLong(task -> task.file().fileSizeInBytes())
+                            .sum()
+                    / Streams.stream(all)
+                            .mapToLong(task -> task.file().fileSizeInBytes())
+                            .sum();
         }
     }
 

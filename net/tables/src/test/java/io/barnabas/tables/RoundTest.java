@@ -1,7 +1,5 @@
 package io.barnabas.tables;
 
-import io.barnabas.net.feature.table.shared.ConverterMessages;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
@@ -12,6 +10,7 @@ import io.barnabas.log.tier.rules.RemoteSegment;
 import io.barnabas.log.tier.rules.SegmentName;
 import io.barnabas.net.admin.message.TableMessages.Gap;
 import io.barnabas.net.broker.objectstore.TableSetup;
+import io.barnabas.net.feature.table.shared.ConverterMessages;
 import io.barnabas.net.feature.table.shared.ConverterMessages.Ownership;
 import io.barnabas.net.feature.table.shared.TableStore;
 import io.barnabas.net.schema.rules.SchemaType;

@@ -48,15 +48,15 @@ public final class TablesMatch extends FactChecker {
         private final TopicPartition partition;
         private final TableContent.Partition table;
         private final Set<Excuse.Kind> topicExcuses;
-private final boolean keepsLatest;
+        private final boolean keepsLatest;
         private final Map<Long, Long> logged = new HashMap<>();
         private final Map<Long, Long> rows = new HashMap<>();
 
-/** In mode latest, the offset of each key's last record. */
-private final Map<String, Long> lastOffsets = new HashMap<>();
+        /** In mode latest, the offset of each key's last record. */
+        private final Map<String, Long> lastOffsets = new HashMap<>();
 
         Comparison(Facts facts, LogContent log, TableContent content, TableContent.Partition table) {
-String topic = content.topic();
+            String topic = content.topic();
             this.facts = facts;
             this.log = log;
             this.partition = new TopicPartition(topic, table.number());
@@ -88,8 +88,8 @@ String topic = content.topic();
                         && write.topicPartition().equals(partition)
                         && !logged.containsKey(write.offset())
                         && isCertain(write)
-&& !write.isRow()
-&& facts.excuses(write).equals(Set.of(Excuse.Kind.EXPIRED))) {
+                        && !write.isRow()
+                        && facts.excuses(write).equals(Set.of(Excuse.Kind.EXPIRED))) {
                     requireRow(write, write.offset());
                 }
             }
@@ -124,7 +124,8 @@ String topic = content.topic();
             if (offset >= table.nextOffset()) {
                 return;
             }
-            if (keepsLatest && (write.is(Write.Kind.TOMBSTONE) || lastOffsets.getOrDefault(write.key(), offset) > offset)) {
+            if (keepsLatest
+                    && (write.is(Write.Kind.TOMBSTONE) || lastOffsets.getOrDefault(write.key(), offset) > offset)) {
                 return;
             }
             boolean isRow = rows.getOrDefault(offset, 0L) == write.number();

@@ -36,9 +36,8 @@ public record PlanTopic(
         if (features.contains(Feature.ORDER) && !features.contains(Feature.QUEUE)) {
             throw new IllegalArgumentException("the feature 'order' needs the feature 'queue'");
         }
-        if (features.contains(Feature.TABLE)
-                && !features.contains(Feature.TIERING)) {
-throw new IllegalArgumentException("the feature 'table' needs 'tiering'");
+        if (features.contains(Feature.TABLE) && !features.contains(Feature.TIERING)) {
+            throw new IllegalArgumentException("the feature 'table' needs 'tiering'");
         }
         RandomPlan.requireWithin("partitions", partitions, 1, 1_000);
         replicas.ifPresent(count -> RandomPlan.requireWithin("replicas", count, 1, RandomPlan.FIRST_NODES));

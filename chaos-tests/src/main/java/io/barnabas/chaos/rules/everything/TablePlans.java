@@ -31,7 +31,7 @@ final class TablePlans {
     }
 
     private static PlanTopic withTable(PlanTopic topic) {
-        if (!topic.has(PlanTopic.Feature.TIERING) ) {
+        if (!topic.has(PlanTopic.Feature.TIERING)) {
             return topic;
         }
         Set<PlanTopic.Feature> more = EnumSet.of(PlanTopic.Feature.TABLE);

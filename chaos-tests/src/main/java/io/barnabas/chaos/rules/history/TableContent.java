@@ -8,7 +8,8 @@ import java.util.List;
  * @param keepsLatest whether it has one row for each key
  * @param problem why the table has not caught up, or cannot be read; empty if neither is the case
  */
-public record TableContent(String topic, boolean keepsLatest, String problem, List<Partition> partitions) implements Fact {
+public record TableContent(String topic, boolean keepsLatest, String problem, List<Partition> partitions)
+        implements Fact {
     /**
      * The offsets that {@code table describe} reports for a partition, and the rows in the table's files.
      *

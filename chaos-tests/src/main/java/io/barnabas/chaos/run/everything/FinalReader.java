@@ -91,7 +91,8 @@ final class FinalReader {
             // Records that could not be read are not known to be lost.
             if (failures.isEmpty()) {
                 for (PlanTopic topic : plan.topicsWith(PlanTopic.Feature.TABLE)) {
-                    new TableReader(clusters.primary(), ledger, topic.name(), topic.has(PlanTopic.Feature.COMPACTION)).read(reader);
+                    new TableReader(clusters.primary(), ledger, topic.name(), topic.has(PlanTopic.Feature.COMPACTION))
+                            .read(reader);
                 }
                 ledger.note(new Fact.FinalState(queues, reader.inSync(names::contains), schemas));
                 reader.note(LogContent.Role.PRIMARY, topic -> topic, ends);

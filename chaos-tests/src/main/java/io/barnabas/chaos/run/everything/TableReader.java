@@ -1,16 +1,5 @@
 package io.barnabas.chaos.run.everything;
 
-import java.util.function.Function;
-import io.barnabas.net.feature.table.shared.Notice;
-
-import org.apache.iceberg.ContentFile;
-import org.apache.iceberg.BaseTable;
-import org.apache.iceberg.StaticTableOperations;
-import org.apache.iceberg.FileScanTask;
-import org.apache.iceberg.DeleteFile;
-import org.roaringbitmap.RoaringBitmap;
-import io.barnabas.tables.PositionDeletes;
-
 import io.barnabas.chaos.cluster.ChaosNode;
 import io.barnabas.chaos.rules.history.Excuse;
 import io.barnabas.chaos.rules.history.LogContent;
@@ -22,6 +11,8 @@ import io.barnabas.net.admin.field.ReportJson;
 import io.barnabas.net.admin.message.TableMessages;
 import io.barnabas.net.admin.message.TableMessages.Description;
 import io.barnabas.net.broker.objectstore.StorageUrl;
+import io.barnabas.net.feature.table.shared.Notice;
+import io.barnabas.tables.PositionDeletes;
 import io.barnabas.tables.parquet.RowReader;
 import io.barnabas.tables.rules.KafkaColumn;
 import java.io.IOException;
@@ -36,7 +27,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.apache.iceberg.BaseTable;
+import org.apache.iceberg.ContentFile;
+import org.apache.iceberg.DeleteFile;
+import org.apache.iceberg.FileScanTask;
+import org.apache.iceberg.StaticTableOperations;
 import org.apache.iceberg.StructLike;
 import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.TableMetadataParser;
@@ -49,6 +46,7 @@ import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
+import org.roaringbitmap.RoaringBitmap;
 
 /** Waits until the table of a topic has caught up, and records the rows of its files. */
 record TableReader(PlanSite site, PlanLedger ledger, String topic, boolean keepsLatest) {
@@ -56,7 +54,6 @@ record TableReader(PlanSite site, PlanLedger ledger, String topic, boolean keeps
     private static final Duration TIMEOUT = Duration.ofSeconds(150);
 
     private static final Duration PAUSE = Duration.ofSeconds(1);
-    
 
     void read(LogReader log) throws InterruptedException, ExecutionException {
         Map<Integer, Long> ends = stableEnds(log);
@@ -80,7 +77,8 @@ record TableReader(PlanSite site, PlanLedger ledger, String topic, boolean keeps
             }
             if (ledger.nowMs() > deadlineMs) {
                 String output = result.output().strip().replaceAll("\\s+", " ");
-                ledger.note(new TableContent(topic, keepsLatest, "does not reach the offsets " + ends + ": " + output, List.of()));
+                ledger.note(new TableContent(
+                        topic, keepsLatest, "does not reach the offsets " + ends + ": " + output, List.of()));
                 return;
             }
             Thread.sleep(PAUSE);
@@ -88,7 +86,8 @@ record TableReader(PlanSite site, PlanLedger ledger, String topic, boolean keeps
     }
 
     private static boolean asksForRebuild(Description table) {
-        return table.details() instanceof TableMessages.Details details && details.rebuild() instanceof TableMessages.Summary rebuild
+        return table.details() instanceof TableMessages.Details details
+                        && details.rebuild() instanceof TableMessages.Summary rebuild
                 ? rebuild.state().equals("unconfirmed")
                 : table.summary().problem().contains("barnabas table rebuild");
     }
@@ -111,7 +110,8 @@ record TableReader(PlanSite site, PlanLedger ledger, String topic, boolean keeps
         return table.summary().state().equals("converting")
                 && table.details() instanceof TableMessages.Details details
                 && details.rebuild() == null
-                && !details.notices().contains(Notice.RECHECKING.text(table.summary().name()))
+                && !details.notices()
+                        .contains(Notice.RECHECKING.text(table.summary().name()))
                 && table.partitions().size() >= ends.size()
                 && table.partitions().stream().allMatch(partition -> {
                     Long logEnd = partition.logEndOffset();
@@ -141,7 +141,11 @@ record TableReader(PlanSite site, PlanLedger ledger, String topic, boolean keeps
                     LogContent.records(rows.getOrDefault(partition.partition(), List.of()))));
             rows.remove(partition.partition());
         }
-        return new TableContent(topic, keepsLatest, rows.isEmpty() ? "" : "has rows of the unknown partitions " + rows.keySet(), partitions);
+        return new TableContent(
+                topic,
+                keepsLatest,
+                rows.isEmpty() ? "" : "has rows of the unknown partitions " + rows.keySet(),
+                partitions);
     }
 
     private List<LogContent.Entry> rows(String location) throws IOException {
@@ -149,19 +153,22 @@ record TableReader(PlanSite site, PlanLedger ledger, String topic, boolean keeps
         String version = Files.readString(directory.resolve("version-hint.text"));
         TableMetadata metadata =
                 TableMetadataParser.fromJson(Files.readString(directory.resolve(version + ".metadata.json")));
-        
+
         var store = StorageUrl.parse(site.tables().url()).open();
         Path root = LocalFiles.pathOf(site.tables().url());
         FileIO io = new LocalFiles();
-        Function<ContentFile<?>, RowReader> readerOf = file ->
-                new RowReader(store, root.relativize(LocalFiles.pathOf(file.location())).toString(), file.fileSizeInBytes());
+        Function<ContentFile<?>, RowReader> readerOf = file -> new RowReader(
+                store, root.relativize(LocalFiles.pathOf(file.location())).toString(), file.fileSizeInBytes());
         List<LogContent.Entry> rows = new ArrayList<>();
         // Iceberg decides which delete files apply to a data file, as it does for any reader.
-        try (var tasks = new BaseTable(new StaticTableOperations(metadata, io, null), topic).newScan().planFiles()) {
+        try (var tasks = new BaseTable(new StaticTableOperations(metadata, io, null), topic)
+                .newScan()
+                .planFiles()) {
             for (FileScanTask task : tasks) {
                 RoaringBitmap deleted = new RoaringBitmap();
                 for (DeleteFile file : task.deletes()) {
-                    deleted.or(PositionDeletes.read(readerOf.apply(file)).getOrDefault(task.file().location(), new RoaringBitmap()));
+                    deleted.or(PositionDeletes.read(readerOf.apply(file))
+                            .getOrDefault(task.file().location(), new RoaringBitmap()));
                 }
                 RowReader.Rows reader = readerOf.apply(task.file()).open(metadata.schema());
                 int position = 0;
@@ -176,7 +183,7 @@ record TableReader(PlanSite site, PlanLedger ledger, String topic, boolean keeps
     }
 
     private LogContent.Entry entry(StructLike row) {
-ByteBuffer keyBytes = KafkaColumn.key(row);
+        ByteBuffer keyBytes = KafkaColumn.key(row);
         String key = keyBytes == null
                 ? ""
                 : StandardCharsets.UTF_8.decode(keyBytes.duplicate()).toString();
@@ -186,10 +193,7 @@ ByteBuffer keyBytes = KafkaColumn.key(row);
                 ? ledger.writeOf(key).map(Write::number).orElse(0L)
                 : ledger.numberOf(key, ByteBuffers.toByteArray(raw));
         return new LogContent.Entry(
-                new TopicPartition(topic, KafkaColumn.partition(row)),
-                KafkaColumn.offset(row),
-                number,
-                0);
+                new TopicPartition(topic, KafkaColumn.partition(row)), KafkaColumn.offset(row), number, 0);
     }
 
     /** Iceberg's access to the manifests, for reading only. */

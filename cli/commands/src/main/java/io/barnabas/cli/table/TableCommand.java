@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
         name = "table",
         description = {
             "Show, check, rebuild and delete the Iceberg tables of topics, and erase keys from them.",
-"A tiered topic gets one with table.mode=append or table.mode=latest."
+            "A tiered topic gets one with table.mode=append or table.mode=latest."
         },
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND",
@@ -18,7 +18,7 @@ import picocli.CommandLine.Command;
             TableDescribeCommand.class,
             TableVerifyCommand.class,
             TableRebuildCommand.class,
-TableEraseCommand.class,
+            TableEraseCommand.class,
             TableDeleteCommand.class
         })
 public final class TableCommand {

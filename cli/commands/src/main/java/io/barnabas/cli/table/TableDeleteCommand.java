@@ -52,7 +52,7 @@ final class TableDeleteCommand extends ClientCommand implements Runnable {
             // The plain name would then mean an earlier build, which a repeated command would delete too.
             if (hasEarlier) {
                 throw new CommandFailedException("topic " + topic + " has several tables; name one as TOPIC@N. The"
-+ " present one is " + topic + "@" + table.build());
+                        + " present one is " + topic + "@" + table.build());
             }
             List<String> losses = List.of("This deletes table " + name + " with " + TableCommand.rowsOf(table)
                     + ". Queries that are running will fail.");

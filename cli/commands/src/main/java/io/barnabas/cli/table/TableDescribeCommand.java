@@ -1,7 +1,5 @@
 package io.barnabas.cli.table;
 
-import io.barnabas.net.admin.message.TableMessages.Details;
-
 import io.barnabas.cli.shared.AdminApiClient;
 import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.Counts;
@@ -9,6 +7,7 @@ import io.barnabas.cli.shared.Output;
 import io.barnabas.cli.shared.Sizes;
 import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.message.TableMessages.Description;
+import io.barnabas.net.admin.message.TableMessages.Details;
 import io.barnabas.net.admin.message.TableMessages.Gap;
 import io.barnabas.net.admin.message.TableMessages.Partition;
 import io.barnabas.net.admin.message.TableMessages.Summary;
@@ -74,8 +73,12 @@ final class TableDescribeCommand extends ClientCommand implements Runnable {
             fields.put("mode", details.mode());
         }
         if (details != null && details.rebuild() instanceof Summary rebuild) {
-            fields.put("rebuild", rebuild.name() + " has " + Counts.of(rebuild.totals().rows(), "row")
-                    + (rebuild.problem().isEmpty() ? " so far" : ", and waits for 'barnabas table rebuild': " + rebuild.problem()));
+            fields.put(
+                    "rebuild",
+                    rebuild.name() + " has " + Counts.of(rebuild.totals().rows(), "row")
+                            + (rebuild.problem().isEmpty()
+                                    ? " so far"
+                                    : ", and waits for 'barnabas table rebuild': " + rebuild.problem()));
         }
         if (table.isOfDeletedTopic()) {
             fields.put("topic", "deleted");
@@ -86,7 +89,9 @@ final class TableDescribeCommand extends ClientCommand implements Runnable {
         fields.put(
                 "rows",
                 totals.rows()
-                        + (totals.badRows() > 0 ? ", of which " + Math.min(totals.badRows(), totals.rows()) + " have a _kafka.error" : ""));
+                        + (totals.badRows() > 0
+                                ? ", of which " + Math.min(totals.badRows(), totals.rows()) + " have a _kafka.error"
+                                : ""));
         fields.put("size", Sizes.inWords(totals.bytes()) + " in " + Counts.of(totals.files(), "file"));
         fields.put("last rows", time(summary.updatedMs()));
         if (!summary.state().equals("off")) {

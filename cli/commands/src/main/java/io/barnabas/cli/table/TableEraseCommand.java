@@ -1,33 +1,32 @@
 package io.barnabas.cli.table;
 
-import java.util.Set;
-import io.barnabas.net.common.text.Controls;
-import java.util.Base64;
-import picocli.CommandLine.Command;
-import java.nio.charset.StandardCharsets;
-import java.util.UUID;
-import io.barnabas.cli.shared.Counts;
-import io.barnabas.cli.shared.ChangeReport;
-import java.io.PrintWriter;
-import io.barnabas.cli.shared.ClientCommand;
-import org.apache.kafka.clients.admin.Admin;
-import io.barnabas.cli.shared.Confirmation;
-import io.barnabas.cli.shared.CommandFailedException;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Parameters;
 import io.barnabas.cli.shared.AdminApiClient;
-import java.util.List;
-import io.barnabas.net.admin.AdminApis;
-import java.util.HashSet;
+import io.barnabas.cli.shared.ChangeReport;
+import io.barnabas.cli.shared.ClientCommand;
+import io.barnabas.cli.shared.CommandFailedException;
+import io.barnabas.cli.shared.Confirmation;
+import io.barnabas.cli.shared.Counts;
 import io.barnabas.cli.shared.Pause;
-
+import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.message.TableMessages.Erase;
 import io.barnabas.net.admin.message.TableMessages.EraseStatus;
 import io.barnabas.net.admin.message.TableMessages.Erased;
 import io.barnabas.net.admin.message.TableMessages.ErasureProgress;
 import io.barnabas.net.admin.message.find.KeyFormat;
+import io.barnabas.net.common.text.Controls;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import org.apache.kafka.clients.admin.Admin;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
 
 /** Erases the rows of a key. */
 @Command(
@@ -39,7 +38,9 @@ import picocli.CommandLine.Option;
         },
         mixinStandardHelpOptions = true,
         footer = {
-            "", "Examples:", "  barnabas table erase orders --key customer-17 --dry-run",
+            "",
+            "Examples:",
+            "  barnabas table erase orders --key customer-17 --dry-run",
             "  barnabas table erase customers --key '{\"id\": 17}' --yes"
         })
 final class TableEraseCommand extends ClientCommand implements Runnable {
@@ -54,7 +55,11 @@ final class TableEraseCommand extends ClientCommand implements Runnable {
     @Parameters(paramLabel = "TOPIC", description = "The topic's name. It may be deleted.")
     private String topic;
 
-    @Option(names = "--key", paramLabel = "KEY", required = true, description = "The key, as text or as the JSON of its decoded value.")
+    @Option(
+            names = "--key",
+            paramLabel = "KEY",
+            required = true,
+            description = "The key, as text or as the JSON of its decoded value.")
     private String key;
 
     @Option(
@@ -68,7 +73,8 @@ final class TableEraseCommand extends ClientCommand implements Runnable {
     public void run() {
         String encoded;
         try {
-            encoded = Base64.getEncoder().encodeToString(keyFormat.bytes(key).orElseGet(() -> key.getBytes(StandardCharsets.UTF_8)));
+            encoded = Base64.getEncoder()
+                    .encodeToString(keyFormat.bytes(key).orElseGet(() -> key.getBytes(StandardCharsets.UTF_8)));
         } catch (IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), e.getMessage(), e);
         }
@@ -87,18 +93,20 @@ final class TableEraseCommand extends ClientCommand implements Runnable {
             say(out, "Searching the log and the tables; the newest records may have to be uploaded first");
             Erased result = null;
             while (result == null) {
-                result = client.ask(AdminApis.TABLE_ERASE, new Erase(id, topic, encoded, status.ends(), isDryRun)).result();
+                result = client.ask(AdminApis.TABLE_ERASE, new Erase(id, topic, encoded, status.ends(), isDryRun))
+                        .result();
             }
             String records = Counts.of(result.records(), "record");
             if (isDryRun) {
-                confirmation.proceed(() -> List.of("This removes the rows of " + records + " from the tables of topic " + topic + "."));
+                confirmation.proceed(() ->
+                        List.of("This removes the rows of " + records + " from the tables of topic " + topic + "."));
             } else {
                 say(out, "Found " + records + ". The erasure is stored, and goes on if you stop waiting");
                 await(client, id, out);
             }
             if (result.records() == 0) {
-                throw new CommandFailedException("neither the log nor a table of topic " + topic + " has this key; check its"
-                        + " spelling and --key-format, unless it was erased before");
+                throw new CommandFailedException("neither the log nor a table of topic " + topic
+                        + " has this key; check its" + " spelling and --key-format, unless it was erased before");
             } else if (!isDryRun) {
                 out.println("Erased: no file in the tables of " + topic + " has these records any more");
             }
@@ -108,7 +116,9 @@ final class TableEraseCommand extends ClientCommand implements Runnable {
 
     private static void await(AdminApiClient client, UUID id, PrintWriter out) {
         Set<String> shown = new HashSet<>(Set.of(""));
-        for (ErasureProgress progress = client.ask(AdminApis.TABLE_ERASURE, id); !progress.done(); progress = client.ask(AdminApis.TABLE_ERASURE, id)) {
+        for (ErasureProgress progress = client.ask(AdminApis.TABLE_ERASURE, id);
+                !progress.done();
+                progress = client.ask(AdminApis.TABLE_ERASURE, id)) {
             if (shown.add(progress.problem())) {
                 say(out, "Waiting: " + Controls.line(progress.problem()));
             }

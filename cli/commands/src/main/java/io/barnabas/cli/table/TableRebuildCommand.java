@@ -1,21 +1,19 @@
 package io.barnabas.cli.table;
 
-import java.io.PrintWriter;
-import org.jspecify.annotations.Nullable;
-
-import io.barnabas.net.admin.message.TableMessages.Description;
-import io.barnabas.net.admin.message.TableMessages.Details;
-
 import io.barnabas.cli.shared.AdminApiClient;
 import io.barnabas.cli.shared.ChangeReport;
 import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Confirmation;
 import io.barnabas.net.admin.AdminApis;
+import io.barnabas.net.admin.message.TableMessages.Description;
+import io.barnabas.net.admin.message.TableMessages.Details;
 import io.barnabas.net.admin.message.TableMessages.Order;
 import io.barnabas.net.admin.message.TableMessages.Summary;
+import java.io.PrintWriter;
 import java.util.List;
 import org.apache.kafka.clients.admin.Admin;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -49,7 +47,7 @@ final class TableRebuildCommand extends ClientCommand implements Runnable {
         try (Admin admin = cluster.admin()) {
             AdminApiClient client = new AdminApiClient(cluster, admin);
             Description described = client.ask(AdminApis.TABLE_DESCRIBE, topic);
-Summary table = described.summary();
+            Summary table = described.summary();
             if (table.state().equals("off") || table.build() == 0) {
                 throw new CommandFailedException(
                         table.build() == 0
@@ -70,21 +68,26 @@ Summary table = described.summary();
                 confirmation.demand(() -> losses);
             }
             boolean accepts = !losses.isEmpty() && confirmation.isConfirmed();
-            String name = table.name() + "@" + client.ask(AdminApis.TABLE_REBUILD, new Order(table.name(), table.build(), false, accepts));
+            String name = table.name() + "@"
+                    + client.ask(AdminApis.TABLE_REBUILD, new Order(table.name(), table.build(), false, accepts));
             PrintWriter out = report.messages();
             if (running != null && !accepts) {
-                out.println(name + " is already being built. To begin again, first run 'barnabas table delete " + name + "'");
+                out.println(name + " is already being built. To begin again, first run 'barnabas table delete " + name
+                        + "'");
             } else if (accepts || losses.isEmpty()) {
-                out.println(name + " replaces table " + table.name() + " when it has caught up; the present one then stays as " + table.name() + "@" + table.build());
+                out.println(name + " replaces table " + table.name()
+                        + " when it has caught up; the present one then stays as " + table.name() + "@"
+                        + table.build());
             } else {
-                out.println("Building " + name + ". If it lacks rows of table " + table.name() + ", it replaces that only after"
-                        + " 'barnabas table rebuild " + table.name() + " --yes'");
+                out.println("Building " + name + ". If it lacks rows of table " + table.name()
+                        + ", it replaces that only after" + " 'barnabas table rebuild " + table.name() + " --yes'");
             }
         }
     }
 
     private static List<String> losses(Summary table, @Nullable Details details, @Nullable Summary running) {
-        String stays = " The present table, with " + TableCommand.rowsOf(table) + ", stays as " + table.name() + "@" + table.build() + ".";
+        String stays = " The present table, with " + TableCommand.rowsOf(table) + ", stays as " + table.name() + "@"
+                + table.build() + ".";
         if (running != null && running.state().equals("unconfirmed")) {
             return List.of(running.name() + " has caught up, but " + running.problem() + "." + stays);
         }

@@ -1,8 +1,5 @@
 package io.barnabas.cli.table;
 
-import io.barnabas.net.admin.message.TableMessages.Summary;
-import io.barnabas.net.admin.message.TableMessages.Details;
-
 import io.barnabas.cli.shared.AdminApiClient;
 import io.barnabas.cli.shared.ClientCommand;
 import io.barnabas.cli.shared.CommandFailedException;
@@ -12,7 +9,9 @@ import io.barnabas.cli.shared.Pause;
 import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.message.TableMessages.Comparison;
 import io.barnabas.net.admin.message.TableMessages.Description;
+import io.barnabas.net.admin.message.TableMessages.Details;
 import io.barnabas.net.admin.message.TableMessages.Partition;
+import io.barnabas.net.admin.message.TableMessages.Summary;
 import io.barnabas.net.admin.message.TableMessages.Verify;
 import io.barnabas.net.common.text.Controls;
 import java.io.PrintWriter;
@@ -105,8 +104,10 @@ final class TableVerifyCommand extends ClientCommand implements Runnable {
                 if (table.columns().isEmpty()) {
                     throw new CommandFailedException("table " + name + " does not exist yet: " + problem);
                 }
-                String cause = isRebuilding ? "its rebuild does not advance" : "they are not uploaded yet, or a transaction is open";
-return problem.isEmpty() ? cause : problem;
+                String cause = isRebuilding
+                        ? "its rebuild does not advance"
+                        : "they are not uploaded yet, or a transaction is open";
+                return problem.isEmpty() ? cause : problem;
             }
             if (shownProblems.add(problem)) {
                 String cause = problem.isEmpty() ? "" : ": " + Controls.line(problem);

@@ -1,9 +1,9 @@
 package io.barnabas.metadata.rules.image;
 
+import java.util.HashMap;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.Map;
-import java.util.HashMap;
 
 /** Offsets of a topic's partitions that are stored among its settings, under keys that clients can neither see nor change. */
 public enum OffsetMarks {
@@ -27,13 +27,16 @@ public enum OffsetMarks {
         return topic.configs().entrySet().stream()
                 .filter(entry -> entry.getKey().startsWith(prefix))
                 .collect(Collectors.toMap(
-                        entry -> Integer.valueOf(entry.getKey().substring(prefix.length())), entry -> Long.valueOf(entry.getValue())));
+                        entry -> Integer.valueOf(entry.getKey().substring(prefix.length())),
+                        entry -> Long.valueOf(entry.getValue())));
     }
 
     /** Returns the settings that raise a partition's offset; none if it is that high. */
     public Map<String, String> raising(TopicInfo topic, int partition, long offset) {
         String key = prefix + partition;
-        return offset > Long.parseLong(topic.configs().getOrDefault(key, "0")) ? Map.of(key, Long.toString(offset)) : Map.of();
+        return offset > Long.parseLong(topic.configs().getOrDefault(key, "0"))
+                ? Map.of(key, Long.toString(offset))
+                : Map.of();
     }
 
     /** Returns a topic's settings without any marks. */

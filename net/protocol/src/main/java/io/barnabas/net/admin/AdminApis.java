@@ -581,7 +581,8 @@ public final class AdminApis {
                 new JsonEnvelope<>(TableMessages.Order.class, answer) {
                     @Override
                     public String arguments(TableMessages.Order order) {
-                        return order.topic() + "@" + order.build() + (order.acceptsLoss() ? ", accepting a loss of rows" : "");
+                        return order.topic() + "@" + order.build()
+                                + (order.acceptsLoss() ? ", accepting a loss of rows" : "");
                     }
 
                     @Override

@@ -1,26 +1,25 @@
 package io.barnabas.tables.parquet;
 
 import io.barnabas.log.tier.StoreCalls;
-import java.io.IOException;
-import org.apache.parquet.column.ColumnDescriptor;
-import org.apache.parquet.hadoop.metadata.ColumnChunkMetaData;
-import java.util.function.LongFunction;
-import io.barnabas.tables.rules.KafkaColumn;
-import java.io.ByteArrayInputStream;
-import org.apache.iceberg.util.ByteBuffers;
-import java.util.List;
 import io.barnabas.log.tier.rules.TransferWindow;
-import org.apache.parquet.hadoop.metadata.ParquetMetadata;
+import io.barnabas.tables.rules.KafkaColumn;
 import io.barnabas.tables.rules.RowKey;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
 import java.util.ArrayList;
-
+import java.util.List;
+import java.util.function.LongFunction;
+import org.apache.iceberg.util.ByteBuffers;
+import org.apache.parquet.column.ColumnDescriptor;
 import org.apache.parquet.column.ColumnReader;
 import org.apache.parquet.column.impl.ColumnReaderImpl;
 import org.apache.parquet.format.ColumnIndex;
 import org.apache.parquet.format.PageLocation;
 import org.apache.parquet.format.Util;
+import org.apache.parquet.hadoop.metadata.ColumnChunkMetaData;
+import org.apache.parquet.hadoop.metadata.ParquetMetadata;
 import org.apache.parquet.io.api.PrimitiveConverter;
-import java.io.InputStream;
 
 /** Finds keys in a file of mode latest, by Parquet's index of the pages of {@code _kafka.sort_key}. It reads only their pages. */
 public final class KeyPages {
@@ -45,19 +44,26 @@ public final class KeyPages {
 
     public KeyPages(RowReader file) throws IOException {
         ParquetMetadata footer = file.footer();
-        column = file.parsed(() -> footer.getFileMetaData().getSchema().getColumnDescription(KafkaColumn.SORT_KEY_PATH.split("\\.", -1)));
+        column = file.parsed(() ->
+                footer.getFileMetaData().getSchema().getColumnDescription(KafkaColumn.SORT_KEY_PATH.split("\\.", -1)));
         int position = footer.getFileMetaData().getSchema().getColumns().indexOf(column);
-        List<ColumnChunkMetaData> chunks = footer.getBlocks().stream().map(block -> block.getColumns().get(position)).toList();
+        List<ColumnChunkMetaData> chunks = footer.getBlocks().stream()
+                .map(block -> block.getColumns().get(position))
+                .toList();
         // All indexes are together, before the footer.
-        long from = file.parsed(() -> chunks.getFirst().getColumnIndexReference().getOffset());
+        long from =
+                file.parsed(() -> chunks.getFirst().getColumnIndexReference().getOffset());
         var last = chunks.getLast().getOffsetIndexReference();
         byte[] indexes = file.bytes(from, last.getOffset() + last.getLength() - from);
-        LongFunction<InputStream> at = offset -> new ByteArrayInputStream(indexes, (int) (offset - from), indexes.length);
+        LongFunction<InputStream> at =
+                offset -> new ByteArrayInputStream(indexes, (int) (offset - from), indexes.length);
         long firstRow = 0;
         for (ColumnChunkMetaData chunk : chunks) {
-            ColumnIndex keys = file.parsed(() -> Util.readColumnIndex(at.apply(chunk.getColumnIndexReference().getOffset())));
-            List<PageLocation> places = file.parsed(
-                    () -> Util.readOffsetIndex(at.apply(chunk.getOffsetIndexReference().getOffset())).getPage_locations());
+            ColumnIndex keys = file.parsed(() -> Util.readColumnIndex(
+                    at.apply(chunk.getColumnIndexReference().getOffset())));
+            List<PageLocation> places = file.parsed(() -> Util.readOffsetIndex(
+                            at.apply(chunk.getOffsetIndexReference().getOffset()))
+                    .getPage_locations());
             for (int i = 0; i < places.size(); i++) {
                 PageLocation place = places.get(i);
                 long endRow = i + 1 < places.size() ? places.get(i + 1).getFirst_row_index() : chunk.getValueCount();
@@ -97,14 +103,19 @@ public final class KeyPages {
         }
         StoreCalls<List<Visit>, byte[]> calls = new StoreCalls<>(window, visits -> {
             long from = visits.getFirst().page().position();
-            return file.bytes(from, visits.getLast().page().position() + visits.getLast().page().bytes() - from);
+            return file.bytes(
+                    from,
+                    visits.getLast().page().position() + visits.getLast().page().bytes() - from);
         });
         for (int i = 0; i < downloads.size(); i++) {
             calls.startAhead(downloads.subList(i, downloads.size()));
             byte[] bytes = calls.take();
             long from = downloads.get(i).getFirst().page().position();
             for (Visit visit : downloads.get(i)) {
-                ByteArrayInputStream page = new ByteArrayInputStream(bytes, (int) (visit.page().position() - from), visit.page().bytes());
+                ByteArrayInputStream page = new ByteArrayInputStream(
+                        bytes,
+                        (int) (visit.page().position() - from),
+                        visit.page().bytes());
                 file.parsed(() -> search(visit, page, wanted, hits));
             }
         }

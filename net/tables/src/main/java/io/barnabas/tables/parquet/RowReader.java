@@ -1,10 +1,5 @@
 package io.barnabas.tables.parquet;
 
-import java.util.Iterator;
-import java.util.Set;
-import org.apache.parquet.schema.MessageType;
-import java.util.stream.Collectors;
-
 import io.barnabas.log.store.ObjectStore;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -12,7 +7,10 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.NoSuchFileException;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.StructLike;
 import org.apache.iceberg.data.parquet.InternalReader;
@@ -25,6 +23,7 @@ import org.apache.parquet.format.converter.ParquetMetadataConverter;
 import org.apache.parquet.hadoop.metadata.BlockMetaData;
 import org.apache.parquet.hadoop.metadata.ColumnChunkMetaData;
 import org.apache.parquet.hadoop.metadata.ParquetMetadata;
+import org.apache.parquet.schema.MessageType;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the files of {@link RowWriter}, one row group at a time. */
@@ -58,7 +57,8 @@ public final class RowReader {
             blocks = footer.getBlocks().iterator();
             reader = parsed(() -> InternalReader.create(schema, type));
             paths = type.getColumns().stream()
-                    .filter(column -> schema.findField(column.getPrimitiveType().getId().intValue()) != null)
+                    .filter(column ->
+                            schema.findField(column.getPrimitiveType().getId().intValue()) != null)
                     .map(column -> List.of(column.getPath()))
                     .collect(Collectors.toSet());
         }
@@ -77,8 +77,9 @@ public final class RowReader {
 
         /** Downloads only the range that has the wanted columns. */
         private void begin(BlockMetaData block) throws IOException {
-            List<ColumnChunkMetaData> chunks =
-                    block.getColumns().stream().filter(chunk -> paths.contains(chunk.getPath().toList())).toList();
+            List<ColumnChunkMetaData> chunks = block.getColumns().stream()
+                    .filter(chunk -> paths.contains(chunk.getPath().toList()))
+                    .toList();
             long from = chunks.getFirst().getStartingPos();
             long to = chunks.getLast().getStartingPos() + chunks.getLast().getTotalSize();
             RowGroup group = new RowGroup(block, from, bytes(from, to - from));
@@ -103,11 +104,16 @@ public final class RowReader {
 
     /** Returns about the most heap that its rows take while they are open. */
     public long heapBytes() throws IOException {
-        return footer().getBlocks().stream().mapToLong(block -> block.getCompressedSize() + block.getTotalByteSize()).max().orElse(0);
+        return footer().getBlocks().stream()
+                .mapToLong(block -> block.getCompressedSize() + block.getTotalByteSize())
+                .max()
+                .orElse(0);
     }
 
     ParquetMetadata footer() throws IOException {
-        int footerBytes = ByteBuffer.wrap(bytes(size - TRAILER, TRAILER)).order(ByteOrder.LITTLE_ENDIAN).getInt();
+        int footerBytes = ByteBuffer.wrap(bytes(size - TRAILER, TRAILER))
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .getInt();
         byte[] content = bytes(size - TRAILER - footerBytes, footerBytes);
         return parsed(() -> CONVERTER.fromParquetMetadata(Util.readFileMetaData(new ByteArrayInputStream(content))));
     }
@@ -156,8 +162,11 @@ public final class RowReader {
                     .filter(one -> one.getPath().toList().equals(List.of(column.getPath())))
                     .findFirst()
                     .orElseThrow();
-            return new Pages(chunk.getValueCount(), chunk.hasDictionaryPage(), new ByteArrayInputStream(bytes, (int) (chunk.getStartingPos() - position), (int)
-                            chunk.getTotalSize()));
+            return new Pages(
+                    chunk.getValueCount(),
+                    chunk.hasDictionaryPage(),
+                    new ByteArrayInputStream(
+                            bytes, (int) (chunk.getStartingPos() - position), (int) chunk.getTotalSize()));
         }
 
         @Override

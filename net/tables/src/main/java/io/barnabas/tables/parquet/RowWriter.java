@@ -1,24 +1,23 @@
 package io.barnabas.tables.parquet;
 
-import java.util.stream.Stream;
-import org.apache.iceberg.TableProperties;
-import io.barnabas.tables.rules.KafkaColumn;
-import java.util.HashMap;
-
 import com.github.luben.zstd.Zstd;
 import com.google.common.collect.Maps;
 import io.barnabas.log.store.ObjectStore;
+import io.barnabas.tables.rules.KafkaColumn;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.apache.avro.util.Utf8;
 import org.apache.iceberg.Metrics;
 import org.apache.iceberg.MetricsConfig;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.SchemaParser;
 import org.apache.iceberg.StructLike;
+import org.apache.iceberg.TableProperties;
 import org.apache.iceberg.data.parquet.InternalWriter;
 import org.apache.iceberg.parquet.ParquetSchemaUtil;
 import org.apache.iceberg.parquet.ParquetUtil;
@@ -52,8 +51,8 @@ public final class RowWriter {
     private static final int PAGE_VALUES = 1 << 20;
 
     private final Schema schema;
-private final Layout layout;
-private final TextBounds bounds;
+    private final Layout layout;
+    private final TextBounds bounds;
     private final MessageType type;
     private final ParquetProperties properties;
     private final ParquetValueWriter<StructLike> values;
@@ -111,9 +110,9 @@ private final TextBounds bounds;
     }
 
     public RowWriter(Schema schema, Layout layout) throws IOException {
-this.schema = schema;
-this.layout = layout;
-this.bounds = new TextBounds(schema, layout);
+        this.schema = schema;
+        this.layout = layout;
+        this.bounds = new TextBounds(schema, layout);
         this.type = ParquetSchemaUtil.convert(schema, "table");
         this.properties = propertiesFor(type.getColumns(), layout == Layout.SEARCHED);
         this.elementWeight = 1
@@ -138,7 +137,7 @@ this.bounds = new TextBounds(schema, layout);
                 .withDictionaryPageSize(Math.min(DICTIONARY_BYTES / columns.size(), 32 << 10))
                 .withPageSize(Math.min(PAGE_BYTES / columns.size(), 512 << 10))
                 .withPageRowCountLimit(Math.min(PAGE_VALUES / columns.size(), isSearched ? SEARCHED_PAGE_ROWS : 20_000))
-.withColumnIndexTruncateLength(INDEXED_BYTES)
+                .withColumnIndexTruncateLength(INDEXED_BYTES)
                 .withSizeStatisticsEnabled(false);
         for (ColumnDescriptor column : columns) {
             // Parquet would keep the smallest and the largest value of each row group, however long they are.
@@ -147,7 +146,8 @@ this.bounds = new TextBounds(schema, layout);
             }
         }
         if (isSearched) {
-            builder.withStatisticsEnabled(KafkaColumn.SORT_KEY_PATH, true).withDictionaryEncoding(KafkaColumn.SORT_KEY_PATH, false);
+            builder.withStatisticsEnabled(KafkaColumn.SORT_KEY_PATH, true)
+                    .withDictionaryEncoding(KafkaColumn.SORT_KEY_PATH, false);
         }
         return builder.build();
     }
@@ -162,7 +162,7 @@ this.bounds = new TextBounds(schema, layout);
             values.setColumnStore(group.columns);
         }
         values.write(0, row);
-bounds.add(row);
+        bounds.add(row);
         group.columns.endRecord();
         group.rows++;
         group.weight += weight;
@@ -222,7 +222,8 @@ bounds.add(row);
     public Written finish() throws IOException {
         endRowGroup();
         file.end(Map.of("iceberg.schema", SchemaParser.toJson(schema)));
-        Metrics metrics = ParquetUtil.footerMetrics(file.getFooter(), Stream.concat(values.metrics(), bounds.metrics()), metricsConfig());
+        Metrics metrics = ParquetUtil.footerMetrics(
+                file.getFooter(), Stream.concat(values.metrics(), bounds.metrics()), metricsConfig());
         return new Written(buffer, withoutNarrowBounds(metrics), ParquetUtil.getSplitOffsets(file.getFooter()));
     }
 
@@ -236,7 +237,9 @@ bounds.add(row);
                         column.equals(KafkaColumn.SORT_KEY_PATH) ? "full" : TextBounds.MODE);
             }
         }
-        bounds.columns().forEach(column -> modes.put(TableProperties.METRICS_MODE_COLUMN_CONF_PREFIX + column, TextBounds.MODE));
+        bounds.columns()
+                .forEach(
+                        column -> modes.put(TableProperties.METRICS_MODE_COLUMN_CONF_PREFIX + column, TextBounds.MODE));
         return MetricsConfig.from(modes, schema, null);
     }
 

@@ -1,22 +1,20 @@
 package io.barnabas.tables.parquet;
 
+import io.barnabas.tables.rules.KafkaColumn;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.apache.iceberg.Accessor;
 import org.apache.iceberg.FieldMetrics;
 import org.apache.iceberg.Schema;
-import io.barnabas.tables.rules.KafkaColumn;
-import org.apache.iceberg.util.ByteBuffers;
-import java.util.List;
 import org.apache.iceberg.StructLike;
-import java.util.Comparator;
-import java.nio.ByteBuffer;
-import org.jspecify.annotations.Nullable;
-import java.util.stream.Stream;
-import java.util.ArrayList;
-
-import org.apache.iceberg.types.Type.TypeID;
-
 import org.apache.iceberg.types.Comparators;
+import org.apache.iceberg.types.Type.TypeID;
+import org.apache.iceberg.util.ByteBuffers;
+import org.jspecify.annotations.Nullable;
 
 /** The statistics of the strings and bytes of a file. Parquet's own would keep two whole values for each row group in the heap. */
 final class TextBounds {
@@ -79,7 +77,8 @@ final class TextBounds {
         if (layout != RowWriter.Layout.UNSORTED) {
             // A column within a list or a map has no accessor.
             schema.idToName().keySet().stream()
-                    .filter(id -> id > KafkaColumn.ERROR_ID && schema.findType(id).typeId() == TypeID.STRING)
+                    .filter(id ->
+                            id > KafkaColumn.ERROR_ID && schema.findType(id).typeId() == TypeID.STRING)
                     .filter(id -> schema.accessorForField(id) != null)
                     .sorted()
                     .limit(MAX_COLUMNS)

@@ -1,17 +1,17 @@
 package io.barnabas.tables.rules;
 
-import io.barnabas.net.schema.format.typed.TypedValue;
+import io.barnabas.net.schema.format.typed.DataType;
 import io.barnabas.net.schema.format.typed.DataType.Field;
 import io.barnabas.net.schema.format.typed.DataType.Scalar;
-import java.util.List;
-import io.barnabas.net.schema.format.typed.DataType;
-import org.jspecify.annotations.Nullable;
-import java.util.Map;
-import java.util.Arrays;
-import java.util.Objects;
-import java.util.stream.Stream;
-import java.util.stream.IntStream;
+import io.barnabas.net.schema.format.typed.TypedValue;
 import java.math.BigDecimal;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Compares the values that two versions of an Avro schema find in the same bytes. */
 public final class AvroReadings {
@@ -37,7 +37,8 @@ public final class AvroReadings {
             Map<?, ?> entries = (Map<?, ?>) newer;
             Map<?, ?> others = (Map<?, ?>) older;
             return entries.keySet().equals(others.keySet())
-                    && entries.keySet().stream().allMatch(key -> agree(newMap.value(), entries.get(key), oldMap.value(), others.get(key)));
+                    && entries.keySet().stream()
+                            .allMatch(key -> agree(newMap.value(), entries.get(key), oldMap.value(), others.get(key)));
         } else if (newType == Scalar.LONG && oldType == Scalar.INT) {
             return newer.equals(((Integer) older).longValue());
         }
@@ -54,7 +55,12 @@ public final class AvroReadings {
                         .filter(position -> position >= 0)
                         .findFirst()
                         .orElse(-1);
-                if (old < 0 || !agree(field.type(), newer[i], oldType.fields().get(old).type(), older[old])) {
+                if (old < 0
+                        || !agree(
+                                field.type(),
+                                newer[i],
+                                oldType.fields().get(old).type(),
+                                older[old])) {
                     return false;
                 }
                 unmatched--;

@@ -1,7 +1,6 @@
 package io.barnabas.tables.rules;
 
 import java.util.Collections;
-
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;

@@ -1,16 +1,15 @@
 package io.barnabas.tables.rules;
 
-import java.util.Set;
-import java.util.HashSet;
 import io.barnabas.net.feature.table.shared.Column;
-import java.util.Optional;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Comparator;
-import java.util.Objects;
-import java.util.ArrayList;
-
 import io.barnabas.net.feature.table.shared.Column.Source;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** A {@link Column} while records change it. */
 final class ColumnNode {
@@ -54,7 +53,12 @@ final class ColumnNode {
 
     Column column() {
         return new Column(
-                id, name, type, field == null ? List.of() : List.of(field), List.copyOf(sources), isSecondary,
+                id,
+                name,
+                type,
+                field == null ? List.of() : List.of(field),
+                List.copyOf(sources),
+                isSecondary,
                 children.stream().map(ColumnNode::column).toList());
     }
 
@@ -97,7 +101,11 @@ final class ColumnNode {
 
     /** Returns the rank of the newest schema of a struct that has declared its field. */
     long rankIn(String struct) {
-        return sources.stream().filter(source -> source.struct().equals(struct)).mapToLong(Source::rank).max().orElse(0);
+        return sources.stream()
+                .filter(source -> source.struct().equals(struct))
+                .mapToLong(Source::rank)
+                .max()
+                .orElse(0);
     }
 
     private long rank() {
@@ -105,7 +113,9 @@ final class ColumnNode {
     }
 
     Optional<Source> source(String struct, String fieldId) {
-        return sources.stream().filter(source -> source.struct().equals(struct) && source.id().equals(fieldId)).findFirst();
+        return sources.stream()
+                .filter(source -> source.struct().equals(struct) && source.id().equals(fieldId))
+                .findFirst();
     }
 
     /** Adds or replaces a source. Without room for it, its field is still found by name. */
@@ -113,7 +123,8 @@ final class ColumnNode {
         Optional<Source> known = source(source.struct(), source.id());
         if (known.isPresent()) {
             sources.set(sources.indexOf(known.get()), source);
-        } else if (sources.size() < MAX_SOURCES && Math.max(source.struct().length(), source.id().length()) <= MAX_NAME_LENGTH) {
+        } else if (sources.size() < MAX_SOURCES
+                && Math.max(source.struct().length(), source.id().length()) <= MAX_NAME_LENGTH) {
             sources.add(source);
         }
     }
@@ -139,7 +150,9 @@ final class ColumnNode {
             }
         }
         unnamed.forEach(child -> child.isSecondary &= !withPrimary.add(child.field));
-        for (ColumnNode child : unnamed.stream().sorted(Comparator.comparingLong(ColumnNode::rank).reversed()).toList()) {
+        for (ColumnNode child : unnamed.stream()
+                .sorted(Comparator.comparingLong(ColumnNode::rank).reversed())
+                .toList()) {
             String wanted = Objects.requireNonNull(child.field);
             if (!child.isSecondary && ColumnNames.plain(wanted).equals(wanted) && names.take(wanted)) {
                 child.name = wanted;

@@ -69,7 +69,8 @@ public final class ColumnTypes {
                                 .flatMap(child -> child.sources.stream())
                                 .limit(1)
                                 .allMatch(source -> isUnion(source.struct()) == isUnion(struct.name()));
-            case DataType.ListOf list -> column.type.equals(Column.LIST) && fits(list.element(), column.children.getFirst());
+            case DataType.ListOf list ->
+                column.type.equals(Column.LIST) && fits(list.element(), column.children.getFirst());
             case DataType.MapOf map ->
                 column.type.equals(Column.MAP)
                         && column.children.getFirst().type.equals(of(map.key()))

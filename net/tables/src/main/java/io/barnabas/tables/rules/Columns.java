@@ -1,23 +1,22 @@
 package io.barnabas.tables.rules;
 
-import java.util.Set;
-import java.util.EnumSet;
-import io.barnabas.net.schema.format.typed.DataType.Origin;
-import io.barnabas.net.feature.table.shared.Notice;
-
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.barnabas.net.feature.table.shared.Column;
+import io.barnabas.net.feature.table.shared.Notice;
 import io.barnabas.net.schema.format.typed.DataType;
 import io.barnabas.net.schema.format.typed.DataType.Field;
+import io.barnabas.net.schema.format.typed.DataType.Origin;
 import io.barnabas.net.schema.format.typed.DataType.Scalar;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.apache.iceberg.StructLike;
 import org.jspecify.annotations.Nullable;
@@ -29,8 +28,6 @@ import org.jspecify.annotations.Nullable;
 public final class Columns {
     /** Each column takes buffers while a file is written, in the converter and in every reader. */
     public static final int MAX_COLUMNS = 500;
-
-    
 
     /** JSON has a type for each combination of its fields. */
     private static final int MAX_CACHED_FIELDS = 60_000;
@@ -194,7 +191,9 @@ public final class Columns {
         if (free <= 0 || field.name().length() > ColumnNode.MAX_NAME_LENGTH) {
             return false;
         }
-        for (ColumnNode struct = parent; field.origin() == Origin.VALUE && struct.parent != null; struct = struct.parent) {
+        for (ColumnNode struct = parent;
+                field.origin() == Origin.VALUE && struct.parent != null;
+                struct = struct.parent) {
             if (struct.ownSize() > free) {
                 return false;
             }
@@ -300,11 +299,9 @@ public final class Columns {
         };
     }
 
-    
-
     /** Returns the position of a struct's {@link ColumnNames#OTHER}, which does not count against the limit. */
     private int otherColumn(ColumnNode parent) {
-notices.add(Notice.FIELDS_WITHOUT_COLUMNS);
+        notices.add(Notice.FIELDS_WITHOUT_COLUMNS);
         for (int i = 0; i < parent.children.size(); i++) {
             if (parent.children.get(i).name().equals(ColumnNames.OTHER)) {
                 return i;

@@ -18,7 +18,7 @@ public final class Cursor {
     private long next;
     private long cleanedTo;
     private @Nullable Mark last;
-private boolean hasSeenHole;
+    private boolean hasSeenHole;
 
     public Cursor(Position position, long nowMs) {
         this.start = position;
@@ -103,6 +103,7 @@ private boolean hasSeenHole;
 
     /** @param leaderEpoch that of the manifest that was read */
     public Position position(int leaderEpoch) {
-        return new Position(start.firstOffset(), next, cleanedTo, leaderEpoch, last, gaps(), start.readMs(), start.recheckFrom());
+        return new Position(
+                start.firstOffset(), next, cleanedTo, leaderEpoch, last, gaps(), start.readMs(), start.recheckFrom());
     }
 }

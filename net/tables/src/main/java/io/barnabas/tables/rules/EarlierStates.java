@@ -1,13 +1,13 @@
 package io.barnabas.tables.rules;
 
-import java.util.Set;
 import io.barnabas.net.common.config.TopicConfigs;
 import io.barnabas.net.feature.table.shared.Column;
+import io.barnabas.net.feature.table.shared.Notice;
 import io.barnabas.net.feature.table.shared.TableState;
-import java.util.List;
 import java.util.ArrayList;
 import java.util.HashSet;
-import io.barnabas.net.feature.table.shared.Notice;
+import java.util.List;
+import java.util.Set;
 import java.util.regex.Matcher;
 
 /** Converts the state of a table that release 0.4.0 has written. */
@@ -41,9 +41,16 @@ public final class EarlierStates {
         Set<String> fields = new HashSet<>();
         List<Column> children = new ArrayList<>();
         for (Column child : column.children()) {
-            children.add(converted(child, !child.keys().isEmpty() && !fields.add(child.names().getFirst())));
+            children.add(converted(
+                    child, !child.keys().isEmpty() && !fields.add(child.names().getFirst())));
         }
         return new Column(
-                column.id(), column.name(), column.type(), column.names().stream().limit(1).toList(), sources, isSecondary, children);
+                column.id(),
+                column.name(),
+                column.type(),
+                column.names().stream().limit(1).toList(),
+                sources,
+                isSecondary,
+                children);
     }
 }

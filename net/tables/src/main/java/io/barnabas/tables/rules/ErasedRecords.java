@@ -1,22 +1,21 @@
 package io.barnabas.tables.rules;
 
-import java.util.HashMap;
-import java.io.IOException;
-import java.io.ByteArrayOutputStream;
-import java.util.List;
-import java.util.Map;
-import java.nio.ByteBuffer;
-import java.util.Comparator;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import java.util.Arrays;
-import java.util.zip.CRC32C;
-import org.apache.iceberg.StructLike;
-import java.util.TreeMap;
-import java.util.stream.IntStream;
-
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import java.util.zip.CRC32C;
+import org.apache.iceberg.StructLike;
 
 /**
  * The records of a topic that no table may have. Each is stored as its offset, with a hash of its timestamp and the size of its
@@ -29,8 +28,9 @@ public final class ErasedRecords {
     public static final ErasedRecords NONE = new ErasedRecords(0, Map.of());
 
     private static final int VERSION = 1;
-    private static final Comparator<Entry> ORDER =
-            Comparator.comparingInt(Entry::partition).thenComparingLong(Entry::offset).thenComparingInt(Entry::check);
+    private static final Comparator<Entry> ORDER = Comparator.comparingInt(Entry::partition)
+            .thenComparingLong(Entry::offset)
+            .thenComparingInt(Entry::check);
 
     private final int number;
     private final Map<Integer, Partition> partitions;
@@ -43,7 +43,9 @@ public final class ErasedRecords {
 
         public static Entry of(StructLike row) {
             return new Entry(
-                    KafkaColumn.partition(row), KafkaColumn.offset(row), checkOf(KafkaColumn.timestampMs(row), KafkaColumn.valueSize(row)));
+                    KafkaColumn.partition(row),
+                    KafkaColumn.offset(row),
+                    checkOf(KafkaColumn.timestampMs(row), KafkaColumn.valueSize(row)));
         }
 
         private static int checkOf(long timestampMs, int valueSize) {
@@ -94,14 +96,16 @@ public final class ErasedRecords {
     }
 
     public Stream<Entry> entries() {
-        return partitions.entrySet().stream().flatMap(one -> IntStream.range(0, one.getValue().offsets.length)
-                .mapToObj(i -> new Entry(one.getKey(), one.getValue().offsets[i], one.getValue().checks[i])));
+        return partitions.entrySet().stream()
+                .flatMap(one -> IntStream.range(0, one.getValue().offsets.length)
+                        .mapToObj(i -> new Entry(one.getKey(), one.getValue().offsets[i], one.getValue().checks[i])));
     }
 
     /** Returns the stored form: Protobuf's varints, and a CRC-32C. */
     public static byte[] encode(int number, Stream<Entry> entries) throws IOException {
-        Map<Integer, List<Entry>> byPartition =
-                entries.sorted(ORDER).distinct().collect(Collectors.groupingBy(Entry::partition, TreeMap::new, Collectors.toList()));
+        Map<Integer, List<Entry>> byPartition = entries.sorted(ORDER)
+                .distinct()
+                .collect(Collectors.groupingBy(Entry::partition, TreeMap::new, Collectors.toList()));
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         CodedOutputStream out = CodedOutputStream.newInstance(bytes);
         out.writeUInt32NoTag(VERSION);

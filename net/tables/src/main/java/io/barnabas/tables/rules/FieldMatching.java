@@ -1,22 +1,21 @@
 package io.barnabas.tables.rules;
 
-import java.util.Set;
-import java.util.function.Function;
-import java.util.HashMap;
-import java.util.HashSet;
-import io.barnabas.net.schema.format.typed.DataType.Field;
-import java.util.Optional;
-import java.util.List;
+import io.barnabas.net.feature.table.shared.Column.Source;
 import io.barnabas.net.schema.format.typed.DataType;
-import java.util.Map;
-import java.util.Comparator;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
-import java.util.stream.Stream;
+import io.barnabas.net.schema.format.typed.DataType.Field;
 import io.barnabas.net.schema.format.typed.DataType.Origin;
 import java.util.ArrayList;
-
-import io.barnabas.net.feature.table.shared.Column.Source;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the columns for the fields of one struct. A column that has the name of a current field holds that field:
@@ -100,9 +99,11 @@ final class FieldMatching {
 
     /** Of several columns that an id has meant, the first that it stopped meaning is that of an old schema. */
     private Optional<ColumnNode> withId(Field field, String id) {
-        Function<ColumnNode, Source> source = column -> column.source(struct.name(), id).orElseThrow();
+        Function<ColumnNode, Source> source =
+                column -> column.source(struct.name(), id).orElseThrow();
         return free(byId, id, field)
-                .min(Comparator.<ColumnNode, Long>comparing(column -> source.apply(column).until() - 1, Long::compareUnsigned)
+                .min(Comparator.<ColumnNode, Long>comparing(
+                                column -> source.apply(column).until() - 1, Long::compareUnsigned)
                         .thenComparing(column -> !holds(column, field))
                         .thenComparing(column -> column.isSecondary)
                         .thenComparing(column -> -source.apply(column).rank()));
@@ -115,17 +116,22 @@ final class FieldMatching {
     /** Whether another field may have an alias for a column, and so has the first choice. */
     private boolean isLeftByAlias(ColumnNode column) {
         return rank > column.rankIn(struct.name())
-                && fields.stream().anyMatch(field -> !holds(column, field) && field.aliases().contains(column.field));
+                && fields.stream()
+                        .anyMatch(field ->
+                                !holds(column, field) && field.aliases().contains(column.field));
     }
 
     /** An alias counts only while its field has no column, because it often stays in later schemas. */
     private Optional<ColumnNode> byAlias(Field field) {
-        if (field.aliases().isEmpty() || withId(field, field.id()).or(() -> byName(field)).isPresent()) {
+        if (field.aliases().isEmpty()
+                || withId(field, field.id()).or(() -> byName(field)).isPresent()) {
             return Optional.empty();
         }
         for (String alias : field.aliases()) {
             Optional<ColumnNode> found = withId(field, alias)
-                    .or(() -> free(byField, alias, field).filter(column -> column.sources.isEmpty()).findFirst())
+                    .or(() -> free(byField, alias, field)
+                            .filter(column -> column.sources.isEmpty())
+                            .findFirst())
                     .filter(column -> rank > column.rankIn(struct.name()) && follow(field, column, alias));
             if (found.isPresent()) {
                 found.get().remember(new Source(struct.name(), alias, rank, rank));
@@ -141,10 +147,12 @@ final class FieldMatching {
             return true;
         }
         boolean isShared = column.sources.stream()
-                        .anyMatch(source -> !source.struct().equals(struct.name()) || (source.id().equals(id) ? source.until() != 0 : source.until() == 0))
+                        .anyMatch(source -> !source.struct().equals(struct.name())
+                                || (source.id().equals(id) ? source.until() != 0 : source.until() == 0))
                 || byField.getOrDefault(nameOf(field), List.of()).stream().anyMatch(this::hasOtherStructs);
         if (isShared) {
-            column.source(struct.name(), id).ifPresent(source -> column.remember(new Source(struct.name(), id, source.rank(), rank)));
+            column.source(struct.name(), id)
+                    .ifPresent(source -> column.remember(new Source(struct.name(), id, source.rank(), rank)));
         } else {
             rename(column, field);
         }
@@ -152,7 +160,8 @@ final class FieldMatching {
     }
 
     private boolean hasOtherStructs(ColumnNode column) {
-        return column.sources.stream().anyMatch(source -> source.rank() > 0 && !source.struct().equals(struct.name()));
+        return column.sources.stream()
+                .anyMatch(source -> source.rank() > 0 && !source.struct().equals(struct.name()));
     }
 
     private void rename(ColumnNode column, Field field) {
@@ -187,7 +196,8 @@ final class FieldMatching {
             return false;
         }
         ColumnNode other = primary.get();
-        boolean isNewer = field.origin() == Origin.SCHEMA && rank > other.rankIn(struct.name()) && !hasOtherStructs(other);
+        boolean isNewer =
+                field.origin() == Origin.SCHEMA && rank > other.rankIn(struct.name()) && !hasOtherStructs(other);
         if (holds(column, field) && !taken.contains(other) && (isNewer || field.origin() == Origin.SETTING)) {
             column.displace(other);
             needsNames = true;
@@ -206,9 +216,10 @@ final class FieldMatching {
         for (String alias : field.aliases()) {
             // Records of an older schema may still come.
             if (parent.children.stream().allMatch(other -> !alias.equals(other.field) || taken.contains(other))
-                    && parent.children.stream().allMatch(other -> other.source(struct.name(), alias)
-                            .filter(source -> source.rank() < rank || source.until() != 0)
-                            .isEmpty())) {
+                    && parent.children.stream()
+                            .allMatch(other -> other.source(struct.name(), alias)
+                                    .filter(source -> source.rank() < rank || source.until() != 0)
+                                    .isEmpty())) {
                 column.remember(new Source(struct.name(), alias, rank, rank));
             }
         }

@@ -1,9 +1,8 @@
 package io.barnabas.tables.rules;
 
-import java.time.LocalDate;
-import java.time.Duration;
-
 import com.google.protobuf.ByteString;
+import java.time.Duration;
+import java.time.LocalDate;
 
 /**
  * What the manifests say about a data file.

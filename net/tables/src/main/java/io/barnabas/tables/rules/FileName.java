@@ -1,10 +1,10 @@
 package io.barnabas.tables.rules;
 
 import java.time.LocalDate;
-import java.util.regex.Pattern;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The name of a data file: {@code DAY-UUID.parquet}, or {@code DAY-UUID.RUN.PART.parquet} if its rows are sorted by key.
@@ -14,7 +14,8 @@ import java.util.regex.Matcher;
  * @param part its position in the run
  */
 public record FileName(long day, UUID id, String run, int part) {
-    private static final Pattern FORM = Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)-([0-9a-f-]{36})(?:\\.(\\w+)\\.(\\d+))?\\.parquet");
+    private static final Pattern FORM =
+            Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)-([0-9a-f-]{36})(?:\\.(\\w+)\\.(\\d+))?\\.parquet");
 
     public static FileName parse(String location) {
         Matcher parts = FORM.matcher(location.substring(location.lastIndexOf('/') + 1));

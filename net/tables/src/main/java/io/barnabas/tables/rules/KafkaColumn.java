@@ -1,15 +1,15 @@
 package io.barnabas.tables.rules;
 
-import io.barnabas.net.feature.table.shared.Column;
-import org.apache.iceberg.Schema;
-import org.apache.iceberg.util.ByteBuffers;
-import java.util.List;
-import org.apache.iceberg.StructLike;
-import java.nio.ByteBuffer;
-import org.jspecify.annotations.Nullable;
-
 import static io.barnabas.net.feature.table.shared.Column.LIST;
 import static io.barnabas.net.feature.table.shared.Column.STRUCT;
+
+import io.barnabas.net.feature.table.shared.Column;
+import java.nio.ByteBuffer;
+import java.util.List;
+import org.apache.iceberg.Schema;
+import org.apache.iceberg.StructLike;
+import org.apache.iceberg.util.ByteBuffers;
+import org.jspecify.annotations.Nullable;
 
 /** The first column of every table, {@code _kafka}: the place of a record, and all that is not its decoded value. */
 public final class KafkaColumn {
@@ -41,7 +41,11 @@ public final class KafkaColumn {
             Column.of(3, "offset", "long"),
             Column.of(TIMESTAMP_ID, "timestamp", "timestamptz"),
             Column.of(KEY_ID, "key", "binary"),
-            Column.of(6, "headers", LIST, Column.of(7, "element", STRUCT, Column.of(8, "key", "string"), Column.of(9, "value", "binary"))),
+            Column.of(
+                    6,
+                    "headers",
+                    LIST,
+                    Column.of(7, "element", STRUCT, Column.of(8, "key", "string"), Column.of(9, "value", "binary"))),
             Column.of(10, "value_size", "int"),
             Column.of(11, "schema_id", "int"),
             Column.of(12, "raw", "binary"),
@@ -59,7 +63,11 @@ public final class KafkaColumn {
     }
 
     private static Column first(int fields) {
-        return Column.of(0, "", STRUCT, Column.of(1, "_kafka", STRUCT, FIELDS.subList(0, fields).toArray(Column[]::new)));
+        return Column.of(
+                0,
+                "",
+                STRUCT,
+                Column.of(1, "_kafka", STRUCT, FIELDS.subList(0, fields).toArray(Column[]::new)));
     }
 
     /**
@@ -68,7 +76,11 @@ public final class KafkaColumn {
      * @param fields the result of {@link Columns#map}; null if it is not decoded
      * @param keepsRaw whether the fields lack anything of it
      */
-    public record Value(@Nullable StructLike fields, @Nullable Integer schemaId, boolean keepsRaw, @Nullable String error) {}
+    public record Value(
+            @Nullable StructLike fields,
+            @Nullable Integer schemaId,
+            boolean keepsRaw,
+            @Nullable String error) {}
 
     /**
      * What has become of a record's key in mode latest.
@@ -86,19 +98,32 @@ public final class KafkaColumn {
                 record.key(),
                 record.headers().isEmpty()
                         ? List.of()
-                        : record.headers().stream().map(header -> Row.of(header.key(), header.value())).toList(),
+                        : record.headers().stream()
+                                .map(header -> Row.of(header.key(), header.value()))
+                                .toList(),
                 bytes == null ? null : bytes.remaining(),
                 value.schemaId(),
                 value.keepsRaw() ? bytes : null,
                 value.error(),
                 key == null ? null : ByteBuffer.wrap(key.sortKey()));
-        return new WholeRow(kafka, value.fields() == null ? Row.of() : value.fields(), key == null ? null : key.fields());
+        return new WholeRow(
+                kafka, value.fields() == null ? Row.of() : value.fields(), key == null ? null : key.fields());
     }
 
     /** Returns the row that remembers the deletion of a key. It is deleted from the start, and is the only row without a key. */
     public static StructLike tombstone(int partition, LogRecord record, byte[] sortKey) {
         Integer size = record.value() instanceof ByteBuffer value ? value.remaining() : null;
-        Row kafka = Row.of(partition, record.offset(), micros(record), null, null, size, null, null, null, ByteBuffer.wrap(sortKey));
+        Row kafka = Row.of(
+                partition,
+                record.offset(),
+                micros(record),
+                null,
+                null,
+                size,
+                null,
+                null,
+                null,
+                ByteBuffer.wrap(sortKey));
         return new WholeRow(kafka, Row.of(), null);
     }
 
@@ -137,7 +162,8 @@ public final class KafkaColumn {
         return field(row, HEADERS, Object.class) instanceof List<?> headers
                 ? headers.stream()
                         .map(StructLike.class::cast)
-                        .map(header -> new LogRecord.Header(header.get(0, String.class), header.get(1, ByteBuffer.class)))
+                        .map(header ->
+                                new LogRecord.Header(header.get(0, String.class), header.get(1, ByteBuffer.class)))
                         .toList()
                 : List.of();
     }
@@ -156,7 +182,8 @@ public final class KafkaColumn {
     }
 
     /** No field of a record is mapped to the first column. */
-    private record WholeRow(StructLike kafka, StructLike fields, @Nullable StructLike key) implements StructLike {
+    private record WholeRow(
+            StructLike kafka, StructLike fields, @Nullable StructLike key) implements StructLike {
         @Override
         public int size() {
             return Math.max(key == null ? 1 : key.size(), fields.size());

@@ -1,18 +1,17 @@
 package io.barnabas.tables.rules;
 
-import java.util.Set;
+import com.google.protobuf.ByteString;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
-import java.util.function.ToIntFunction;
-import java.util.Optional;
 import java.util.List;
 import java.util.Map;
-import java.util.Comparator;
-import java.util.stream.Collectors;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.ArrayList;
-
-import com.google.protobuf.ByteString;
+import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
 
 /**
  * Decides which files of a table in mode latest are rewritten. All are sorted by key, and a key is searched in each file whose range
@@ -60,12 +59,15 @@ public final class KeyMergeRule {
                     .forEach(group -> rewrites.add(merge(group)));
         }
         overlapping(large).ifPresent(group -> rewrites.add(merge(group)));
-        Set<FileFacts> merged = rewrites.stream().flatMap(rewrite -> rewrite.files().stream()).collect(Collectors.toSet());
+        Set<FileFacts> merged =
+                rewrites.stream().flatMap(rewrite -> rewrite.files().stream()).collect(Collectors.toSet());
         for (FileFacts file : files) {
-            long needless = file.deleted() - (file.times().newestMs() >= tombstonesFromMs ? file.keys().nulls() : 0);
+            long needless = file.deleted()
+                    - (file.times().newestMs() >= tombstonesFromMs ? file.keys().nulls() : 0);
             if (needless > 0
                     && !merged.contains(file)
-                    && (needless * DELETED_DIVISOR >= file.rows() || today - file.name().day() >= DELETED_DAYS)) {
+                    && (needless * DELETED_DIVISOR >= file.rows()
+                            || today - file.name().day() >= DELETED_DAYS)) {
                 rewrites.add(needless == file.rows() ? new Rewrite.Drop(List.of(file)) : new Rewrite.Copy(file));
             }
         }
@@ -78,14 +80,21 @@ public final class KeyMergeRule {
 
     /** Returns the widest file that overlaps others of a similar width, with those. Its width is the number of files in its range. */
     private static Optional<List<FileFacts>> overlapping(List<FileFacts> files) {
-        List<ByteString> starts = files.stream().map(file -> file.keys().lowest()).sorted(ORDER).toList();
-        List<ByteString> ends = files.stream().map(file -> file.keys().highest()).sorted(ORDER).toList();
+        List<ByteString> starts =
+                files.stream().map(file -> file.keys().lowest()).sorted(ORDER).toList();
+        List<ByteString> ends =
+                files.stream().map(file -> file.keys().highest()).sorted(ORDER).toList();
         Map<FileFacts, Integer> widths = new HashMap<>();
-        files.forEach(file -> widths.put(file, countBelow(starts, file.keys().highest()) - countBelow(ends, file.keys().lowest())));
+        files.forEach(file -> widths.put(
+                file,
+                countBelow(starts, file.keys().highest())
+                        - countBelow(ends, file.keys().lowest())));
         ToIntFunction<FileFacts> width = file -> widths.getOrDefault(file, 0);
         List<FileFacts> widest = files.stream()
                 .filter(file -> width.applyAsInt(file) > 1)
-                .sorted(Comparator.comparingInt(width).reversed().thenComparing(file -> file.keys().lowest(), ORDER))
+                .sorted(Comparator.comparingInt(width)
+                        .reversed()
+                        .thenComparing(file -> file.keys().lowest(), ORDER))
                 .toList();
         for (FileFacts file : widest) {
             List<FileFacts> group = widest.stream()

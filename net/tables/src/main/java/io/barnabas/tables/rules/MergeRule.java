@@ -1,13 +1,13 @@
 package io.barnabas.tables.rules;
 
-import java.util.LinkedHashMap;
 import java.time.Duration;
-import java.util.List;
-import java.util.function.ToLongFunction;
-import java.util.Map;
-import java.util.Comparator;
-import java.util.TreeMap;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.ToLongFunction;
 
 /**
  * Decides which files of a table in mode append are rewritten, so that queries can skip them. In the end, a file has the rows of one
@@ -41,7 +41,8 @@ public final class MergeRule {
      */
     public static List<Rewrite> due(List<FileFacts> files, long expiredBeforeMs, long nowMs) {
         long today = nowMs / DAY_MS;
-        // A file expires as a whole, unless that would keep its oldest rows for a day, or a tenth of the retention time, longer.
+        // A file expires as a whole, unless that would keep its oldest rows for a day, or a tenth of the retention
+        // time, longer.
         long overdueMs = expiredBeforeMs - Math.min(DAY_MS, (nowMs - expiredBeforeMs) / 10);
         List<FileFacts> expired = new ArrayList<>();
         List<FileFacts> unsorted = new ArrayList<>();
@@ -56,7 +57,8 @@ public final class MergeRule {
             } else if (file.hasSeveralDays() || (file.hasKeys() && !file.name().isSorted())) {
                 unsorted.add(file);
             } else {
-                byDay.computeIfAbsent(FileFacts.dayOf(file.times().newestMs()), _ -> new ArrayList<>()).add(file);
+                byDay.computeIfAbsent(FileFacts.dayOf(file.times().newestMs()), _ -> new ArrayList<>())
+                        .add(file);
             }
         }
         if (!expired.isEmpty()) {
@@ -64,9 +66,13 @@ public final class MergeRule {
         }
         byDay.values().forEach(day -> merge(day, today, rewrites));
         if (unsorted.size() >= GROWTH
-                || unsorted.stream().anyMatch(file -> file.hasSeveralDays() || keyRanges(file.size()) > 1 || file.name().day() < today)) {
+                || unsorted.stream()
+                        .anyMatch(file -> file.hasSeveralDays()
+                                || keyRanges(file.size()) > 1
+                                || file.name().day() < today)) {
             unsorted.sort(Comparator.comparingLong(file -> file.times().newestMs()));
-            pack(unsorted, FileFacts::size, RUN_BYTES, MAX_FILES, 1).forEach(group -> rewrites.add(new Rewrite.Sort(group)));
+            pack(unsorted, FileFacts::size, RUN_BYTES, MAX_FILES, 1)
+                    .forEach(group -> rewrites.add(new Rewrite.Sort(group)));
         }
         return rewrites;
     }
@@ -78,17 +84,24 @@ public final class MergeRule {
         Map<Object, List<FileFacts>> runs = new LinkedHashMap<>();
         day.stream()
                 .sorted(Comparator.comparingLong(file -> file.times().newestMs()))
-                .forEach(file -> runs.computeIfAbsent(file.name().isSorted() ? file.name().run() : file, _ -> new ArrayList<>()).add(file));
+                .forEach(file -> runs.computeIfAbsent(
+                                file.name().isSorted() ? file.name().run() : file, _ -> new ArrayList<>())
+                        .add(file));
         Map<Integer, List<List<FileFacts>>> tiers = new TreeMap<>(Comparator.reverseOrder());
         for (List<FileFacts> run : runs.values()) {
             run.sort(Comparator.comparingInt(file -> file.name().part()));
             if (sizeOf(run) < target / 2) {
-                tiers.computeIfAbsent(isQuiet ? 0 : tier(sizeOf(run), target, GROWTH), _ -> new ArrayList<>()).add(run);
+                tiers.computeIfAbsent(isQuiet ? 0 : tier(sizeOf(run), target, GROWTH), _ -> new ArrayList<>())
+                        .add(run);
             }
         }
         for (List<List<FileFacts>> tier : tiers.values()) {
-            for (List<List<FileFacts>> group : pack(tier, MergeRule::sizeOf, target, hasKeys ? Rewrite.MAX_RUNS : MAX_FILES, isQuiet ? 2 : GROWTH)) {
-                rewrites.add(new Rewrite.Merge(hasKeys ? group : List.of(group.stream().flatMap(List::stream).toList())));
+            for (List<List<FileFacts>> group : pack(
+                    tier, MergeRule::sizeOf, target, hasKeys ? Rewrite.MAX_RUNS : MAX_FILES, isQuiet ? 2 : GROWTH)) {
+                rewrites.add(new Rewrite.Merge(
+                        hasKeys
+                                ? group
+                                : List.of(group.stream().flatMap(List::stream).toList())));
             }
         }
     }

@@ -1,13 +1,12 @@
 package io.barnabas.tables.rules;
 
-import java.util.stream.Stream;
-
 import io.barnabas.net.feature.table.shared.Column;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Numbers the columns below a column, so that all that can take the same field have the same number. {@link Columns} chooses
@@ -44,7 +43,10 @@ final class Places {
     private static List<String> keysOf(Column column) {
         return column.keys().isEmpty()
                 ? List.of(column.name())
-                : Stream.concat(column.keys().stream(), column.sources().stream().map(source -> source.struct() + "#" + source.id())).toList();
+                : Stream.concat(
+                                column.keys().stream(),
+                                column.sources().stream().map(source -> source.struct() + "#" + source.id()))
+                        .toList();
     }
 
     /** A row can have more columns than the table, if its record now decodes to other fields. */

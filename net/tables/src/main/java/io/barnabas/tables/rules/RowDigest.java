@@ -48,17 +48,17 @@ public final class RowDigest {
             record += hash(field, kafka.get(field, Object.class), places.at(0).at(field));
         }
         return record;
-}
+    }
 
-private long of(StructLike row, long record) {
-StructLike kafka = row.get(0, StructLike.class);
-long value =
+    private long of(StructLike row, long record) {
+        StructLike kafka = row.get(0, StructLike.class);
+        long value =
                 hash(0, kafka.get(KafkaColumn.RAW, Object.class), places.at(0).at(KafkaColumn.RAW));
         for (int column = 1; column < row.size(); column++) {
             value += hash(below(0, places.numberOf(column)), row.get(column, Object.class), places.at(column));
-}
-return HASH.newHasher().putLong(record).putLong(value).hash().asLong();
-}
+        }
+        return HASH.newHasher().putLong(record).putLong(value).hash().asLong();
+    }
 
     /** @param path stands for the place of the value within its row */
     private static long hash(long path, @Nullable Object value, Places places) {

@@ -1,25 +1,23 @@
 package io.barnabas.tables.rules;
 
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.nio.charset.StandardCharsets;
-import io.barnabas.net.schema.format.typed.DataType.Field;
-import io.barnabas.net.schema.format.typed.DataType.Scalar;
-import org.apache.iceberg.util.ByteBuffers;
-import java.util.List;
-import io.barnabas.net.schema.format.typed.DataType;
-import java.util.Arrays;
-import java.nio.ByteBuffer;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.math.BigDecimal;
-
-import com.google.common.primitives.Longs;
-
-import com.google.common.io.ByteArrayDataOutput;
-import com.google.common.io.ByteStreams;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
+import com.google.common.io.ByteArrayDataOutput;
+import com.google.common.io.ByteStreams;
+import com.google.common.primitives.Longs;
+import io.barnabas.net.schema.format.typed.DataType;
+import io.barnabas.net.schema.format.typed.DataType.Field;
+import io.barnabas.net.schema.format.typed.DataType.Scalar;
+import java.math.BigDecimal;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.apache.iceberg.util.ByteBuffers;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Identifies a row in mode latest. A decoded key has the same identity with any schema id, width of numbers and order of fields.
@@ -90,7 +88,9 @@ public final class RowKey {
         switch (type) {
             case DataType.Struct struct -> {
                 for (int i = 0; i < struct.fields().size(); i++) {
-                    fields.put(struct.fields().get(i).name(), new Part(struct.fields().get(i).type(), ((Object[]) value)[i]));
+                    fields.put(
+                            struct.fields().get(i).name(),
+                            new Part(struct.fields().get(i).type(), ((Object[]) value)[i]));
                 }
                 write(fields);
             }
@@ -104,7 +104,7 @@ public final class RowKey {
                 out.write(END);
             }
             case DataType.Decimal _ -> write((Number) value);
-case Scalar.INT, Scalar.LONG, Scalar.WHOLE_NUMBER, Scalar.FLOAT, Scalar.DOUBLE -> write((Number) value);
+            case Scalar.INT, Scalar.LONG, Scalar.WHOLE_NUMBER, Scalar.FLOAT, Scalar.DOUBLE -> write((Number) value);
             case Scalar.BOOLEAN -> out.write(new byte[] {BOOLEAN, (byte) ((Boolean) value ? 1 : 0)});
             default -> write(TEXT, ValueJson.text(type, value).getBytes(StandardCharsets.UTF_8));
         }
@@ -151,7 +151,11 @@ case Scalar.INT, Scalar.LONG, Scalar.WHOLE_NUMBER, Scalar.FLOAT, Scalar.DOUBLE -
 
     /** Returns the value of {@code _kafka.sort_key}, which has all that is needed to decide between two rows. */
     public static byte[] sortKey(byte[] identity, int partition, long timestampMs) {
-        return ByteBuffer.allocate(identity.length + PLACE_BYTES).put(identity).putInt(partition).putLong(timestampMs).array();
+        return ByteBuffer.allocate(identity.length + PLACE_BYTES)
+                .put(identity)
+                .putInt(partition)
+                .putLong(timestampMs)
+                .array();
     }
 
     public static byte[] identityOf(byte[] sortKey) {

@@ -1,7 +1,5 @@
 package io.barnabas.net.broker.objectstore;
 
-import org.apache.kafka.common.utils.Utils;
-
 import io.barnabas.log.store.ObjectStore;
 import io.barnabas.log.tier.StoredPartition;
 import io.barnabas.metadata.rules.MetadataCommand;
@@ -18,6 +16,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.kafka.common.utils.Utils;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -39,9 +39,9 @@ public final class StorageLayout {
     /** The directory of the markers of unused topic directories. */
     public static final String DELETED = "deleted/";
     /** The directory with an object for each topic, which lists the records that its tables must not have. */
-public static final String ERASED = "erased/";
+    public static final String ERASED = "erased/";
 
-/** The manual's page on the ownership of a directory. */
+    /** The manual's page on the ownership of a directory. */
     public static final String CLONES_PAGE = "docs/operate/clones.md";
     /** The key of the storage id among the settings of all nodes. */
     public static final String ID = "storage.id";

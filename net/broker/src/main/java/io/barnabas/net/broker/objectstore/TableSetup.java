@@ -1,9 +1,8 @@
 package io.barnabas.net.broker.objectstore;
 
-import io.barnabas.metadata.rules.image.FeatureLevels;
-
 import io.barnabas.log.store.ObjectStore;
 import io.barnabas.metadata.rules.MetadataCommand.AlterConfigs;
+import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeOverrides;
 import io.barnabas.metadata.rules.image.TopicInfo;
@@ -23,9 +22,9 @@ public final class TableSetup {
     public static final String MARKER = "tables.json";
 
     /** The start of the key of an unfinished erasure. Clients can neither see nor change it. */
-public static final String ERASURE = "table.erasure.";
+    public static final String ERASURE = "table.erasure.";
 
-private static final String URL = DynamicKeys.TABLE_URL.name();
+    private static final String URL = DynamicKeys.TABLE_URL.name();
 
     private TableSetup() {}
 
@@ -41,7 +40,9 @@ private static final String URL = DynamicKeys.TABLE_URL.name();
 
     /** Whether a table has to know of a topic's trims. It may be off, or be turned on before the manifests show a trim. */
     public static boolean needsTrims(MetadataImage image, TopicInfo topic) {
-        return url(image).isPresent() && StorageLayout.isTiered(topic.configs()) && image.has(FeatureLevels.Feature.FORGETTING_TABLES);
+        return url(image).isPresent()
+                && StorageLayout.isTiered(topic.configs())
+                && image.has(FeatureLevels.Feature.FORGETTING_TABLES);
     }
 
     /** Returns the topics of the erasures that are not finished, by their keys among the settings of all nodes. */
@@ -64,15 +65,20 @@ private static final String URL = DynamicKeys.TABLE_URL.name();
         String mode = "table.mode=" + TopicConfigs.TABLE_MODE.in(topic);
         boolean keepsLatest = TopicConfigs.TABLE_MODE.in(topic).equals(TopicConfigs.TABLE_LATEST);
         boolean expires = TopicConfigs.TABLE_RETENTION_MS.in(topic) >= 0;
-        Optional<String> levelError = levelError(image, keepsLatest ? mode : expires ? "table.retention.ms" : "table.columns");
+        Optional<String> levelError =
+                levelError(image, keepsLatest ? mode : expires ? "table.retention.ms" : "table.columns");
         if (!isConverted(topic)) {
             return Optional.empty();
-        } else if (levelError.isPresent() && (keepsLatest || expires || !TopicConfigs.TABLE_COLUMNS.in(topic).isEmpty())) {
+        } else if (levelError.isPresent()
+                && (keepsLatest
+                        || expires
+                        || !TopicConfigs.TABLE_COLUMNS.in(topic).isEmpty())) {
             return levelError;
         } else if (keepsLatest && expires) {
             return Optional.of(mode + " cannot be combined with table.retention.ms: a key that has not changed for that"
                     + " time would lose its row");
-        } else if (!keepsLatest && TopicConfigs.resolve(topic, node).compaction().enabled()) {
+        } else if (!keepsLatest
+                && TopicConfigs.resolve(topic, node).compaction().enabled()) {
             return Optional.of(mode + " cannot be combined with cleanup.policy=compact: compaction could remove records"
                     + " before they are converted; table.mode=latest keeps the last record of each key");
         } else if (url(image).isEmpty()) {

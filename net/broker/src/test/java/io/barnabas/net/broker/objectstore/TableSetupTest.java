@@ -1,7 +1,5 @@
 package io.barnabas.net.broker.objectstore;
 
-import java.util.HashMap;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,6 +8,7 @@ import io.barnabas.metadata.rules.image.ConfigResource;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -58,7 +57,8 @@ class TableSetupTest {
 
     @Test
     void theLatestRowsAllowCompactionButNoRetentionAndNeedTheNewLevel() {
-        Map<String, String> latest = Map.of("remote.storage.enable", "true", "table.mode", "latest", "cleanup.policy", "compact");
+        Map<String, String> latest =
+                Map.of("remote.storage.enable", "true", "table.mode", "latest", "cleanup.policy", "compact");
         assertThat(refusal(cluster(11, URLS), Map.of(), latest)).isEmpty();
         assertThat(refusal(cluster(10, URLS), Map.of(), latest)).contains("table.mode=latest needs feature level 11");
         Map<String, String> expiring = new HashMap<>(latest);

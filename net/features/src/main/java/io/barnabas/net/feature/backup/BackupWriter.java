@@ -1,7 +1,5 @@
 package io.barnabas.net.feature.backup;
 
-import io.barnabas.net.broker.objectstore.TableSetup;
-
 import io.barnabas.log.store.ObjectStore;
 import io.barnabas.metadata.GroupRecords;
 import io.barnabas.metadata.MetadataQuorum;
@@ -9,15 +7,16 @@ import io.barnabas.metadata.rules.access.AccessRule;
 import io.barnabas.metadata.rules.access.QuotaEntity;
 import io.barnabas.metadata.rules.image.ConfigResource;
 import io.barnabas.metadata.rules.image.FeatureLevels;
-import io.barnabas.metadata.rules.image.OffsetMarks;
 import io.barnabas.metadata.rules.image.GroupShards;
 import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.metadata.rules.image.OffsetMarks;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.admin.message.SpaceMessages;
 import io.barnabas.net.broker.PartitionEnds;
 import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.broker.objectstore.StorageLayout;
+import io.barnabas.net.broker.objectstore.TableSetup;
 import io.barnabas.net.broker.objectstore.rules.BackupName;
 import io.barnabas.net.common.config.StoredDefaults;
 import io.barnabas.net.common.config.TopicConfigs;
@@ -242,7 +241,7 @@ final class BackupWriter {
             case ConfigResource.AllNodes _ -> {
                 // The nodes' files may be lost together with the cluster.
                 Map<String, String> all = without(values, StorageLayout.ID);
-all.keySet().removeAll(TableSetup.erasures(image).keySet());
+                all.keySet().removeAll(TableSetup.erasures(image).keySet());
                 all.putAll(StoredDefaults.keepingMore(image.defaults()));
                 yield Stream.of(new BackupEntry.Settings(BackupEntry.Settings.NODES, "", all));
             }

@@ -1,27 +1,20 @@
 package io.barnabas.net.feature.table;
 
-import io.barnabas.net.broker.PartitionEnds;
-import io.barnabas.net.feature.table.shared.ConverterMessages.Job;
-import io.barnabas.metadata.rules.MetadataCommand;
-import io.barnabas.metadata.rules.image.OffsetMarks;
-import java.util.HashMap;
-import io.barnabas.net.feature.table.shared.TableState;
-import java.util.List;
-import io.barnabas.metadata.rules.image.FeatureLevels;
-import io.barnabas.net.broker.ReplicaAccess;
-import org.apache.kafka.common.TopicPartition;
 import io.barnabas.log.rules.LogConfig;
-import io.barnabas.metadata.rules.image.DeletionHold;
-import io.barnabas.metadata.rules.CommandResult;
-
-import io.barnabas.metadata.rules.image.ConfigResource;
-
 import io.barnabas.log.store.ObjectStore;
 import io.barnabas.metadata.MetadataQuorum;
+import io.barnabas.metadata.rules.CommandResult;
+import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.claim.StorageClaim;
+import io.barnabas.metadata.rules.image.ConfigResource;
+import io.barnabas.metadata.rules.image.DeletionHold;
+import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.metadata.rules.image.OffsetMarks;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.metadata.rules.image.TopicNames;
+import io.barnabas.net.broker.PartitionEnds;
+import io.barnabas.net.broker.ReplicaAccess;
 import io.barnabas.net.broker.objectstore.ClusterStorage;
 import io.barnabas.net.broker.objectstore.StorageLayout;
 import io.barnabas.net.broker.objectstore.TableSetup;
@@ -31,7 +24,9 @@ import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.feature.schema.SchemaRegistry;
 import io.barnabas.net.feature.table.shared.ConverterMessages;
 import io.barnabas.net.feature.table.shared.ConverterMessages.Answer;
+import io.barnabas.net.feature.table.shared.ConverterMessages.Job;
 import io.barnabas.net.feature.table.shared.ConverterMessages.TableWork;
+import io.barnabas.net.feature.table.shared.TableState;
 import io.barnabas.net.schema.format.Candidates;
 import io.barnabas.net.schema.format.SchemaId;
 import io.barnabas.net.schema.rules.RecordSchemas;
@@ -40,9 +35,13 @@ import io.barnabas.net.schema.rules.Resolver;
 import io.barnabas.net.schema.rules.SchemaPolicy;
 import io.barnabas.net.schema.rules.Subject;
 import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import java.util.function.Predicate;
+import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /** Makes the orders for a converter from the metadata, and answers its questions. Methods block. */
@@ -51,7 +50,8 @@ record ConverterOrders(ReplicaAccess broker, MetadataQuorum quorum, ClusterStora
     TableWork round(TopicInfo topic) throws IOException {
         MetadataImage image = broker.image();
         Optional<String> obstacle = TableSetup.isConverted(topic.configs())
-                ? TableSetup.obstacle(image, topic.configs(), broker.nodeSettings().inForce())
+                ? TableSetup.obstacle(
+                        image, topic.configs(), broker.nodeSettings().inForce())
                 : Optional.of("the table is off");
         if (obstacle.isPresent()) {
             throw new IOException(obstacle.get());
@@ -76,15 +76,27 @@ record ConverterOrders(ReplicaAccess broker, MetadataQuorum quorum, ClusterStora
                 .filter(partition -> isMirror || marks.containsKey(partition.partition()))
                 .map(partition -> new TopicPartition(topic.name(), partition.partition()))
                 .toList();
-        new PartitionEnds(broker).starts(asked).join().forEach((partition, start) ->
-                marks.compute(partition.partition(), (_, mark) -> isMirror || mark == null ? start : Math.min(mark, start)));
+        new PartitionEnds(broker)
+                .starts(asked)
+                .join()
+                .forEach((partition, start) -> marks.compute(
+                        partition.partition(), (_, mark) -> isMirror || mark == null ? start : Math.min(mark, start)));
         return marks;
     }
 
-    private TableWork order(MetadataImage image, String name, Map<Integer, Long> trimmedBelow, Job job) throws IOException {
+    private boolean isTrimmedBeyond(TopicInfo topic, Map<Integer, Long> offsets) {
+        Predicate<Map<Integer, Long>> isBeyond = trims -> trims.entrySet().stream()
+                .anyMatch(trim -> trim.getValue() > offsets.getOrDefault(trim.getKey(), Long.MAX_VALUE));
+        // Without a mark, the retention of a mirror's source would refuse round after round.
+        return isBeyond.test(OffsetMarks.TRIMMED.of(topic)) && isBeyond.test(trimmedBelow(topic));
+    }
+
+    private TableWork order(MetadataImage image, String name, Map<Integer, Long> trimmedBelow, Job job)
+            throws IOException {
         Optional<TopicInfo> topic = image.topic(name);
         Map<String, String> configs = topic.map(TopicInfo::configs).orElse(Map.of());
-        LogConfig.Compaction compaction = TopicConfigs.resolve(configs, broker.nodeSettings().inForce()).compaction();
+        LogConfig.Compaction compaction =
+                TopicConfigs.resolve(configs, broker.nodeSettings().inForce()).compaction();
         return new TableWork(
                 places(image).orElseThrow(() -> new IOException("the cluster lacks storage.url or table.url")),
                 new ConverterMessages.Topic(
@@ -108,20 +120,27 @@ record ConverterOrders(ReplicaAccess broker, MetadataQuorum quorum, ClusterStora
 
     /** Returns a topic's directory in the remote storage; empty if it has none. */
     static String sourceOf(MetadataImage image, String topic) {
-        return image.topic(topic).flatMap(found -> StorageLayout.directoryOf(image, found)).orElse("");
+        return image.topic(topic)
+                .flatMap(found -> StorageLayout.directoryOf(image, found))
+                .orElse("");
     }
 
     private static ConverterMessages.Ownership ownership(MetadataImage image, String topic) {
         StorageClaim claim = StorageLayout.claim(image);
-        long undoPeriod = claim.last().undoPeriods().isEmpty() ? 0 : claim.last().undoPeriods().getLast();
+        long undoPeriod = claim.last().undoPeriods().isEmpty()
+                ? 0
+                : claim.last().undoPeriods().getLast();
         boolean hasDiscarded = undoPeriod != 0
                 && claim.lastChange().orElse(null) instanceof StorageClaim.TakenOver taken
                 && !taken.keepsUploads();
-        return new ConverterMessages.Ownership(undoPeriod, hasDiscarded, claim.allowsDeletion() && !isHeld(image, topic));
+        return new ConverterMessages.Ownership(
+                undoPeriod, hasDiscarded, claim.allowsDeletion() && !isHeld(image, topic));
     }
 
     private static boolean isHeld(MetadataImage image, String topic) {
-        return image.topic(topic).map(found -> DeletionHold.covers(image, found.id())).orElseGet(() -> DeletionHold.coversCluster(image));
+        return image.topic(topic)
+                .map(found -> DeletionHold.covers(image, found.id()))
+                .orElseGet(() -> DeletionHold.coversCluster(image));
     }
 
     static Optional<ConverterMessages.Places> places(MetadataImage image) {
@@ -137,7 +156,8 @@ record ConverterOrders(ReplicaAccess broker, MetadataQuorum quorum, ClusterStora
         objects.requireOwner();
         if (deletes && !objects.allowsDeletion()) {
             throw new IOException(
-                    "the cluster deletes no files until an hour after its last start or take-over, in case" + " it is a clone. 'barnabas status' reports a longer wait; see "
+                    "the cluster deletes no files until an hour after its last start or take-over, in case"
+                            + " it is a clone. 'barnabas status' reports a longer wait; see "
                             + StorageLayout.CLONES_PAGE);
         }
     }
@@ -149,7 +169,9 @@ record ConverterOrders(ReplicaAccess broker, MetadataQuorum quorum, ClusterStora
     /** Changes the settings of all nodes, and waits until that is committed. */
     void store(Map<String, String> set, List<String> unset) throws IOException {
         try {
-            CommandResult result = quorum.propose(new MetadataCommand.AlterConfigs(new ConfigResource.AllNodes(), set, unset)).join();
+            CommandResult result = quorum.propose(
+                            new MetadataCommand.AlterConfigs(new ConfigResource.AllNodes(), set, unset))
+                    .join();
             if (!(result instanceof CommandResult.Accepted)) {
                 throw new IOException("the metadata quorum has refused the change: " + result);
             }
@@ -193,13 +215,16 @@ record ConverterOrders(ReplicaAccess broker, MetadataQuorum quorum, ClusterStora
                             case ConverterMessages.Compare _ -> false;
                             case ConverterMessages.Search _, ConverterMessages.Erase _ -> true;
                             case ConverterMessages.Convert _ ->
-                                now.topic().source().equals(order.topic().source()) && now.topic().settings().equals(order.topic().settings());
+                                now.topic().source().equals(order.topic().source())
+                                        && now.topic()
+                                                .settings()
+                                                .equals(order.topic().settings());
                         };
                 if (!isSame) {
                     return Answer.refused("the topic or its settings have changed during the round");
-                } else if (!question.readFrom().isEmpty()
-                        && trimmedBelow(image.topic(name).orElseThrow()).entrySet().stream()
-                                .anyMatch(trim -> trim.getValue() > question.readFrom().getOrDefault(trim.getKey(), Long.MAX_VALUE))) {
+                } else if (image.topic(name)
+                        .filter(topic -> isTrimmedBeyond(topic, question.readFrom()))
+                        .isPresent()) {
                     return Answer.refused("the topic was trimmed during the round");
                 }
                 requireOwner(question.deletes());
@@ -225,7 +250,12 @@ record ConverterOrders(ReplicaAccess broker, MetadataQuorum quorum, ClusterStora
                         .<SchemaId>map(SchemaId.Numeric::new)
                         .or(() -> Optional.ofNullable(question.guid()).map(SchemaId.Guid::new));
                 return id.isPresent()
-                        ? byId(registry.schemasOf(resolver, question.topic(), question.isKey() ? SchemaPolicy.KEY : SchemaPolicy.VALUE), id.get())
+                        ? byId(
+                                registry.schemasOf(
+                                        resolver,
+                                        question.topic(),
+                                        question.isKey() ? SchemaPolicy.KEY : SchemaPolicy.VALUE),
+                                id.get())
                         : ofSubject(resolver, question.versionsBack());
             } catch (RegistryException e) {
                 return Answer.absent(Causes.message(e), false);
@@ -240,7 +270,9 @@ record ConverterOrders(ReplicaAccess broker, MetadataQuorum quorum, ClusterStora
             return new Answer(
                     "",
                     schemas.sources(id),
-                    "the registry has no schema with " + id + " in the topic's context", mayArrive, schemas.validationError(id).isEmpty());
+                    "the registry has no schema with " + id + " in the topic's context",
+                    mayArrive,
+                    schemas.validationError(id).isEmpty());
         }
 
         private Answer ofSubject(Resolver known, int versionsBack) {
@@ -248,7 +280,9 @@ record ConverterOrders(ReplicaAccess broker, MetadataQuorum quorum, ClusterStora
             return new Answer(
                     "",
                     Candidates.of(known.recentSource(Subject.parse(named), versionsBack)),
-                    "table.value.subject names '" + named + "', which the registry does not have", false, true);
+                    "table.value.subject names '" + named + "', which the registry does not have",
+                    false,
+                    true);
         }
 
         private boolean isCopy(String topic) {

@@ -1,13 +1,11 @@
 package io.barnabas.net.feature.table;
 
-import io.barnabas.net.feature.table.shared.Stage;
-
-
 import io.barnabas.log.store.ObjectStore;
 import io.barnabas.metadata.rules.image.TopicNames;
 import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.admin.message.TableMessages.Order;
 import io.barnabas.net.broker.objectstore.TableSetup;
+import io.barnabas.net.feature.table.shared.Stage;
 import io.barnabas.net.feature.table.shared.TableStore;
 import io.barnabas.net.feature.table.shared.TableStore.StoredBuild;
 import java.io.IOException;
@@ -29,6 +27,10 @@ record TableChanges(Tables tables, ConverterOrders orders, TableDescriptions des
         if (!isConverted(order)) {
             throw AdminException.refused("topic '" + order.topic() + "' has table.mode=off");
         }
+        TableSetup.levelError(orders.broker().image(), "'barnabas table rebuild'")
+                .ifPresent(error -> {
+                    throw AdminException.refused(error);
+                });
         orders.requireOwner(false);
         TableStore.Lineup lineup = store.lineup(order.topic());
         Optional<StoredBuild> staged = lineup.staged().filter(descriptions::isRebuilding);
@@ -37,7 +39,8 @@ record TableChanges(Tables tables, ConverterOrders orders, TableDescriptions des
             return lineup.serving()
                     .map(StoredBuild::number)
                     .filter(number -> number > order.build())
-                    .orElseThrow(() -> AdminException.refused("the table has changed meanwhile; run the command again"));
+                    .orElseThrow(
+                            () -> AdminException.refused("the table has changed meanwhile; run the command again"));
         }
         StoredBuild next = staged.orElse(store.unused(order.topic(), lineup.nextNumber()));
         if (order.dryRun()) {
@@ -55,7 +58,9 @@ record TableChanges(Tables tables, ConverterOrders orders, TableDescriptions des
     boolean delete(Order order) throws IOException {
         TableStore store = storeFor(order);
         TableStore.Lineup lineup = store.lineup(order.topic());
-Optional<StoredBuild> found = lineup.all().stream().filter(one -> one.number() == order.build()).findFirst();
+        Optional<StoredBuild> found = lineup.all().stream()
+                .filter(one -> one.number() == order.build())
+                .findFirst();
         if (found.isEmpty()) {
             return true;
         }
@@ -92,8 +97,8 @@ Optional<StoredBuild> found = lineup.all().stream().filter(one -> one.number() =
             }
         }
         store.objects().discardUnfinished(build.directory() + TableStore.DATA);
-store.objects().delete(List.of(hint));
-store.objects().delete(List.of(build.directory() + TableStore.STAGE));
+        store.objects().delete(List.of(hint));
+        store.objects().delete(List.of(build.directory() + TableStore.STAGE));
         return true;
     }
 

@@ -1,10 +1,5 @@
 package io.barnabas.net.feature.table;
 
-import io.barnabas.net.feature.table.shared.Stage;
-
-import io.barnabas.net.common.config.TopicConfigs;
-import java.util.Objects;
-
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.image.Endpoint;
 import io.barnabas.metadata.rules.image.TopicInfo;
@@ -22,7 +17,9 @@ import io.barnabas.net.broker.objectstore.StorageLayout;
 import io.barnabas.net.broker.objectstore.TableSetup;
 import io.barnabas.net.broker.security.access.Access;
 import io.barnabas.net.common.config.HostPort;
+import io.barnabas.net.common.config.TopicConfigs;
 import io.barnabas.net.common.text.Causes;
+import io.barnabas.net.feature.table.shared.Stage;
 import io.barnabas.net.feature.table.shared.TableState;
 import io.barnabas.net.feature.table.shared.TableStore;
 import io.barnabas.net.feature.table.shared.TableStore.StoredBuild;
@@ -30,6 +27,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
@@ -66,7 +64,8 @@ final class TableDescriptions {
                 new TableSurvey(broker).of(converted).join();
         List<Summary> all = new ArrayList<>();
         for (Map.Entry<String, Optional<StoredBuild>> build : builds.entrySet()) {
-            all.add(summary(build.getKey(), read(build.getValue()), Optional.ofNullable(conditions.get(build.getKey()))));
+            all.add(summary(
+                    build.getKey(), read(build.getValue()), Optional.ofNullable(conditions.get(build.getKey()))));
         }
         return new TableMessages.All(all);
     }
@@ -75,8 +74,8 @@ final class TableDescriptions {
     Description describe(Access access, String listener, String given) throws IOException {
         String topicName = Tables.topicOf(given);
         // The names of columns can come from the content of records.
-boolean mayRead = access.quietly().allowsTopic(Operation.READ, topicName);
-if (!access.allowsTopic(Operation.DESCRIBE, topicName)) {
+        boolean mayRead = access.quietly().allowsTopic(Operation.READ, topicName);
+        if (!access.allowsTopic(Operation.DESCRIBE, topicName)) {
             throw AdminException.denied("you may not describe topic '" + topicName + "'");
         }
         TableStore store = tables.requireStore();
@@ -104,7 +103,10 @@ if (!access.allowsTopic(Operation.DESCRIBE, topicName)) {
                         .map(Condition::completeMs)
                         .orElse(0L),
                 stored.state().map(state -> partitions(state, followed)).orElse(List.of()),
-                stored.state().filter(_ -> mayRead).map(state -> state.columns().typesByPath()).orElse(Map.of()),
+                stored.state()
+                        .filter(_ -> mayRead)
+                        .map(state -> state.columns().typesByPath())
+                        .orElse(Map.of()),
                 build.map(found -> store.locationOf(found.directory())).orElse(""),
                 catalog(listener),
                 stored.state().filter(this::isOfDeletedTopic).isPresent(),
@@ -112,28 +114,39 @@ if (!access.allowsTopic(Operation.DESCRIBE, topicName)) {
     }
 
     /** @param topic empty unless it is converted to this build */
-    private TableMessages.Details details(Stored stored, boolean mayRead, Optional<TopicInfo> topic) throws IOException {
+    private TableMessages.Details details(Stored stored, boolean mayRead, Optional<TopicInfo> topic)
+            throws IOException {
         Optional<TableState> state = stored.state();
         Optional<StoredBuild> staged = topic.isEmpty()
                 ? Optional.empty()
                 : tables.requireStore().lineup(topic.get().name()).staged().filter(this::isRebuilding);
         return new TableMessages.Details(
-                state.map(found -> found.keepsLatest() ? TopicConfigs.TABLE_LATEST : TopicConfigs.TABLE_APPEND).orElse(""),
-                state.filter(_ -> mayRead).map(found -> found.columns().fieldsByPath()).orElse(Map.of()),
-                state.map(found -> found.noticesSince(0).stream().map(notice -> notice.text(found.topic())).toList()).orElse(List.of()),
-                !stored.problem().isEmpty() || (topic.isPresent() && state.filter(this::isBeyondLog).isPresent()),
+                state.map(found -> found.keepsLatest() ? TopicConfigs.TABLE_LATEST : TopicConfigs.TABLE_APPEND)
+                        .orElse(""),
+                state.filter(_ -> mayRead)
+                        .map(found -> found.columns().fieldsByPath())
+                        .orElse(Map.of()),
+                state.map(found -> found.noticesSince(0).stream()
+                                .map(notice -> notice.text(found.topic()))
+                                .toList())
+                        .orElse(List.of()),
+                !stored.problem().isEmpty()
+                        || (topic.isPresent() && state.filter(this::isBeyondLog).isPresent()),
                 staged.isEmpty() ? null : summary(Tables.nameOf(staged.get()), read(staged), Optional.empty()));
     }
 
     /** Whether a table may have rows whose records are no longer in the log. */
     private boolean isBeyondLog(TableState state) {
-        List<TopicPartition> ids = state.positions().keySet().stream().map(partition -> new TopicPartition(state.topic(), partition)).toList();
+        List<TopicPartition> ids = state.positions().keySet().stream()
+                .map(partition -> new TopicPartition(state.topic(), partition))
+                .toList();
         PartitionEnds leaders = new PartitionEnds(broker);
         var starts = leaders.starts(ids);
         var ends = leaders.atLeaders(ids);
         return !state.divergence().isEmpty()
                 || ids.stream().anyMatch(id -> {
-                    TableState.Position position = Objects.requireNonNull(state.positions().get(id.partition()));
+                    TableState.Position position =
+                            Objects.requireNonNull(state.positions().get(id.partition()));
                     return Math.min(position.nextOffset(), starts.join().getOrDefault(id, 0L)) > position.firstOffset()
                             || ends.join().getOrDefault(id, Long.MAX_VALUE) < position.nextOffset();
                 });
@@ -146,7 +159,8 @@ if (!access.allowsTopic(Operation.DESCRIBE, topicName)) {
                 .filter(topic -> staged.hint().equals(TableStore.REQUESTED)
                         || (follows(stored, topic)
                                 && stored.state()
-                                        .filter(state -> state.hasMode(TopicConfigs.TABLE_MODE.in(topic.configs())) && state.divergence().isEmpty())
+                                        .filter(state -> state.hasMode(TopicConfigs.TABLE_MODE.in(topic.configs()))
+                                                && state.divergence().isEmpty())
                                         .isPresent()))
                 .isPresent();
     }
@@ -158,7 +172,10 @@ if (!access.allowsTopic(Operation.DESCRIBE, topicName)) {
         }
         StoredBuild build = stored.build().get();
         TableStore store = tables.requireStore();
-        return store.lineup(build.topic()).staged().filter(staged -> staged.number() == build.number() && isRebuilding(staged)).isPresent()
+        return store.lineup(build.topic())
+                        .staged()
+                        .filter(staged -> staged.number() == build.number() && isRebuilding(staged))
+                        .isPresent()
                 ? Optional.of(store.stage(build))
                 : Optional.empty();
     }

@@ -1,34 +1,33 @@
 package io.barnabas.net.feature.table;
 
-import io.barnabas.net.broker.objectstore.TableSetup;
-import io.barnabas.net.broker.PartitionEnds;
-import io.barnabas.net.common.text.Words;
-import java.util.Base64;
-import java.util.HashMap;
-import java.util.Optional;
-import java.util.UUID;
-import io.barnabas.net.admin.AdminException;
-import io.barnabas.metadata.rules.image.TopicNames;
-import java.util.Map;
-import org.apache.kafka.common.TopicPartition;
-import io.barnabas.net.feature.table.shared.ConverterMessages;
-import io.barnabas.net.common.config.NodeSettings;
-import java.util.ArrayList;
 import io.barnabas.metadata.rules.image.MetadataImage;
-import io.barnabas.net.feature.table.shared.ConverterMessages.Outcome;
-import io.barnabas.net.common.text.Causes;
-import io.barnabas.net.common.config.DynamicKeys;
-import java.io.IOException;
-import java.time.Duration;
-import java.util.List;
+import io.barnabas.metadata.rules.image.TopicNames;
+import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.admin.message.TableMessages;
-
 import io.barnabas.net.admin.message.TableMessages.Ends;
 import io.barnabas.net.admin.message.TableMessages.Erase;
 import io.barnabas.net.admin.message.TableMessages.EraseStatus;
 import io.barnabas.net.admin.message.TableMessages.Erased;
 import io.barnabas.net.admin.message.TableMessages.ErasureProgress;
+import io.barnabas.net.broker.PartitionEnds;
+import io.barnabas.net.broker.objectstore.TableSetup;
+import io.barnabas.net.common.config.DynamicKeys;
+import io.barnabas.net.common.config.NodeSettings;
+import io.barnabas.net.common.text.Causes;
+import io.barnabas.net.common.text.Words;
+import io.barnabas.net.feature.table.shared.ConverterMessages;
 import io.barnabas.net.feature.table.shared.ConverterMessages.Found;
+import io.barnabas.net.feature.table.shared.ConverterMessages.Outcome;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.apache.kafka.common.TopicPartition;
 
 /**
  * Begins erasures. A search finds the records of the key. Their offsets are stored beside the log, and then a mark in the metadata,
@@ -52,14 +51,18 @@ record TableErasures(Tables tables, ConverterOrders orders, TableJobs jobs) {
         } else if (!ends.source().equals(ConverterOrders.sourceOf(image, topic))) {
             throw AdminException.refused("topic '" + topic + "' has changed meanwhile; run the command again");
         }
-        ConverterMessages.Search search = new ConverterMessages.Search(Base64.getDecoder().decode(request.key()), ends.offsets(), request.dryRun());
-        Found found = jobs.poll(request, "nothing was erased", () -> orders.of(image, topic, search)).map(Outcome::found).orElse(null);
+        ConverterMessages.Search search = new ConverterMessages.Search(
+                Base64.getDecoder().decode(request.key()), ends.offsets(), request.dryRun());
+        Found found = jobs.poll(request, "nothing was erased", () -> orders.of(image, topic, search))
+                .map(Outcome::found)
+                .orElse(null);
         if (found == null) {
             return new EraseStatus(ends, null);
         } else if (!request.dryRun()) {
             orders.objects()
                     .replace(ConverterMessages.ERASED + topic, Optional.ofNullable(found.replaces()), found.erased())
-                    .orElseThrow(() -> AdminException.unavailable("another erasure of topic '" + topic + "' has come first"));
+                    .orElseThrow(() ->
+                            AdminException.unavailable("another erasure of topic '" + topic + "' has come first"));
             orders.store(Map.of(TableSetup.ERASURE + request.id(), topic), List.of());
         }
         return new EraseStatus(ends, new Erased(found.records(), copies(image, topic, found.inLog())));
@@ -77,7 +80,10 @@ record TableErasures(Tables tables, ConverterOrders orders, TableJobs jobs) {
                 .map(partition -> new TopicPartition(topic, partition.partition()))
                 .toList();
         Map<Integer, Long> offsets = new HashMap<>();
-        new PartitionEnds(orders.broker()).atLeaders(partitions).join().forEach((partition, end) -> offsets.put(partition.partition(), end));
+        new PartitionEnds(orders.broker())
+                .atLeaders(partitions)
+                .join()
+                .forEach((partition, end) -> offsets.put(partition.partition(), end));
         if (offsets.size() < partitions.size()) {
             throw AdminException.unavailable("some partitions of topic '" + topic + "' have no leader");
         }
@@ -87,19 +93,23 @@ record TableErasures(Tables tables, ConverterOrders orders, TableJobs jobs) {
     private static List<String> copies(MetadataImage image, String topic, long inLog) {
         List<String> copies = new ArrayList<>();
         if (image.topic(topic).isEmpty()) {
-            copies.add("The records of the deleted topic stay on the disks while 'barnabas topic list --deleted' shows it.");
+            copies.add(
+                    "The records of the deleted topic stay on the disks while 'barnabas topic list --deleted' shows it.");
         } else if (ConverterOrders.sourceOf(image, topic).isEmpty()) {
-            copies.add("The log was not searched, because the topic is not tiered. A new table would get the key's records again.");
+            copies.add(
+                    "The log was not searched, because the topic is not tiered. A new table would get the key's records again.");
         } else if (inLog > 0) {
-            copies.add("The log or its backup still has " + Words.count(inLog, "record") + " of the key, until retention, compaction or"
-                    + " 'barnabas partition trim' removes them.");
+            copies.add("The log or its backup still has " + Words.count(inLog, "record")
+                    + " of the key, until retention, compaction or" + " 'barnabas partition trim' removes them.");
         }
         Duration kept = Duration.ofMillis(DynamicKeys.STORAGE_BACKUP_RETENTION_MS.in(NodeSettings.ofCluster(image)));
-        copies.add("The backup keeps deleted records for " + Words.duration(kept) + " (storage.backup.retention.ms). After a restore"
+        copies.add("The backup keeps deleted records for " + Words.duration(kept)
+                + " (storage.backup.retention.ms). After a restore"
                 + " into another topic or cluster, erase the key there too.");
         copies.add("A standby has its own log and tables; run this command there too.");
-        copies.add("Tables in former stores are not changed: an earlier table.url, the directory of an earlier storage id, and the"
-                + " old versions that a bucket may keep.");
+        copies.add(
+                "Tables in former stores are not changed: an earlier table.url, the directory of an earlier storage id, and the"
+                        + " old versions that a bucket may keep.");
         return copies;
     }
 
@@ -115,9 +125,10 @@ record TableErasures(Tables tables, ConverterOrders orders, TableJobs jobs) {
                 ? new ErasureProgress(true, "")
                 : new ErasureProgress(
                         false,
-                        new TableSurvey(orders.broker()).ofErasures(List.of(topic)).join().values().stream()
-                                .map(TableMessages.Condition::problem)
-                                .findFirst()
-                                .orElse(""));
+                        new TableSurvey(orders.broker())
+                                .ofErasures(List.of(topic)).join().values().stream()
+                                        .map(TableMessages.Condition::problem)
+                                        .findFirst()
+                                        .orElse(""));
     }
 }

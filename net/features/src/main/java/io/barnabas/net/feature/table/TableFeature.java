@@ -1,12 +1,7 @@
 package io.barnabas.net.feature.table;
 
-import io.barnabas.metadata.rules.image.MetadataImage;
-import io.barnabas.net.feature.table.shared.ConverterMessages.Outcome;
-import io.barnabas.net.feature.table.shared.ConverterMessages.TableWork;
-import io.barnabas.net.feature.table.shared.ConverterMessages;
-import io.barnabas.net.feature.table.shared.TableStore.StoredBuild;
-
 import io.barnabas.metadata.rules.access.Operation;
+import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.AdminException;
@@ -29,6 +24,10 @@ import io.barnabas.net.broker.security.access.AccessControl;
 import io.barnabas.net.common.config.HostPort;
 import io.barnabas.net.common.text.Causes;
 import io.barnabas.net.feature.schema.SchemaRegistry;
+import io.barnabas.net.feature.table.shared.ConverterMessages;
+import io.barnabas.net.feature.table.shared.ConverterMessages.Outcome;
+import io.barnabas.net.feature.table.shared.ConverterMessages.TableWork;
+import io.barnabas.net.feature.table.shared.TableStore.StoredBuild;
 import io.barnabas.tasks.RunningTask;
 import java.io.IOException;
 import java.util.List;
@@ -75,9 +74,7 @@ public final class TableFeature implements Feature {
         node.addMetrics(() -> TableSurvey.metrics(rounds.conditions().tables()));
         AdminDispatcher admin = node.admin();
         TableChanges changes = new TableChanges(tables, orders, descriptions);
-        admin.serve(
-                AdminApis.TABLE_CONDITIONS,
-                (_, _) -> CompletableFuture.completedFuture(rounds.conditions()));
+        admin.serve(AdminApis.TABLE_CONDITIONS, (_, _) -> CompletableFuture.completedFuture(rounds.conditions()));
         admin.serve(AdminApis.TABLE_LIST, blocking((context, _) -> descriptions.list(context.access())));
         admin.serve(
                 AdminApis.TABLE_DESCRIBE,
@@ -89,9 +86,10 @@ public final class TableFeature implements Feature {
             if (!context.access().allowsTopic(Operation.READ, topic)) {
                 throw AdminException.denied("you may not read topic '" + topic + "'");
             }
-            return new TableMessages.VerifyStatus(jobs.poll(request, "the table cannot be compared", () -> comparison(request.table()))
-                    .map(Outcome::comparison)
-                    .orElse(null));
+            return new TableMessages.VerifyStatus(
+                    jobs.poll(request, "the table cannot be compared", () -> comparison(request.table()))
+                            .map(Outcome::comparison)
+                            .orElse(null));
         }));
         TableErasures erasures = new TableErasures(tables, orders, jobs);
         admin.serve(AdminApis.TABLE_ERASE, blocking((_, request) -> erasures.poll(request)));
@@ -100,10 +98,13 @@ public final class TableFeature implements Feature {
 
     private TableWork comparison(String table) throws IOException {
         tables.requireStore();
-        StoredBuild build = tables.find(table).filter(StoredBuild::isReadable).orElseThrow(() -> new IOException("there is no table '" + table + "'"));
+        StoredBuild build = tables.find(table)
+                .filter(StoredBuild::isReadable)
+                .orElseThrow(() -> new IOException("there is no table '" + table + "'"));
         MetadataImage image = orders.currentImage();
         if (ConverterOrders.sourceOf(image, build.topic()).isEmpty()) {
-            throw new IOException("topic '" + build.topic() + (image.topic(build.topic()).isEmpty() ? "' no longer exists" : "' is not tiered"));
+            throw new IOException("topic '" + build.topic()
+                    + (image.topic(build.topic()).isEmpty() ? "' no longer exists" : "' is not tiered"));
         }
         return orders.of(image, build.topic(), new ConverterMessages.Compare(build.number()));
     }

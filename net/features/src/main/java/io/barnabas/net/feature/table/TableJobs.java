@@ -1,18 +1,18 @@
 package io.barnabas.net.feature.table;
 
-import java.util.Optional;
 import io.barnabas.log.ThreadPools;
-import java.util.concurrent.ConcurrentHashMap;
 import io.barnabas.net.admin.AdminException;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.Map;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.ExecutionException;
-import io.barnabas.net.feature.table.shared.ConverterMessages.Outcome;
 import io.barnabas.net.common.text.Causes;
+import io.barnabas.net.feature.table.shared.ConverterMessages.Outcome;
 import io.barnabas.net.feature.table.shared.ConverterMessages.TableWork;
 import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 

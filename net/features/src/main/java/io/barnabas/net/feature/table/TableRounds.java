@@ -1,12 +1,8 @@
 package io.barnabas.net.feature.table;
 
-import java.util.Set;
-import io.barnabas.net.admin.message.TableMessages;
-import io.barnabas.net.feature.table.shared.ConverterMessages;
-import java.util.HashSet;
-
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.admin.message.TableMessages;
 import io.barnabas.net.admin.message.TableMessages.Condition;
 import io.barnabas.net.admin.message.TableMessages.Totals;
 import io.barnabas.net.broker.BrokerView;
@@ -15,15 +11,18 @@ import io.barnabas.net.broker.objectstore.TableSetup;
 import io.barnabas.net.common.config.DynamicKeys;
 import io.barnabas.net.common.text.CatchUp;
 import io.barnabas.net.common.text.Causes;
+import io.barnabas.net.feature.table.shared.ConverterMessages;
 import io.barnabas.net.feature.table.shared.ConverterMessages.Outcome;
 import io.barnabas.net.feature.table.shared.ConverterMessages.TableWork;
 import io.barnabas.tasks.Task;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
@@ -76,9 +75,9 @@ final class TableRounds {
         private String problem = "";
         private Totals totals = Totals.NONE;
         private long lastGapMs;
-private List<String> notices = List.of();
+        private List<String> notices = List.of();
 
-Progress(String topic) {
+        Progress(String topic) {
             this.topic = topic;
         }
 
@@ -104,7 +103,10 @@ Progress(String topic) {
                 catchUp.observe(now, outcome.offsetsLeft());
                 totals = outcome.totals();
                 lastGapMs = outcome.lastGapMs();
-notices = outcome.notices().stream().sorted().map(notice -> notice.text(topic)).toList();
+                notices = outcome.notices().stream()
+                        .sorted()
+                        .map(notice -> notice.text(topic))
+                        .toList();
             }
             if (problem.isEmpty() && isLogged) {
                 LOG.info("the table of topic {} works again", topic);
@@ -125,7 +127,8 @@ notices = outcome.notices().stream().sorted().map(notice -> notice.text(topic)).
                     now - completeAt,
                     totals,
                     lastGapMs,
-                    catchUp.trend(), notices);
+                    catchUp.trend(),
+                    notices);
         }
     }
 
@@ -155,7 +158,11 @@ notices = outcome.notices().stream().sorted().map(notice -> notice.text(topic)).
 
     /** Returns the id of the node that carries out a topic's erasures. It takes turns with the conversion, if there is one. */
     static int eraserOf(BrokerView broker, String topic) {
-        return broker.image().topic(topic).map(found -> converterOf(broker, found)).filter(id -> id >= 0).orElseGet(broker::quorumLeaderId);
+        return broker.image()
+                .topic(topic)
+                .map(found -> converterOf(broker, found))
+                .filter(id -> id >= 0)
+                .orElseGet(broker::quorumLeaderId);
     }
 
     private Set<Subject> subjects() {
@@ -166,7 +173,8 @@ notices = outcome.notices().stream().sorted().map(notice -> notice.text(topic)).
                 .forEach(topic -> subjects.add(new Converted(topic.name(), topic.id())));
         TableSetup.erasures(image).entrySet().stream()
                 .filter(erasure -> eraserOf(broker, erasure.getValue()) == broker.nodeId())
-                .collect(Collectors.groupingBy(Map.Entry::getValue, Collectors.mapping(Map.Entry::getKey, Collectors.toSet())))
+                .collect(Collectors.groupingBy(
+                        Map.Entry::getValue, Collectors.mapping(Map.Entry::getKey, Collectors.toSet())))
                 .forEach((topic, keys) -> subjects.add(new Erased(topic, keys)));
         return subjects;
     }
@@ -199,7 +207,9 @@ notices = outcome.notices().stream().sorted().map(notice -> notice.text(topic)).
     private Outcome round(Subject subject, long begunAt) throws InterruptedException {
         try {
             if (!(subject instanceof Erased(String topic, Set<String> keys))) {
-                TopicInfo info = broker.image().topic(subject.topic()).orElseThrow(() -> new IOException("the topic was deleted"));
+                TopicInfo info = broker.image()
+                        .topic(subject.topic())
+                        .orElseThrow(() -> new IOException("the topic was deleted"));
                 return call(orders.round(info), begunAt);
             }
             orders.requireOwner(false);
@@ -222,7 +232,8 @@ notices = outcome.notices().stream().sorted().map(notice -> notice.text(topic)).
             converter = process;
         }
         try {
-            return process.call(order, orders.questionsOf(order), () -> ClusterClock.elapsedMs() - begunAt < MAX_ROUND.toMillis());
+            return process.call(
+                    order, orders.questionsOf(order), () -> ClusterClock.elapsedMs() - begunAt < MAX_ROUND.toMillis());
         } catch (IOException e) {
             LOG.info("the round for topic {} has failed: {}", order.topic().name(), e.getMessage());
             stopConverter();
@@ -235,7 +246,10 @@ notices = outcome.notices().stream().sorted().map(notice -> notice.text(topic)).
     }
 
     private List<Condition> conditions(Class<? extends Subject> kind) {
-        return tables.entrySet().stream().filter(one -> kind.isInstance(one.getKey())).map(one -> one.getValue().condition()).toList();
+        return tables.entrySet().stream()
+                .filter(one -> kind.isInstance(one.getKey()))
+                .map(one -> one.getValue().condition())
+                .toList();
     }
 
     boolean hasConverter() {

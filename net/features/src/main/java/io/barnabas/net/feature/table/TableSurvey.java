@@ -1,12 +1,5 @@
 package io.barnabas.net.feature.table;
 
-import io.barnabas.net.broker.objectstore.TableSetup;
-import java.util.function.Function;
-import java.util.stream.Stream;
-import io.barnabas.net.feature.table.shared.TableState;
-
-import io.barnabas.net.admin.message.TableMessages.Conditions;
-
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.health.rules.Finding;
@@ -14,12 +7,15 @@ import io.barnabas.net.admin.health.rules.Observation;
 import io.barnabas.net.admin.health.rules.Severity;
 import io.barnabas.net.admin.message.Nothing;
 import io.barnabas.net.admin.message.TableMessages.Condition;
+import io.barnabas.net.admin.message.TableMessages.Conditions;
 import io.barnabas.net.broker.PeerAccess;
 import io.barnabas.net.broker.health.FindingSource;
 import io.barnabas.net.broker.metrics.Family;
 import io.barnabas.net.broker.metrics.Metric;
+import io.barnabas.net.broker.objectstore.TableSetup;
 import io.barnabas.net.common.text.CatchUp;
 import io.barnabas.net.common.text.Words;
+import io.barnabas.net.feature.table.shared.TableState;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,28 +27,34 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Asks the converting nodes for the condition of their tables, and turns it into findings and metrics. It never reads a store. */
 record TableSurvey(PeerAccess broker) implements FindingSource {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
     private static final Duration FAR_BEHIND = Duration.ofMinutes(15);
 
-    
-
     /** Returns the conditions by topic, without those whose node is unknown or silent. */
     CompletableFuture<Map<String, Condition>> of(Collection<TopicInfo> topics) {
         return ask(
-                topics.stream().collect(Collectors.groupingBy(topic -> TableRounds.converterOf(broker, topic), Collectors.mapping(TopicInfo::name, Collectors.toList()))),
+                topics.stream()
+                        .collect(Collectors.groupingBy(
+                                topic -> TableRounds.converterOf(broker, topic),
+                                Collectors.mapping(TopicInfo::name, Collectors.toList()))),
                 Conditions::tables);
     }
 
     /** The same for the erasures of some topics. */
     CompletableFuture<Map<String, Condition>> ofErasures(Collection<String> topics) {
-        return ask(topics.stream().collect(Collectors.groupingBy(topic -> TableRounds.eraserOf(broker, topic))), Conditions::erasures);
+        return ask(
+                topics.stream().collect(Collectors.groupingBy(topic -> TableRounds.eraserOf(broker, topic))),
+                Conditions::erasures);
     }
 
-    private CompletableFuture<Map<String, Condition>> ask(Map<Integer, List<String>> byNode, Function<Conditions, List<Condition>> part) {
+    private CompletableFuture<Map<String, Condition>> ask(
+            Map<Integer, List<String>> byNode, Function<Conditions, List<Condition>> part) {
         List<CompletableFuture<List<Condition>>> asked = new ArrayList<>();
         byNode.forEach((id, names) -> broker.image()
                 .node(id)
@@ -74,16 +76,21 @@ record TableSurvey(PeerAccess broker) implements FindingSource {
     @Override
     public CompletableFuture<List<Finding>> find(CompletableFuture<Observation> observed) {
         return of(TableRounds.converted(broker.image()))
-                .thenCombine(ofErasures(TableSetup.erasures(broker.image()).values()), (tables, erasures) -> Stream.concat(
-                                tables.values().stream().flatMap(table -> findings(table, broker.nowMs())),
-                                erasures.values().stream()
-                                        .filter(erasure -> erasure.problemMs() >= TableRounds.LASTING_MS)
-                                        .map(erasure -> warning(erasure, "still has files with erased rows: " + erasure.problem())))
-                        .toList());
+                .thenCombine(
+                        ofErasures(TableSetup.erasures(broker.image()).values()),
+                        (tables, erasures) -> Stream.concat(
+                                        tables.values().stream().flatMap(table -> findings(table, broker.nowMs())),
+                                        erasures.values().stream()
+                                                .filter(erasure -> erasure.problemMs() >= TableRounds.LASTING_MS)
+                                                .map(erasure -> warning(
+                                                        erasure,
+                                                        "still has files with erased rows: " + erasure.problem())))
+                                .toList());
     }
 
     static Stream<Finding> findings(Condition table, long nowMs) {
-        return Stream.concat(finding(table, nowMs).stream(), table.notices().stream().map(notice -> warning(table, notice)));
+        return Stream.concat(
+                finding(table, nowMs).stream(), table.notices().stream().map(notice -> warning(table, notice)));
     }
 
     static Optional<Finding> finding(Condition table, long nowMs) {

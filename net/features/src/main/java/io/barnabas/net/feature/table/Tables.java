@@ -68,7 +68,9 @@ final class Tables {
         }
         return table.equals(topic)
                 ? store.get().lineup(topic).serving()
-                : store.get().builds(topic).stream().filter(build -> table.equals(nameOf(build))).findFirst();
+                : store.get().builds(topic).stream()
+                        .filter(build -> table.equals(nameOf(build)))
+                        .findFirst();
     }
 
     /** Returns the builds of a topic by name, the serving one first. */
@@ -76,7 +78,9 @@ final class Tables {
         TableStore.Lineup lineup = store.lineup(topic);
         Map<String, StoredBuild> named = new LinkedHashMap<>();
         lineup.serving().ifPresent(build -> named.put(topic, build));
-        lineup.all().stream().filter(build -> !named.containsValue(build)).forEach(build -> named.put(nameOf(build), build));
+        lineup.all().stream()
+                .filter(build -> !named.containsValue(build))
+                .forEach(build -> named.put(nameOf(build), build));
         return named;
     }
 

@@ -1,8 +1,5 @@
 package io.barnabas.net.feature.table;
 
-import java.util.Map;
-import java.util.List;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -15,6 +12,8 @@ import io.barnabas.net.feature.table.shared.ConverterMessages;
 import io.barnabas.net.feature.table.shared.ConverterMessages.Answer;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -24,8 +23,13 @@ class ConverterProcessTest {
     private static final long GB = 1L << 30;
     private static final ConverterMessages.TableWork ORDER = new ConverterMessages.TableWork(
             new ConverterMessages.Places("", "", ""),
-            new ConverterMessages.Topic("orders", "", 1, new ConverterMessages.Settings("append", "", "", -1, false, 0), Map.of()),
-new ConverterMessages.Ownership(0, false, true), new ConverterMessages.Convert(), 2, 0, 0);
+            new ConverterMessages.Topic(
+                    "orders", "", 1, new ConverterMessages.Settings("append", "", "", -1, false, 0), Map.of()),
+            new ConverterMessages.Ownership(0, false, true),
+            new ConverterMessages.Convert(),
+            2,
+            0,
+            0);
 
     /** Its answers are larger than a pipe. */
     private static final ConverterProcess.Questions LARGE_ANSWERS = new ConverterProcess.Questions() {
@@ -91,7 +95,8 @@ new ConverterMessages.Ownership(0, false, true), new ConverterMessages.Convert()
                 behindMs,
                 new Totals(1, 0, 7, 1, 1),
                 lastGapMs,
-                new CatchUp.Trend(900, -5, 30_000), List.of());
+                new CatchUp.Trend(900, -5, 30_000),
+                List.of());
         return TableSurvey.finding(table, nowMs).map(Finding::text);
     }
 }

@@ -1,12 +1,11 @@
 package io.barnabas.net.admin.message;
 
-import java.util.TreeMap;
-
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.barnabas.net.common.text.CatchUp;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +43,7 @@ public final class TableMessages {
      * @param columns the types by path, in the order of the table; empty for a user who may not read the topic
      * @param catalog the URL of the answering node's catalog; empty if it serves no HTTP
      * @param isOfDeletedTopic whether the rows come from a topic that is deleted; another one may have its name
- * @param details null from a node of release 0.4.0, and while there is no table
+     * @param details null from a node of release 0.4.0, and while there is no table
      */
     public record Description(
             Summary summary,
@@ -54,7 +53,9 @@ public final class TableMessages {
             String location,
             String catalog,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean isOfDeletedTopic,
-            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Details details) {}
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            Details details) {}
 
     /**
      * More details of a table.
@@ -65,7 +66,11 @@ public final class TableMessages {
      * @param rebuild the build that is to replace it; null if there is none
      */
     public record Details(
-            String mode, Map<String, String> fields, List<String> notices, boolean rebuildLacksRows, @Nullable Summary rebuild) {}
+            String mode,
+            Map<String, String> fields,
+            List<String> notices,
+            boolean rebuildLacksRows,
+            @Nullable Summary rebuild) {}
 
     /**
      * The offsets of a partition that a table covers.
@@ -87,7 +92,11 @@ public final class TableMessages {
      *
      * @param acceptsLoss whether a rebuild may replace the build although it lacks some of its rows
      */
-    public record Order(String topic, int build, boolean dryRun, @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean acceptsLoss) {
+    public record Order(
+            String topic,
+            int build,
+            boolean dryRun,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean acceptsLoss) {
         public Order {
             Objects.requireNonNull(topic);
         }
@@ -108,7 +117,8 @@ public final class TableMessages {
      * @param key in base64
      * @param ends null in the first request
      */
-    public record Erase(UUID id, String topic, String key, @Nullable Ends ends, boolean dryRun) {
+    public record Erase(
+            UUID id, String topic, String key, @Nullable Ends ends, boolean dryRun) {
         public Erase {
             Objects.requireNonNull(id);
             Objects.requireNonNull(topic);
@@ -118,7 +128,10 @@ public final class TableMessages {
         /** Leaves out the key. */
         @Override
         public String toString() {
-            return topic + (ends == null || ends.offsets().isEmpty() ? "" : ", below the offsets " + new TreeMap<>(ends.offsets()));
+            return topic
+                    + (ends == null || ends.offsets().isEmpty()
+                            ? ""
+                            : ", below the offsets " + new TreeMap<>(ends.offsets()));
         }
     }
 
@@ -163,7 +176,7 @@ public final class TableMessages {
      * @param behindMs for how long the table has not had all uploaded records
      * @param lastGapMs when the newest gap was found; 0 without gaps
      * @param notices as in {@link Details}, but only those that are recent or still apply
- * @param catchUp the uploaded offsets that the table lacks; null from a node of release 0.4.0
+     * @param catchUp the uploaded offsets that the table lacks; null from a node of release 0.4.0
      */
     public record Condition(
             String topic,
@@ -181,7 +194,9 @@ public final class TableMessages {
     }
 
     /** @param erasures the outcomes of the last rounds of erasures, of which only the problems count */
-    public record Conditions(List<Condition> tables, @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Condition> erasures) {
+    public record Conditions(
+            List<Condition> tables,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Condition> erasures) {
         public Conditions {
             erasures = Objects.requireNonNullElse(erasures, List.of());
         }

@@ -1,7 +1,5 @@
 package io.barnabas.net.common.config;
 
-import io.barnabas.net.schema.format.typed.JsonTypes;
-
 import static io.barnabas.net.common.config.ValueType.bool;
 import static io.barnabas.net.common.config.ValueType.decimal;
 import static io.barnabas.net.common.config.ValueType.integer;
@@ -15,6 +13,7 @@ import io.barnabas.metadata.rules.DeletionProtection;
 import io.barnabas.metadata.rules.image.ScheduleTopics;
 import io.barnabas.metadata.rules.image.SchemasTopic;
 import io.barnabas.net.common.text.Spelling;
+import io.barnabas.net.schema.format.typed.JsonTypes;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -236,12 +235,15 @@ public final class TopicConfigs {
     public static final String TABLE_OFF = "off";
     public static final String TABLE_APPEND = "append";
     public static final String TABLE_LATEST = "latest";
-    public static final Setting<String> TABLE_MODE = TOPIC.add("table.mode", ValueType.oneOf(TABLE_OFF, TABLE_APPEND, TABLE_LATEST), TABLE_OFF, """
+    public static final Setting<String> TABLE_MODE =
+            TOPIC.add("table.mode", ValueType.oneOf(TABLE_OFF, TABLE_APPEND, TABLE_LATEST), TABLE_OFF, """
             With 'append', each committed record of a tiered topic becomes a row of an Iceberg table in table.url.
             With 'latest', the table has one row for each key. With 'off', an existing table stays as it is.""");
-    public static final Setting<Long> TABLE_RETENTION_MS = TOPIC.add("table.retention.ms", never(longInteger(1)), -1, """
+    public static final Setting<Long> TABLE_RETENTION_MS =
+            TOPIC.add("table.retention.ms", never(longInteger(1)), -1, """
             Age of a record's timestamp at which its row is dropped from a table with table.mode=append.""");
-    public static final Setting<String> TABLE_COLUMNS = TOPIC.add("table.columns", text(JsonTypes.ALLOWED, JsonTypes::isValid), "", """
+    public static final Setting<String> TABLE_COLUMNS =
+            TOPIC.add("table.columns", text(JsonTypes.ALLOWED, JsonTypes::isValid), "", """
             Types of JSON fields in the topic's table, such as id:long,stock.qty:map<long>.""");
     public static final Setting<String> TABLE_VALUE_SUBJECT =
             TOPIC.add("table.value.subject", text("a subject of the schema registry", _ -> true), "", """

@@ -1,9 +1,8 @@
 package io.barnabas.net.schema.format;
 
-import io.barnabas.net.schema.format.typed.Typing;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import io.barnabas.net.schema.format.typed.TypedValue;
+import io.barnabas.net.schema.format.typed.Typing;
 import io.barnabas.net.schema.format.value.InvalidJsonException;
 import io.barnabas.net.schema.format.value.JsonText;
 import java.io.IOException;

@@ -106,7 +106,11 @@ public final class Resolver {
                 .filter(one -> one.version() <= found.version())
                 .mapToInt(RegisteredSchema::id)
                 .reduce(found.id(), Math::max);
-        return source(found.id(), (highestId << Integer.SIZE) + found.version(), found.schema(), found.subject().context());
+        return source(
+                found.id(),
+                (highestId << Integer.SIZE) + found.version(),
+                found.schema(),
+                found.subject().context());
     }
 
     Resolved resolved(RegisteredSchema found) {

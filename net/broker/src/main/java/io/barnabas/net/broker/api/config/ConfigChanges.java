@@ -6,10 +6,10 @@ import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.group.GroupOverrides;
 import io.barnabas.metadata.rules.image.ConfigResource;
 import io.barnabas.metadata.rules.image.DeletionHold;
-import io.barnabas.metadata.rules.image.OffsetMarks;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.NodeOverrides;
+import io.barnabas.metadata.rules.image.OffsetMarks;
 import io.barnabas.metadata.rules.image.OffsetsTopic;
 import io.barnabas.metadata.rules.image.ScheduleTopics;
 import io.barnabas.metadata.rules.image.TopicInfo;
@@ -216,8 +216,8 @@ final class ConfigChanges {
                 .toList();
         return new PartitionEnds(broker).atLeaders(partitions).thenCompose(ends -> {
             Map<String, String> all = new HashMap<>(set);
-            partitions.forEach(id ->
-                    all.putAll(OffsetMarks.GIVEN_UP.raising(topic, id.partition(), ends.getOrDefault(id, Long.MAX_VALUE))));
+            partitions.forEach(id -> all.putAll(
+                    OffsetMarks.GIVEN_UP.raising(topic, id.partition(), ends.getOrDefault(id, Long.MAX_VALUE))));
             return propose(
                     new MetadataCommand.AlterConfigs(new ConfigResource.Topic(topic.name()), all, unset), validateOnly);
         });

@@ -1,7 +1,5 @@
 package io.barnabas.net.broker.api.record;
 
-import io.barnabas.net.broker.objectstore.TableSetup;
-
 import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.RemoteStatus;
 import io.barnabas.log.TrimOutcome;
@@ -16,6 +14,7 @@ import io.barnabas.net.broker.api.HashFloodSafe;
 import io.barnabas.net.broker.api.Partitions;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
+import io.barnabas.net.broker.objectstore.TableSetup;
 import io.barnabas.net.broker.security.access.Access;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -121,7 +120,9 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
         // The high watermark moves on meanwhile, and no record may be trimmed without its mark.
         long trimmed = marksTrim && replica.knowsHighWatermark() ? start : offset;
         return storeLoss(led, start)
-                .thenCompose(isStored -> isStored && marksTrim ? raise(OffsetMarks.TRIMMED, led, start) : CompletableFuture.completedFuture(isStored))
+                .thenCompose(isStored -> isStored && marksTrim
+                        ? raise(OffsetMarks.TRIMMED, led, start)
+                        : CompletableFuture.completedFuture(isStored))
                 .thenCompose(isStored -> isStored ? trim(replica, trimmed) : CompletableFuture.completedFuture(null));
     }
 
@@ -135,8 +136,9 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
         return isKnownLoss
                 ? raise(OffsetMarks.GIVEN_UP, led, start)
                 : replica.hasLostUploadsBelow(start)
-                        .thenCompose(
-                                hasLost -> hasLost ? raise(OffsetMarks.GIVEN_UP, led, start) : CompletableFuture.completedFuture(true))
+                        .thenCompose(hasLost -> hasLost
+                                ? raise(OffsetMarks.GIVEN_UP, led, start)
+                                : CompletableFuture.completedFuture(true))
                         .exceptionally(failure -> {
                             LOG.debug(
                                     "{}: the trim waits until the uploads can be listed",
@@ -147,8 +149,7 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
     }
 
     private CompletableFuture<Boolean> raise(OffsetMarks marks, Partitions.Lookup.Led led, long offset) {
-        Map<String, String> set =
-                marks.raising(led.topic(), led.replica().partition(), offset);
+        Map<String, String> set = marks.raising(led.topic(), led.replica().partition(), offset);
         return set.isEmpty()
                 ? CompletableFuture.completedFuture(true)
                 : broker.quorum()

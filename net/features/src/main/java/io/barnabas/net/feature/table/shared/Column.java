@@ -1,13 +1,13 @@
 package io.barnabas.net.feature.table.shared;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import java.util.Set;
-import java.util.function.BiConsumer;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
 
 /**
  * A column of a table, from which Iceberg's schema is made.
@@ -49,7 +49,8 @@ public record Column(
      * @param until the rank from which on this id means another field; 0 if it does not
      */
     @JsonInclude(JsonInclude.Include.NON_DEFAULT)
-    public record Source(@JsonInclude String struct, @JsonInclude String id, long rank, long until) {}
+    public record Source(
+            @JsonInclude String struct, @JsonInclude String id, long rank, long until) {}
 
     public Column {
         keys = Objects.requireNonNullElse(keys, List.of());
@@ -76,10 +77,12 @@ public record Column(
     /** Returns the names of the fields whose columns have other names, by the paths of those columns. */
     public Map<String, String> fieldsByPath() {
         Map<String, String> fields = new LinkedHashMap<>();
-        forEachBelow("", (path, column) -> column.names().stream()
-                .findFirst()
-                .filter(field -> !field.equals(column.name) && !field.equals(KEY_FIELD))
-                .ifPresent(field -> fields.put(path, field)));
+        forEachBelow(
+                "",
+                (path, column) -> column.names().stream()
+                        .findFirst()
+                        .filter(field -> !field.equals(column.name) && !field.equals(KEY_FIELD))
+                        .ifPresent(field -> fields.put(path, field)));
         return fields;
     }
 
@@ -92,13 +95,15 @@ public record Column(
 
     /** Returns the {@link #keys} without numbers. */
     public List<String> names() {
-        List<String> names = keys.stream().filter(NUMBERED_KEY.asMatchPredicate().negate()).toList();
+        List<String> names =
+                keys.stream().filter(NUMBERED_KEY.asMatchPredicate().negate()).toList();
         return names.isEmpty() ? keys.stream().limit(1).toList() : names;
     }
 
     /** Whether a table of release 0.4.0 with these columns may have values under another name, or as a struct of their parts. */
     boolean mayMisplaceValues() {
-        List<String> fields = children.stream().flatMap(child -> child.names().stream()).toList();
+        List<String> fields =
+                children.stream().flatMap(child -> child.names().stream()).toList();
         return names().size() > 1
                 || keys.contains("confluent.type.Decimal#1")
                 || keys.contains("google.type.Date#1")

@@ -1,15 +1,14 @@
 package io.barnabas.net.feature.table.shared;
 
-import java.util.Set;
-import io.barnabas.net.broker.objectstore.StorageLayout;
-
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import io.barnabas.net.admin.message.TableMessages;
+import io.barnabas.net.broker.objectstore.StorageLayout;
 import io.barnabas.net.schema.format.Candidates;
 import io.barnabas.net.schema.rules.Resolver;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -19,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ConverterMessages {
     /** The directory with the erased records of each topic. It is among the log's objects, because they outlast every table. */
-public static final String ERASED = StorageLayout.ERASED;
+    public static final String ERASED = StorageLayout.ERASED;
 
-private ConverterMessages() {}
+    private ConverterMessages() {}
 
     /** @param properties system properties that the clients of stores read, and that may be secret */
     public record Setup(Map<String, String> properties) {}
@@ -32,7 +31,8 @@ private ConverterMessages() {}
      * @param format that of the {@link TableState} which all nodes can read
      * @param expiryMs the time by which snapshots and rows expire, which is never ahead
      */
-    public record TableWork(Places places, Topic topic, Ownership ownership, Job job, int format, long nowMs, long expiryMs) {}
+    public record TableWork(
+            Places places, Topic topic, Ownership ownership, Job job, int format, long nowMs, long expiryMs) {}
 
     @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME)
     @JsonSubTypes({
@@ -67,9 +67,11 @@ private ConverterMessages() {}
      * @param erased the topic's erased records with these
      * @param replaces the version of the object that it was made from; null if there was none
      */
-    public record Found(long records, long inLog, byte[] erased, @Nullable String replaces) {}
-
-    
+    public record Found(
+            long records,
+            long inLog,
+            byte[] erased,
+            @Nullable String replaces) {}
 
     public record Places(String storageUrl, String tableUrl, String storageId) {}
 
@@ -79,18 +81,24 @@ private ConverterMessages() {}
      * @param source its directory in the remote storage; empty if it has none
      * @param trimmedBelow the offsets below which records were deleted on request, by partition
      */
-    public record Topic(String name, String source, int partitions, Settings settings, Map<Integer, Long> trimmedBelow) {}
+    public record Topic(
+            String name, String source, int partitions, Settings settings, Map<Integer, Long> trimmedBelow) {}
 
     /** The topic's settings that begin with {@code table.}, and those of its compaction. */
     public record Settings(
-            String mode, String valueSubject, String columns, long retentionMs, boolean compacts, long deleteRetentionMs) {}
+            String mode,
+            String valueSubject,
+            String columns,
+            long retentionMs,
+            boolean compacts,
+            long deleteRetentionMs) {}
 
     /**
      * The cluster's claim to the remote storage.
      *
      * @param undoPeriod the newest undo period, during which another copy of the cluster may turn out to be the owner; 0 without one
      * @param hasDiscarded whether this cluster has just taken the storage over, and has discarded the other copy's uploads
- * @param allowsDeletion false during every hold on deletions
+     * @param allowsDeletion false during every hold on deletions
      */
     public record Ownership(long undoPeriod, boolean hasDiscarded, boolean allowsDeletion) {}
 
@@ -121,7 +129,11 @@ private ConverterMessages() {}
      * @param versionsBack 0 for the latest version, 1 for the one before it, and so on
      */
     public record SchemaQuestion(
-            String topic, boolean isKey, @Nullable Integer id, @Nullable UUID guid, int versionsBack) implements Report {}
+            String topic,
+            boolean isKey,
+            @Nullable Integer id,
+            @Nullable UUID guid,
+            int versionsBack) implements Report {}
 
     /**
      * The end of an order.
@@ -131,7 +143,7 @@ private ConverterMessages() {}
      * @param hasMore whether another round is due at once
      * @param offsetsLeft the offsets that were uploaded when the order began, and that the table lacks
      * @param totals null if the table could not be read
- * @param notices those that {@code status} reports
+     * @param notices those that {@code status} reports
      */
     public record Outcome(
             String problem,
@@ -166,8 +178,9 @@ private ConverterMessages() {}
      * @param mayArrive whether the topic's own schema is missing from a copy of the registry, which may be behind the topic
      * @param isOwn whether the id is one of the topic's subject
      */
-    public record Answer(String refusal, Candidates<Resolver.Source> schemas, String absence, boolean mayArrive, boolean isOwn) {
-public static final Answer GRANTED = refused("");
+    public record Answer(
+            String refusal, Candidates<Resolver.Source> schemas, String absence, boolean mayArrive, boolean isOwn) {
+        public static final Answer GRANTED = refused("");
 
         public static Answer refused(String reason) {
             return new Answer(reason, Candidates.of(Optional.empty()), "", false, false);

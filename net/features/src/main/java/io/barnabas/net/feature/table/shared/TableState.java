@@ -1,23 +1,22 @@
 package io.barnabas.net.feature.table.shared;
 
-import java.util.Set;
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.barnabas.net.common.config.TopicConfigs;
-import java.util.SortedMap;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import java.io.IOException;
-import java.time.Duration;
-import java.util.List;
-import java.util.function.Consumer;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.EnumSet;
 import io.barnabas.net.admin.field.ReportJson;
-import java.util.TreeMap;
-
 import io.barnabas.net.admin.message.TableMessages.Gap;
 import io.barnabas.net.admin.message.TableMessages.Totals;
+import io.barnabas.net.common.config.TopicConfigs;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The progress of a table. It is a property of the table, so one commit stores it together with the rows.
@@ -75,7 +74,9 @@ public record TableState(
             @Nullable Mark last,
             List<Gap> gaps,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) long readMs,
-            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long recheckFrom) {
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            Long recheckFrom) {
 
         /** Returns the position of a table that begins at an offset. */
         public static Position at(long offset, long cleanedTo) {
@@ -95,7 +96,8 @@ public record TableState(
     }
 
     /** An offset, the name of the segment from which it was read, and the CRC and leader epoch of its batch. Format 1 may lack the epoch. */
-    public record Mark(long offset, String segment, int crc, @Nullable Integer epoch) {}
+    public record Mark(
+            long offset, String segment, int crc, @Nullable Integer epoch) {}
 
     /** The last version before the first commit during an undo period of the remote storage. */
     public record Checkpoint(@JsonProperty("hold") long undoPeriod, String version) {}
@@ -185,8 +187,19 @@ public record TableState(
         Changes next = new Changes(this);
         change.accept(next);
         return new TableState(
-                next.format, topic, source, createdMs, next.updatedMs, next.totals, next.positions, next.divergence,
-                next.checkpoints, next.columns, next.mode, next.remarks, next.forgotten);
+                next.format,
+                topic,
+                source,
+                createdMs,
+                next.updatedMs,
+                next.totals,
+                next.positions,
+                next.divergence,
+                next.checkpoints,
+                next.columns,
+                next.mode,
+                next.remarks,
+                next.forgotten);
     }
 
     /** The parts of a state that can change. */
@@ -217,7 +230,11 @@ public record TableState(
 
         public void addBadRows(long rows) {
             totals = new Totals(
-                    totals.rows(), Math.max(0, totals.badRows() + rows), totals.gapOffsets(), totals.files(), totals.bytes());
+                    totals.rows(),
+                    Math.max(0, totals.badRows() + rows),
+                    totals.gapOffsets(),
+                    totals.files(),
+                    totals.bytes());
         }
     }
 }

@@ -1,7 +1,5 @@
 package io.barnabas.net.feature.table.shared;
 
-import java.util.function.UnaryOperator;
-
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.util.ByteBufferBackedInputStream;
 import io.barnabas.log.store.ObjectStore;
@@ -16,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /**
@@ -38,7 +37,7 @@ public record TableStore(ObjectStore objects, String location, String storageId)
     public static final String METADATA = "metadata/";
     public static final String HINT = METADATA + "version-hint.text";
     public static final String STAGE = "stage.json";
-public static final String METADATA_SUFFIX = ".metadata.json";
+    public static final String METADATA_SUFFIX = ".metadata.json";
 
     /** The hint of a build that the converter has to create. */
     public static final String REQUESTED = "requested";
@@ -147,7 +146,9 @@ public static final String METADATA_SUFFIX = ".metadata.json";
                 return new Lineup(
                         all,
                         Optional.of(build),
-                        Optional.of(all.getFirst()).filter(newest -> !newest.equals(build) && !newest.hint().equals(DELETING)));
+                        Optional.of(all.getFirst())
+                                .filter(newest ->
+                                        !newest.equals(build) && !newest.hint().equals(DELETING)));
             }
         }
         return new Lineup(all, Optional.empty(), Optional.empty());
@@ -160,7 +161,8 @@ public static final String METADATA_SUFFIX = ".metadata.json";
     private static Stage stageIn(Optional<ObjectStore.Versioned> stored) throws IOException {
         return stored.isEmpty()
                 ? Stage.SERVING
-                : JSON.readValue(new ByteBufferBackedInputStream(stored.get().bytes().duplicate()), Stage.class);
+                : JSON.readValue(
+                        new ByteBufferBackedInputStream(stored.get().bytes().duplicate()), Stage.class);
     }
 
     /** Changes the stage of a build. A new build gets it before its hint, so that it is never taken for the serving one. */
@@ -168,7 +170,11 @@ public static final String METADATA_SUFFIX = ".metadata.json";
         Optional<ObjectStore.Versioned> stored = objects.get(build.directory() + STAGE);
         Stage next = change.apply(stageIn(stored));
         if (!next.equals(stageIn(stored))
-                && objects.replace(build.directory() + STAGE, stored.map(ObjectStore.Versioned::version), JSON.writeValueAsBytes(next)).isEmpty()
+                && objects.replace(
+                                build.directory() + STAGE,
+                                stored.map(ObjectStore.Versioned::version),
+                                JSON.writeValueAsBytes(next))
+                        .isEmpty()
                 && !stage(build).equals(next)) {
             throw new IOException("another process has changed the rebuild at the same time");
         }

@@ -49,24 +49,24 @@ function TurnOn({ topic, onDone }) {
     <${Command} words=${['topic', 'alter', ...operands(topic), ...TABLE_SETTINGS.flatMap(pair => ['--config', pair.join('=')])]} /></div>`
 }
 
-/** Shows the build of that number, or else the newest. */
+/** Shows the build of that number, or else the one that serves. */
 function Build({ topic, build, at, isDeleted }) {
   const name = build ? `${topic}@${build}` : topic
   const [isTurnedOn, setTurnedOn] = useState(false)
   const state = useAnswer(() => describe(name), [name, isTurnedOn], isTurnedOn ? NEW_REFRESH_MS : REFRESH_MS)
   const turnOn = !build && !isDeleted && html`<${TurnOn} topic=${topic} onDone=${() => setTurnedOn(true)} />`
   return html`<${Answer} state=${state} what="the table">${table => table
-    ? html`${table.summary.state === 'off' && turnOn}<${Overview} table=${table}>${(build || table.summary.build > 1) && html`<${OtherBuilds} topic=${topic} shown=${table.summary} at=${at} />`}</>
+    ? html`${table.summary.state === 'off' && turnOn}<${Overview} table=${table}>${(build || table.summary.build > 1 || table.details?.rebuild) && html`<${OtherBuilds} topic=${topic} shown=${table.summary} at=${at} />`}</>
       <${Gaps} partitions=${table.partitions} />
-      ${Object.keys(table.columns).length > 0 && html`<${Columns} columns=${table.columns} /><${Readers} name=${table.summary.name} />`}`
-    : build ? html`<div class="card"><p class="long">There is no table ${name}. <a href=${at}>Go to the newest build</a></p></div>`
+      ${Object.keys(table.columns).length > 0 && html`<${Columns} columns=${table.columns} fields=${table.details?.fields ?? {}} /><${Readers} name=${table.summary.name} />`}`
+    : build ? html`<div class="card"><p class="long">There is no table ${name}. <a href=${at}>Go to the present build</a></p></div>`
     : turnOn}</>`
 }
 
 const behind = partitions => partitions.length === 0 || partitions.some(one => one.logEndOffset === null) ? 'unknown'
   : number(sum(partitions, one => Math.max(0, one.logEndOffset - one.nextOffset)))
 
-function Overview({ table: { summary: { name, state, problem, totals, updatedMs }, completeMs, partitions, location, isOfDeletedTopic }, children }) {
+function Overview({ table: { summary: { name, state, problem, totals, updatedMs }, completeMs, partitions, location, isOfDeletedTopic, details }, children }) {
   const tile = (value, what) => html`<div class="tile"><b>${value}</b><span>${what}</span></div>`
   return html`<div class="card">
     <h2 class="long">Table ${name}: <span class=${STYLES[state] || 'warn-text'}>${state}</span></h2>
@@ -74,8 +74,9 @@ function Overview({ table: { summary: { name, state, problem, totals, updatedMs 
       <${Advice} text=${`These rows come from a topic that was deleted. They stay until 'barnabas table delete ${name}'.`} /></div></div>`}
     ${problem && html`<div class=${state === 'stopped' ? 'state bad' : 'state warn'} role="status">
       <div class="long"><${Advice} text=${problem[0].toUpperCase() + problem.slice(1)} /></div></div>`}
+    ${details?.notices.map(notice => html`<div class="state warn" role="status"><div class="long"><${Advice} text=${`The table ${notice}.`} /></div></div>`)}
     <div class="tiles">
-      ${tile(number(totals.rows), 'rows')}
+      ${tile(number(totals.rows), details?.mode === 'latest' ? 'rows, one for each key' : 'rows')}
       ${tile(number(totals.badRows), 'rows with a _kafka.error')}
       ${state !== 'off' && tile(behind(partitions), 'offsets behind')}
       ${tile(number(totals.gapOffsets), 'offsets in gaps')}
@@ -92,7 +93,7 @@ function OtherBuilds({ topic, shown, at }) {
   if (error) return html`<p class="soft long">The other builds could not be listed: ${error.message}</p>`
   const others = (answer ? answer.tables : []).filter(one => one.name.split('@')[0] === topic && one.build !== shown.build)
   return others.length > 0 && html`<p class="long">Other builds: ${others.map(({ name, build }, i) => html`${i > 0 && ', '}${name === topic
-    ? html`<a href=${at}>${name} (newest)</a>` : html`<a href=${`${at}?build=${build}`}>${name}</a>`}`)}</p>`
+    ? html`<a href=${at}>${name} (present)</a>` : html`<a href=${`${at}?build=${build}`}>${name}</a>`}`)}</p>`
 }
 
 function Gaps({ partitions }) {
@@ -107,10 +108,11 @@ function Gaps({ partitions }) {
     ]} /></div>`
 }
 
-const Columns = ({ columns }) => html`<div class="card"><h2>Columns</h2>
+const Columns = ({ columns, fields }) => html`<div class="card"><h2>Columns</h2>
   <${Paged} what="a column" rows=${Object.entries(columns)} id=${([path]) => path} text=${([path]) => path} columns=${[
     { name: 'Column', show: ([path]) => html`<span class="mono long">${path}</span>` },
-    { name: 'Type', show: ([, type]) => html`<span class="long">${type}</span>` }
+    { name: 'Type', show: ([, type]) => html`<span class="long">${type}</span>` },
+    { name: 'Field, if it has another name', show: ([path]) => html`<span class="mono long">${Object.hasOwn(fields, path) ? fields[path] : ''}</span>` }
   ]} /></div>`
 
 /** The catalog's URL is the one by which the browser has reached the node, which may not know that address. */

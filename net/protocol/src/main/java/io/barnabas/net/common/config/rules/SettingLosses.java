@@ -33,9 +33,9 @@ public final class SettingLosses {
         COMPACTION,
         EARLIER_COMPACTION,
         REMOTE_RECORDS,
-TABLE_ROWS,
-DURABILITY
-}
+        TABLE_ROWS,
+        DURABILITY
+    }
 
     /** @param limit for a shorter retention, its milliseconds or bytes */
     public record Loss(Kind kind, String text, OptionalLong limit) {}
@@ -63,7 +63,7 @@ DURABILITY
         change.compaction();
         change.replication();
         change.remoteStorage();
-change.table();
+        change.table();
         return List.copyOf(change.losses);
     }
 
@@ -155,8 +155,10 @@ change.table();
 
     private void table() {
         if (after.tableRetention() < before.tableRetention()) {
-            add(Kind.TABLE_ROWS, "This deletes the rows of the table of " + subject + " that are older than "
-                    + time(after.tableRetention()) + ". The table may be their last copy.");
+            add(
+                    Kind.TABLE_ROWS,
+                    "This deletes the rows of the table of " + subject + " that are older than "
+                            + time(after.tableRetention()) + ". The table may be their last copy.");
         }
     }
 

@@ -1,17 +1,16 @@
 package io.barnabas.net.schema.format.avro;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Map;
-import io.barnabas.net.schema.format.typed.Typing;
-
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.barnabas.net.schema.format.ParsedSchema;
 import io.barnabas.net.schema.format.SchemaException;
 import io.barnabas.net.schema.format.typed.TypedValue;
+import io.barnabas.net.schema.format.typed.Typing;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.avro.Schema;
 
 /** A parsed Avro schema with its texts. */
@@ -19,9 +18,9 @@ final class AvroSchema implements ParsedSchema {
     private final Schema schema;
     private final String text;
     private final String normalizedText;
-    
-/** By {@link Typing#readsConnect}. */
-private final Map<Boolean, TypedDecoder> typed = new ConcurrentHashMap<>();
+
+    /** By {@link Typing#readsConnect}. */
+    private final Map<Boolean, TypedDecoder> typed = new ConcurrentHashMap<>();
 
     // Only this deprecated method prints referenced types as names.
     @SuppressWarnings("deprecation")
@@ -88,7 +87,8 @@ private final Map<Boolean, TypedDecoder> typed = new ConcurrentHashMap<>();
 
     @Override
     public TypedValue decodeTyped(ByteBuffer payload, Typing typing) throws SchemaException {
- return typed.computeIfAbsent(typing.readsConnect(), connect -> new TypedDecoder(schema, connect)).decode(payload);
+        return typed.computeIfAbsent(typing.readsConnect(), connect -> new TypedDecoder(schema, connect))
+                .decode(payload);
     }
 
     @Override

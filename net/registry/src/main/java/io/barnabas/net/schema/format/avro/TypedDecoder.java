@@ -1,13 +1,10 @@
 package io.barnabas.net.schema.format.avro;
 
-import io.barnabas.net.schema.format.typed.ConnectTypes;
-import java.util.Optional;
-import io.barnabas.net.schema.format.typed.DataType.Origin;
-import java.util.Objects;
-
 import com.google.protobuf.UnsafeByteOperations;
 import io.barnabas.net.schema.format.SchemaException;
+import io.barnabas.net.schema.format.typed.ConnectTypes;
 import io.barnabas.net.schema.format.typed.DataType;
+import io.barnabas.net.schema.format.typed.DataType.Origin;
 import io.barnabas.net.schema.format.typed.DataType.Scalar;
 import io.barnabas.net.schema.format.typed.TypedValue;
 import io.barnabas.net.schema.format.value.JsonText;
@@ -21,6 +18,8 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.avro.AvroRuntimeException;
 import org.apache.avro.LogicalTypes;
@@ -37,7 +36,7 @@ final class TypedDecoder {
 
     private final Set<String> enclosing = new HashSet<>();
     private final boolean readsConnect;
-private int types;
+    private int types;
     private final Part root;
 
     private interface Reader {
@@ -48,7 +47,7 @@ private int types;
     private record Part(DataType type, Reader reader) {}
 
     TypedDecoder(Schema schema, boolean readsConnect) {
-this.readsConnect = readsConnect;
+        this.readsConnect = readsConnect;
         this.root = part(schema, 0);
     }
 
@@ -72,8 +71,11 @@ this.readsConnect = readsConnect;
         String name = schema.getProp("connect.name");
         return Optional.ofNullable(readsConnect && schema.getLogicalType() == null ? name : null)
                 .flatMap(ConnectTypes::named)
-                .map(logical -> new Part(logical.type(), in -> logical.conversion()
-                        .convert(Objects.requireNonNull(stored.reader().read(in)), () -> in.isComplete = false)))
+                .map(logical -> new Part(
+                        logical.type(),
+                        in -> logical.conversion()
+                                .convert(
+                                        Objects.requireNonNull(stored.reader().read(in)), () -> in.isComplete = false)))
                 .orElse(stored);
     }
 
@@ -158,7 +160,8 @@ this.readsConnect = readsConnect;
             readers[i] = part.reader();
             positions[i] = fields.size();
             if (branch.getType() != Schema.Type.NULL) {
-                fields.add(new DataType.Field(branch.getName(), branch.getFullName(), List.of(), Origin.SCHEMA, part.type()));
+                fields.add(new DataType.Field(
+                        branch.getName(), branch.getFullName(), List.of(), Origin.SCHEMA, part.type()));
             }
         }
         int count = fields.size();
@@ -168,7 +171,7 @@ this.readsConnect = readsConnect;
                     in -> readers[in.choice(readers.length)].read(in));
         }
         return new Part(new DataType.Struct(DataType.Struct.UNION, List.copyOf(fields)), in -> {
- int branch = in.choice(readers.length);
+            int branch = in.choice(readers.length);
             Object value = readers[branch].read(in);
             if (value == null) {
                 return null;
@@ -189,7 +192,8 @@ this.readsConnect = readsConnect;
         for (Schema.Field field : schema.getFields()) {
             Part part = part(field.schema(), depth + 1);
             readers[field.pos()] = part.reader();
-            fields.add(new DataType.Field(field.name(), field.name(), List.copyOf(field.aliases()), Origin.SCHEMA, part.type()));
+            fields.add(new DataType.Field(
+                    field.name(), field.name(), List.copyOf(field.aliases()), Origin.SCHEMA, part.type()));
         }
         enclosing.remove(schema.getFullName());
         return new Part(new DataType.Struct(schema.getFullName(), List.copyOf(fields)), in -> {
@@ -233,7 +237,7 @@ this.readsConnect = readsConnect;
         private final byte[] bytes;
         private final BinaryDecoder decoder;
         private long values;
-private boolean isComplete = true;
+        private boolean isComplete = true;
 
         Input(ByteBuffer payload) {
             bytes = new byte[payload.remaining()];

@@ -90,7 +90,7 @@ final class Compiler {
         node.label = json.path("title").asText(place.location().name());
         node.hasDefault = json.has("default");
         node.connectBytes = json.path("connect.type").asText().equals("bytes");
-node.connectParameters = json.path("connect.parameters");
+        node.connectParameters = json.path("connect.parameters");
         if (json.has("$ref") && draft.before(Draft.V2019)) {
             keyword(node, "$ref", json.get("$ref"), place);
             return;

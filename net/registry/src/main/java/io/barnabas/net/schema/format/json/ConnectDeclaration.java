@@ -1,9 +1,9 @@
 package io.barnabas.net.schema.format.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.LinkedHashMap;
 import java.util.Optional;
 
 /** A part of the schema that Kafka Connect's {@code JsonConverter} writes into each document. */
@@ -11,7 +11,9 @@ record ConnectDeclaration(JsonNode schema) implements Declaration {
 
     /** Whether a document consists of such a schema and its payload. */
     static boolean isEnvelope(JsonNode document) {
-        return document.size() == 2 && document.has("payload") && document.path("schema").path("type").isTextual();
+        return document.size() == 2
+                && document.has("payload")
+                && document.path("schema").path("type").isTextual();
     }
 
     @Override
@@ -36,7 +38,8 @@ record ConnectDeclaration(JsonNode schema) implements Declaration {
     @Override
     public Map<String, Declaration> properties() {
         Map<String, Declaration> properties = new LinkedHashMap<>();
-        schema.path("fields").forEach(field -> properties.put(field.path("field").asText(), new ConnectDeclaration(field)));
+        schema.path("fields")
+                .forEach(field -> properties.put(field.path("field").asText(), new ConnectDeclaration(field)));
         return properties;
     }
 

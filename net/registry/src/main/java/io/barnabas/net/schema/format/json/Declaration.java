@@ -2,8 +2,8 @@ package io.barnabas.net.schema.format.json;
 
 import io.barnabas.net.schema.format.typed.Typing;
 import java.util.List;
-import java.util.Optional;
 import java.util.Map;
+import java.util.Optional;
 
 /** What a schema says about the types of the JSON values in one place. It does not validate them. */
 interface Declaration {

@@ -1,38 +1,40 @@
 package io.barnabas.net.schema.format.json;
 
-import java.time.LocalDate;
-import java.util.function.Function;
-import java.time.OffsetDateTime;
-import com.fasterxml.jackson.databind.node.DecimalNode;
-import java.util.Base64;
-import java.time.DateTimeException;
-import java.util.Optional;
-import io.barnabas.net.schema.format.typed.DataType.Scalar;
 import com.fasterxml.jackson.databind.JsonNode;
-import java.math.MathContext;
-import io.barnabas.net.schema.format.value.JsonText;
-import io.barnabas.net.schema.format.typed.DataType;
+import com.fasterxml.jackson.databind.node.DecimalNode;
 import io.barnabas.net.schema.format.typed.ConnectTypes;
-import java.util.regex.Pattern;
-import java.nio.ByteBuffer;
-import org.jspecify.annotations.Nullable;
+import io.barnabas.net.schema.format.typed.DataType;
+import io.barnabas.net.schema.format.typed.DataType.Scalar;
+import io.barnabas.net.schema.format.value.JsonText;
 import java.math.BigDecimal;
-
+import java.math.MathContext;
+import java.nio.ByteBuffer;
+import java.time.DateTimeException;
+import java.time.LocalDate;
+import java.time.OffsetDateTime;
+import java.util.Base64;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** A type without parts, and the JSON values that it takes. */
 record JsonScalar(DataType type, Conversion conversion) {
-    static final JsonScalar BOOLEAN = new JsonScalar(Scalar.BOOLEAN, (json, _) -> json.isBoolean() ? json.booleanValue() : null);
+    static final JsonScalar BOOLEAN =
+            new JsonScalar(Scalar.BOOLEAN, (json, _) -> json.isBoolean() ? json.booleanValue() : null);
     static final JsonScalar LONG = new JsonScalar(Scalar.LONG, (json, _) -> isLong(json) ? json.longValue() : null);
     static final JsonScalar WHOLE_NUMBER = new JsonScalar(Scalar.WHOLE_NUMBER, LONG.conversion);
     static final JsonScalar DOUBLE = new JsonScalar(Scalar.DOUBLE, JsonScalar::toDouble);
     static final JsonScalar STRING = new JsonScalar(Scalar.STRING, (json, _) -> json.textValue());
     static final JsonScalar JSON = new JsonScalar(Scalar.JSON, (json, _) -> JsonText.write(json));
     static final JsonScalar BYTES = ofText(Scalar.BYTES, (json, _) -> base64(json));
-    static final JsonScalar DATE =
-            ofText(Scalar.DATE, (json, _) -> Math.toIntExact(LocalDate.parse(json.textValue()).toEpochDay()));
+    static final JsonScalar DATE = ofText(
+            Scalar.DATE,
+            (json, _) -> Math.toIntExact(LocalDate.parse(json.textValue()).toEpochDay()));
     static final JsonScalar TIMESTAMP = ofText(
             Scalar.TIMESTAMP,
-            (json, onInexact) -> ConnectTypes.micros(OffsetDateTime.parse(json.textValue()).toInstant(), onInexact));
+            (json, onInexact) ->
+                    ConnectTypes.micros(OffsetDateTime.parse(json.textValue()).toInstant(), onInexact));
 
     /** Kafka Connect writes {@code NaN} and the infinities as text. */
     static final JsonScalar DOUBLE_OR_NAN = new JsonScalar(
@@ -62,7 +64,11 @@ record JsonScalar(DataType type, Conversion conversion) {
     static JsonScalar ofSetting(DataType type) {
         JsonScalar strict = switch (type) {
             case DataType.Decimal decimal ->
-                new JsonScalar(type, (json, _) -> json.isNumber() ? decimal.exactly(json.decimalValue()).orElse(null) : null);
+                new JsonScalar(
+                        type,
+                        (json, _) -> json.isNumber()
+                                ? decimal.exactly(json.decimalValue()).orElse(null)
+                                : null);
             case Scalar.BOOLEAN -> BOOLEAN;
             case Scalar.LONG -> LONG;
             case Scalar.DOUBLE -> DOUBLE;
@@ -90,12 +96,15 @@ record JsonScalar(DataType type, Conversion conversion) {
                     json -> json.isNumber() ? json.decimalValue() : ConnectTypes.decimal(base64(json), scale);
             int precision = parameters.path("connect.decimal.precision").asInt(DataType.Decimal.MAX_PRECISION);
             return Optional.of(DataType.Decimal.of(precision, scale)
-                    .map(type -> new JsonScalar(type, (json, _) -> type.exactly(number.apply(json)).orElse(null)))
-                    .orElseGet(() -> new JsonScalar(Scalar.STRING, (json, _) -> number.apply(json).toPlainString())));
+                    .map(type -> new JsonScalar(
+                            type, (json, _) -> type.exactly(number.apply(json)).orElse(null)))
+                    .orElseGet(() -> new JsonScalar(
+                            Scalar.STRING, (json, _) -> number.apply(json).toPlainString())));
         }
         return ConnectTypes.named(name)
                 .map(logical -> new JsonScalar(
-                        logical.type(), (json, onInexact) -> logical.conversion().convert(stored(json), onInexact)));
+                        logical.type(),
+                        (json, onInexact) -> logical.conversion().convert(stored(json), onInexact)));
     }
 
     /** The only logical type that is a struct is a decimal with its scale. */
@@ -131,7 +140,8 @@ record JsonScalar(DataType type, Conversion conversion) {
         if (exact.precision() > 15 || !Double.isFinite(value) || Math.abs(value) < Double.MIN_NORMAL) {
             // Every digit of a whole number counts, since it may be an id.
             int digits = number.isIntegralNumber() ? 0 : Math.min(exact.precision(), DOUBLE_DIGITS);
-            if (!Double.isFinite(value) || new BigDecimal(value).round(new MathContext(digits)).compareTo(exact) != 0) {
+            if (!Double.isFinite(value)
+                    || new BigDecimal(value).round(new MathContext(digits)).compareTo(exact) != 0) {
                 onInexact.run();
             }
         }

@@ -1,11 +1,10 @@
 package io.barnabas.net.schema.format.json;
 
-import io.barnabas.net.schema.format.typed.Typing;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import io.barnabas.net.schema.format.ParsedSchema;
 import io.barnabas.net.schema.format.SchemaException;
 import io.barnabas.net.schema.format.typed.TypedValue;
+import io.barnabas.net.schema.format.typed.Typing;
 import io.barnabas.net.schema.format.value.InvalidJsonException;
 import io.barnabas.net.schema.format.value.JsonText;
 import io.barnabas.net.schema.format.value.Surrogates;
@@ -64,7 +63,7 @@ final class JsonSchema implements ParsedSchema {
 
     @Override
     public TypedValue decodeTyped(ByteBuffer payload, Typing typing) throws SchemaException {
- return TypedJson.decode(payload, SchemaDeclaration.of(List.of(graph.root()), typing), typing);
+        return TypedJson.decode(payload, SchemaDeclaration.of(List.of(graph.root()), typing), typing);
     }
 
     @Override

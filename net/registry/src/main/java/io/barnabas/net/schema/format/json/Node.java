@@ -44,8 +44,8 @@ final class Node {
     /** Whether Kafka Connect marked the node as bytes. */
     boolean connectBytes;
 
-/** The parameters of a logical type of Kafka Connect. */
-JsonNode connectParameters = MissingNode.getInstance();
+    /** The parameters of a logical type of Kafka Connect. */
+    JsonNode connectParameters = MissingNode.getInstance();
 
     Node(Location location) {
         this.location = location;

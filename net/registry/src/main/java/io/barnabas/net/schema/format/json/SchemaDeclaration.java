@@ -1,14 +1,14 @@
 package io.barnabas.net.schema.format.json;
 
-import java.util.Set;
-import java.util.LinkedHashSet;
 import io.barnabas.net.schema.format.typed.Typing;
-import java.util.Optional;
+import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.EnumSet;
-import java.util.ArrayList;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * The subschemas of a JSON Schema that may apply to a value, through references, alternatives and conditions. Together they give
@@ -55,7 +55,8 @@ record SchemaDeclaration(List<Node> nodes, Typing typing) implements Declaration
     @Override
     public List<JsonScalar> scalars() {
         if (nodes.size() == 1 && typing.readsConnect()) {
-            Optional<JsonScalar> logical = JsonScalar.ofConnect(nodes.getFirst().label, nodes.getFirst().connectParameters);
+            Optional<JsonScalar> logical =
+                    JsonScalar.ofConnect(nodes.getFirst().label, nodes.getFirst().connectParameters);
             if (logical.isPresent()) {
                 return List.of(logical.get());
             }
@@ -69,7 +70,10 @@ record SchemaDeclaration(List<Node> nodes, Typing typing) implements Declaration
             scalars.add(kinds.contains(Kind.FRACTION) ? JsonScalar.DOUBLE : JsonScalar.LONG);
         }
         if (kinds.contains(Kind.STRING)) {
-            scalars.add(allTextsAre("date") ? JsonScalar.DATE : allTextsAre("date-time") ? JsonScalar.TIMESTAMP : JsonScalar.STRING);
+            scalars.add(
+                    allTextsAre("date")
+                            ? JsonScalar.DATE
+                            : allTextsAre("date-time") ? JsonScalar.TIMESTAMP : JsonScalar.STRING);
         }
         return scalars;
     }
@@ -84,7 +88,8 @@ record SchemaDeclaration(List<Node> nodes, Typing typing) implements Declaration
     public Map<String, Declaration> properties() {
         Map<String, List<Node>> byName = new LinkedHashMap<>();
         nodes.forEach(node -> node.map("properties")
-                .forEach((name, property) -> byName.computeIfAbsent(name, _ -> new ArrayList<>()).add(property)));
+                .forEach((name, property) ->
+                        byName.computeIfAbsent(name, _ -> new ArrayList<>()).add(property)));
         Map<String, Declaration> properties = new LinkedHashMap<>();
         byName.forEach((name, parts) -> properties.put(name, of(parts, typing)));
         return properties;
@@ -97,13 +102,17 @@ record SchemaDeclaration(List<Node> nodes, Typing typing) implements Declaration
 
     @Override
     public Optional<Declaration> members() {
-        return kinds().equals(Set.of(Kind.OBJECT)) && nodes.stream().allMatch(node -> node.map("properties").isEmpty())
+        return kinds().equals(Set.of(Kind.OBJECT))
+                        && nodes.stream()
+                                .allMatch(node -> node.map("properties").isEmpty())
                 ? Optional.of(below("additionalProperties"))
                 : Optional.empty();
     }
 
     private Declaration below(String keyword) {
-        return nodes.isEmpty() ? this : of(nodes.stream().map(node -> node.schema(keyword)).toList(), typing);
+        return nodes.isEmpty()
+                ? this
+                : of(nodes.stream().map(node -> node.schema(keyword)).toList(), typing);
     }
 
     @Override

@@ -1,26 +1,26 @@
 package io.barnabas.net.schema.format.json;
 
-import java.util.Optional;
-import io.barnabas.net.schema.format.typed.DataType.Scalar;
-import java.util.LinkedHashMap;
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.function.Predicate;
 import io.barnabas.net.schema.format.SchemaException;
-import java.util.Map;
-import java.util.ArrayList;
 import io.barnabas.net.schema.format.typed.DataType;
-import java.nio.ByteBuffer;
-import io.barnabas.net.schema.format.value.Surrogates;
-import java.nio.charset.CharacterCodingException;
-import io.barnabas.net.schema.format.typed.Typing;
-import java.util.Set;
-import java.nio.charset.StandardCharsets;
 import io.barnabas.net.schema.format.typed.DataType.Field;
 import io.barnabas.net.schema.format.typed.DataType.Origin;
+import io.barnabas.net.schema.format.typed.DataType.Scalar;
 import io.barnabas.net.schema.format.typed.TypedValue;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
+import io.barnabas.net.schema.format.typed.Typing;
+import io.barnabas.net.schema.format.value.Surrogates;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the type of one JSON document, and converts it. {@code table.columns} decides the type of a field, and else its schema. A
@@ -60,7 +60,8 @@ public final class TypedJson {
      * @param prefix the path of its fields, with a final dot; empty at the top, and without {@code table.columns}
      * @param fixed its type in {@code table.columns}
      */
-    private record Place(Declaration declared, String prefix, @Nullable DataType fixed, int depth) {
+    private record Place(
+            Declaration declared, String prefix, @Nullable DataType fixed, int depth) {
         Place inside(Declaration inner, @Nullable DataType innerFixed) {
             return new Place(inner, prefix, innerFixed, depth + 1);
         }
@@ -78,7 +79,10 @@ public final class TypedJson {
     static TypedValue decode(ByteBuffer payload, Declaration schema, Typing typing) throws SchemaException {
         JsonNode document;
         try {
-            document = Json.readValue(StandardCharsets.UTF_8.newDecoder().decode(payload.duplicate()).toString());
+            document = Json.readValue(StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(payload.duplicate())
+                    .toString());
         } catch (CharacterCodingException e) {
             throw new SchemaException("The value is not valid UTF-8", e);
         }
@@ -102,10 +106,11 @@ public final class TypedJson {
         } else if (fixed != null && !(fixed instanceof DataType.MapOf)) {
             JsonScalar scalar = JsonScalar.ofSetting(fixed);
             if (every(values, scalar::takes)) {
- return scalar(scalar, Origin.SETTING);
+                return scalar(scalar, Origin.SETTING);
             }
         }
-        List<JsonScalar> declared = place.declared().isEmpty() ? List.of() : place.declared().scalars();
+        List<JsonScalar> declared =
+                place.declared().isEmpty() ? List.of() : place.declared().scalars();
         for (JsonScalar scalar : values.isEmpty() && declared.size() > 1 ? List.<JsonScalar>of() : declared) {
             if (every(values, scalar::takes)) {
                 return scalar(scalar, declared.size() == 1 && fixed == null ? Origin.SCHEMA : Origin.VALUE);
@@ -157,7 +162,8 @@ public final class TypedJson {
         if (!every(values, JsonScalar::isLong)) {
             return JsonScalar.DOUBLE;
         }
-        boolean isExact = every(values, value -> value.longValue() >= -EXACT_IN_DOUBLE && value.longValue() <= EXACT_IN_DOUBLE);
+        boolean isExact =
+                every(values, value -> value.longValue() >= -EXACT_IN_DOUBLE && value.longValue() <= EXACT_IN_DOUBLE);
         return isExact && !typing.isKey() ? JsonScalar.WHOLE_NUMBER : JsonScalar.LONG;
     }
 
@@ -190,7 +196,8 @@ public final class TypedJson {
 
     private Part object(List<JsonNode> objects, Place place) {
         Declaration declared = place.declared();
-        Optional<Declaration> members = place.depth() > 0 && !declared.isEmpty() ? declared.members() : Optional.empty();
+        Optional<Declaration> members =
+                place.depth() > 0 && !declared.isEmpty() ? declared.members() : Optional.empty();
         if (members.isPresent()) {
             return members.get().isEmpty()
                     ? scalar(JsonScalar.JSON, Origin.SCHEMA)
@@ -200,7 +207,8 @@ public final class TypedJson {
         Map<String, List<JsonNode>> byName = new LinkedHashMap<>();
         properties.keySet().forEach(name -> byName.put(name, new ArrayList<>(1)));
         for (JsonNode object : objects) {
-            object.forEachEntry((name, value) -> byName.computeIfAbsent(name, _ -> new ArrayList<>(1)).add(value));
+            object.forEachEntry((name, value) ->
+                    byName.computeIfAbsent(name, _ -> new ArrayList<>(1)).add(value));
         }
         cells += (long) byName.size() * objects.size();
         if (Math.max(objects.size(), byName.size()) > MAX_OBJECTS || cells > DataType.MAX_VALUES) {
@@ -219,7 +227,8 @@ public final class TypedJson {
         return new Part(new DataType.Struct(declared.name(), fields), origin, json -> {
             @Nullable Object[] values = new Object[fields.size()];
             for (int i = 0; i < values.length; i++) {
-                values[i] = parts.get(i).convert(json.get(wellFormed(fields.get(i).name())));
+                values[i] =
+                        parts.get(i).convert(json.get(wellFormed(fields.get(i).name())));
             }
             return values;
         });
@@ -240,7 +249,8 @@ public final class TypedJson {
 
     private static String wellFormed(String text) throws SchemaException {
         if (Surrogates.validationError(text).isPresent()) {
-            throw new SchemaException("A string cannot be stored: " + Surrogates.validationError(text).orElseThrow());
+            throw new SchemaException("A string cannot be stored: "
+                    + Surrogates.validationError(text).orElseThrow());
         }
         return text;
     }

@@ -1,26 +1,25 @@
 package io.barnabas.net.schema.format.protobuf;
 
-import java.time.LocalDate;
-import java.time.format.DateTimeFormatter;
-import java.util.HashMap;
-import java.time.DateTimeException;
-import java.util.Optional;
-import io.barnabas.net.schema.format.typed.DataType.Scalar;
-import com.google.protobuf.InvalidProtocolBufferException;
-import java.time.LocalTime;
-import java.util.List;
-import io.barnabas.net.schema.format.typed.DataType;
-import java.util.Map;
-import io.barnabas.net.schema.format.typed.ConnectTypes;
-import org.jspecify.annotations.Nullable;
-import java.math.BigDecimal;
-
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.UnknownFieldSet;
+import io.barnabas.net.schema.format.typed.ConnectTypes;
+import io.barnabas.net.schema.format.typed.DataType;
+import io.barnabas.net.schema.format.typed.DataType.Scalar;
+import java.math.BigDecimal;
+import java.time.DateTimeException;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.time.format.DateTimeFormatter;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** The messages of Google and Confluent that stand for a date, a time or a decimal. */
 final class CommonTypes {
@@ -68,7 +67,9 @@ final class CommonTypes {
     }
 
     private static Optional<Integer> number(@Nullable String text) {
-        return Optional.ofNullable(text).filter(digits -> digits.matches("\\d{1,9}")).map(Integer::valueOf);
+        return Optional.ofNullable(text)
+                .filter(digits -> digits.matches("\\d{1,9}"))
+                .map(Integer::valueOf);
     }
 
     private static Object field(Message message, int number) {
@@ -82,7 +83,8 @@ final class CommonTypes {
         } else if (year == 0) {
             throw new DateTimeException("it has no year");
         }
-        return Math.toIntExact(LocalDate.of(year, (int) field(date, 2), (int) field(date, 3)).toEpochDay());
+        return Math.toIntExact(
+                LocalDate.of(year, (int) field(date, 2), (int) field(date, 3)).toEpochDay());
     }
 
     private static Object time(Message time) {
@@ -92,15 +94,17 @@ final class CommonTypes {
 
     /** Each value has a scale of its own, so a field that declares none becomes text. */
     private static Common decimal(Map<String, String> parameters) {
-        Function<Message, BigDecimal> number = message -> ConnectTypes.decimal(
-                ((ByteString) field(message, 1)).asReadOnlyByteBuffer(), (int) field(message, 3));
+        Function<Message, BigDecimal> number = message ->
+                ConnectTypes.decimal(((ByteString) field(message, 1)).asReadOnlyByteBuffer(), (int) field(message, 3));
         return number(parameters.get("scale"))
                 .flatMap(scale -> DataType.Decimal.of(
-                        number(parameters.get("precision"))
-                                .orElse(DataType.Decimal.MAX_PRECISION),
-                        scale))
-                .map(type -> new Common(type, message -> type.exactly(number.apply(message))
-                        .orElseThrow(() -> new ArithmeticException("it has more digits than its field declares"))))
-                .orElseGet(() -> new Common(Scalar.STRING, message -> number.apply(message).toPlainString()));
+                        number(parameters.get("precision")).orElse(DataType.Decimal.MAX_PRECISION), scale))
+                .map(type -> new Common(
+                        type,
+                        message -> type.exactly(number.apply(message))
+                                .orElseThrow(
+                                        () -> new ArithmeticException("it has more digits than its field declares"))))
+                .orElseGet(() -> new Common(
+                        Scalar.STRING, message -> number.apply(message).toPlainString()));
     }
 }

@@ -1,7 +1,5 @@
 package io.barnabas.net.schema.format.protobuf;
 
-import io.barnabas.net.schema.format.typed.Typing;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
@@ -9,6 +7,7 @@ import com.google.protobuf.Descriptors.FileDescriptor;
 import io.barnabas.net.schema.format.ParsedSchema;
 import io.barnabas.net.schema.format.SchemaException;
 import io.barnabas.net.schema.format.typed.TypedValue;
+import io.barnabas.net.schema.format.typed.Typing;
 import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.List;

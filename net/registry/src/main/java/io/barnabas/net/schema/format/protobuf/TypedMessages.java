@@ -1,8 +1,5 @@
 package io.barnabas.net.schema.format.protobuf;
 
-import io.barnabas.net.schema.format.typed.DataType.Origin;
-import java.time.DateTimeException;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
@@ -11,11 +8,13 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.Timestamps;
 import io.barnabas.net.schema.format.typed.DataType;
+import io.barnabas.net.schema.format.typed.DataType.Origin;
 import io.barnabas.net.schema.format.typed.DataType.Scalar;
 import io.barnabas.net.schema.format.typed.TypedValue;
 import io.barnabas.net.schema.format.value.JsonText;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.time.DateTimeException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -48,7 +47,7 @@ final class TypedMessages {
         private final MessagePrinter printer;
         private boolean isComplete = true;
         private @Nullable String omission;
-private long characters;
+        private long characters;
 
         Conversion(PayloadTypes known) {
             this.printer = new MessagePrinter(known);
@@ -72,12 +71,14 @@ private long characters;
     TypedValue convert(Message message) throws IOException {
         Conversion conversion = new Conversion(known);
         Object value = root.converter().convert(message, conversion);
-        return new TypedValue(root.type(), value, conversion.isComplete && conversion.omission == null, conversion.omission);
+        return new TypedValue(
+                root.type(), value, conversion.isComplete && conversion.omission == null, conversion.omission);
     }
 
     private Part message(Descriptor type) {
         return switch (JsonForm.of(type)) {
-            case FIELDS -> CommonTypes.of(type, Map.of()).map(TypedMessages::common).orElseGet(() -> fields(type));
+            case FIELDS ->
+                CommonTypes.of(type, Map.of()).map(TypedMessages::common).orElseGet(() -> fields(type));
             case TIMESTAMP -> new Part(Scalar.TIMESTAMP, (value, conversion) -> micros((Message) value, conversion));
             case DURATION, FIELD_MASK ->
                 new Part(
@@ -93,8 +94,9 @@ private long characters;
             try {
                 return common.conversion().apply((Message) value);
             } catch (ArithmeticException | DateTimeException e) {
-                conversion.omission = "a " + ((Message) value).getDescriptorForType().getFullName()
-                        + " does not fit its column: " + e.getMessage();
+                conversion.omission = "a "
+                        + ((Message) value).getDescriptorForType().getFullName() + " does not fit its column: "
+                        + e.getMessage();
                 return null;
             }
         });
@@ -141,7 +143,12 @@ private long characters;
         enclosing.remove(type);
         List<DataType.Field> fields = new ArrayList<>();
         for (FieldDescriptor field : declared) {
-            fields.add(new DataType.Field(field.getName(), Integer.toString(field.getNumber()), List.of(), Origin.SCHEMA, parts.get(field.getIndex()).type()));
+            fields.add(new DataType.Field(
+                    field.getName(),
+                    Integer.toString(field.getNumber()),
+                    List.of(),
+                    Origin.SCHEMA,
+                    parts.get(field.getIndex()).type()));
         }
         return new Part(new DataType.Struct(type.getFullName(), List.copyOf(fields)), (value, conversion) -> {
             Message message = (Message) value;
@@ -222,7 +229,10 @@ private long characters;
                             ? Integer.toString(symbol.getNumber())
                             : conversion.counted(symbol.getName());
                 });
-            case MESSAGE, GROUP -> CommonTypes.of(field.getMessageType(), CommonTypes.parameters(field)).map(TypedMessages::common).orElseGet(() -> message(field.getMessageType()));
+            case MESSAGE, GROUP ->
+                CommonTypes.of(field.getMessageType(), CommonTypes.parameters(field))
+                        .map(TypedMessages::common)
+                        .orElseGet(() -> message(field.getMessageType()));
         };
     }
 

@@ -1,18 +1,18 @@
 package io.barnabas.net.schema.format.typed;
 
-import java.time.OffsetDateTime;
-import java.math.BigInteger;
-import java.time.format.DateTimeFormatter;
-import java.time.Instant;
-import java.time.ZoneOffset;
-import java.util.Optional;
 import io.barnabas.net.schema.format.typed.DataType.Scalar;
-import java.time.Duration;
-import java.time.temporal.ChronoUnit;
-import java.time.LocalTime;
-import java.nio.ByteBuffer;
-import java.time.LocalDateTime;
 import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
 
 /** The logical types of Kafka Connect and Debezium, which a schema marks only by a name. */
 public final class ConnectTypes {
@@ -57,7 +57,8 @@ public final class ConnectTypes {
                     case "io.debezium.data.VariableScaleDecimal" ->
                         new Logical(Scalar.STRING, (stored, _) -> {
                             Object[] fields = (Object[]) stored;
-                            return decimal((ByteBuffer) fields[1], ((Number) fields[0]).intValue()).toPlainString();
+                            return decimal((ByteBuffer) fields[1], ((Number) fields[0]).intValue())
+                                    .toPlainString();
                         });
                     default -> null;
                 });

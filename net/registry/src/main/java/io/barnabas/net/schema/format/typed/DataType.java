@@ -1,10 +1,9 @@
 package io.barnabas.net.schema.format.typed;
 
-import java.util.stream.IntStream;
-import java.util.Optional;
 import java.math.BigDecimal;
-
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** The type of a value, without the differences between the formats. Any value may be null. */
 public sealed interface DataType {

@@ -1,19 +1,20 @@
 package io.barnabas.net.schema.format.typed;
 
-import java.util.regex.Pattern;
-import java.util.Map;
-import java.util.HashMap;
-import java.util.regex.Matcher;
 import io.barnabas.net.schema.format.typed.DataType.Scalar;
+import java.util.HashMap;
 import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The syntax of {@code table.columns}, such as {@code id:long,price:decimal(10,2),stock.qty:map<long>}. */
 public final class JsonTypes {
     /** Each entry gets a column, also in a table that has no room for others. */
     private static final int MAX_ENTRIES = 200;
 
-    public static final String ALLOWED = "up to " + MAX_ENTRIES + " entries FIELD:TYPE with commas between them, where TYPE"
-            + " is boolean, long, double, decimal(P,S), string, date, timestamp, json, map or map<TYPE>";
+    public static final String ALLOWED =
+            "up to " + MAX_ENTRIES + " entries FIELD:TYPE with commas between them, where TYPE"
+                    + " is boolean, long, double, decimal(P,S), string, date, timestamp, json, map or map<TYPE>";
 
     private static final Pattern SEPARATOR = Pattern.compile(",(?!\\s*\\d+\\s*\\))");
     private static final Pattern DECIMAL = Pattern.compile("decimal\\((\\d{1,2}),(\\d{1,2})\\)");
@@ -28,7 +29,8 @@ public final class JsonTypes {
      */
     public static Map<String, DataType> parse(String text) {
         Map<String, DataType> types = new HashMap<>();
-        for (String entry : SEPARATOR.splitAsStream(text).filter(one -> !one.isBlank()).toList()) {
+        for (String entry :
+                SEPARATOR.splitAsStream(text).filter(one -> !one.isBlank()).toList()) {
             int colon = entry.lastIndexOf(':');
             String path = entry.substring(0, Math.max(0, colon)).strip();
             String type = entry.substring(colon + 1).replaceAll("\\s", "").toLowerCase(Locale.ROOT);
