@@ -3,21 +3,25 @@ import hashlib
 import json
 import os
 import random
+import shutil
 import signal
 import statistics
 import struct
+import subprocess
 import time
+from collections import defaultdict
+from contextlib import contextmanager, nullcontext
 from pathlib import Path
 
 from confluent_kafka import Producer
 
-from cluster import CLIENT, TIMEOUT, WORK, alter, barnabas, converters, count, create, load, same, until
+from cluster import CLIENT, TIMEOUT, WORK, alter, barnabas, connected_to, converters, count, create, load, same, until
 from postgres import JSON, capture, database_and_worker, sql
 from values import record, register, varint
 
 PERCENT = int(os.environ.get("PERCENT", "100"))
 PARTITIONS = 3
-ROUNDS = 24
+ROUNDS = 16
 RESULTS = WORK / "results.json"
 SCHEMA = record("Order", id="long", customer="string", email="string", country="string", status="string", quantity="int", price="double",
                 created="long")
@@ -96,24 +100,67 @@ def await_rows(topic, rows):
     same(count(topic), rows, f"the rows of {topic}")
 
 
+@contextmanager
+def earlier_cluster():
+    """Yields a function that makes the other functions use that cluster."""
+    def earlier(*arguments):
+        return subprocess.run([os.environ["EARLIER"], *map(str, arguments)], check=True, capture_output=True)
+
+    port = int(os.environ["SPARE_PORT"]) + 10
+    earlier("quorum", "bootstrap", "--local", 1, "--dir", WORK / "earlier", "--port", port)
+    try:
+        with connected_to(f"127.0.0.1:{port}", f"http://127.0.0.1:{port - 2}"):
+            earlier("config", "set", "nodes", f"storage.url={WORK}/stores/log", f"table.url={WORK}/stores/tables", "storage.backup.interval.ms=1000")
+        yield lambda: connected_to(f"127.0.0.1:{port}", f"http://127.0.0.1:{port - 2}")
+    finally:
+        earlier("quorum", "stop", "--dir", WORK / "earlier")
+
+
 def append():
-    """The cluster is that of RELEASE. The first backlog warms the converter up."""
-    rows = 15_000 * PERCENT
-    for topic in "warm", "keyless", "keyed":
-        fill(topic, rows, topic != "keyless")
-    pid = start("warm", "append")
-    await_rows("warm", rows)
-    for topic in "keyless", "keyed":
-        before = await_rest(pid, 2)
-        alter(topic, "table.mode", "append")
-        await_rows(topic, rows)
-        converted = cpu_seconds(pid)
-        remember(**{f"{topic} {os.environ['RELEASE']}": [rows / (converted - before), rows / (await_rest(pid, 2) - before)]})
+    """Both releases convert the same backlog at the same time, because the speed of a host varies. The first time warms them up."""
+    rows, seconds = 10_000 * PERCENT, defaultdict(float)
+    barnabas("config", "set", "nodes", "storage.backup.interval.ms=1000")
+    with earlier_cluster() as earlier:
+        sides = {"present": nullcontext, "earlier": earlier}
+        for side, connected in sides.items():
+            with connected():
+                create(f"idle-{side}")
+                for kind in "keyless", "keyed":
+                    fill(f"{kind}-{side}", rows, kind == "keyed")
+        pids = {"present": converters(1)[0],
+                "earlier": int(subprocess.check_output(["pgrep", "-P", (WORK / "earlier/node-1/node.pid").read_text().strip()]))}
+        for number, kind in enumerate(["keyed", "keyless", "keyed", "keyless", "keyed", "keyless"]):
+            before = {side: cpu_seconds(pid) for side, pid in pids.items()}
+            set_mode(sides, kind, "append")
+            waiting = set(sides)
+
+            def have_all_rows():
+                for side in [side for side in waiting if offsets_in(f"{kind}-{side}") == rows]:
+                    seconds[kind, side] += (cpu_seconds(pids[side]) - before[side]) * (number >= 2)
+                    waiting.remove(side)
+                return not waiting
+
+            until("the rows", have_all_rows, pause=0.02)
+            for side, pid in pids.items():
+                seconds[f"{kind} and merges", side] += (await_rest(pid, 1) - before[side]) * (number >= 2)
+            set_mode(sides, kind, "off")
+            for directory in WORK.glob(f"stores/tables/*/{kind}-*"):
+                shutil.rmtree(directory)
+    stop("idle-present")
+    remember(**{f"{kind} {side}": 2 * rows / used for (kind, side), used in seconds.items()})
+
+
+def set_mode(sides, kind, mode):
+    for side, connected in sides.items():
+        with connected():
+            alter(f"{kind}-{side}", "table.mode", mode)
 
 
 def offsets_in(topic):
     """Reads the table's files directly, because a request would take too long."""
-    hint = next(WORK.glob(f"stores/tables/*/{topic}/1/metadata/version-hint.text"))
+    hint = next(WORK.glob(f"stores/tables/*/{topic}/1/metadata/version-hint.text"), None)
+    if not hint:
+        return 0
     state = json.loads(json.loads(hint.with_name(hint.read_text() + ".metadata.json").read_text())["properties"]["barnabas.state"])
     return sum(position["nextOffset"] for position in state["positions"].values())
 
@@ -164,10 +211,12 @@ def from_postgres():
             return len(seconds) > 0.7 * PERCENT
 
         until("all rows", all_are_visible, pause=1)
+    stop(topic)
     remember(postgres=max(seconds.values()))
 
 
 def report():
+    append()  # SHIM
     all_figures = json.loads(RESULTS.read_text())
     small, large = all_figures["small"], all_figures["large"]
 
@@ -180,6 +229,6 @@ def report():
                             ("CPU seconds of the merges after that", "load merges", ".1f"), ("Peak RSS until then, in MB", "load MB", ".0f")):
         row(name, large[key], max(small[key], 0.001), form)
     print("\n| Rows per CPU second in mode append | This release | The earlier one | Ratio |\n|---|---|---|---|")
-    for name, topic, column in ("Without keys", "keyless", 0), ("With keys", "keyed", 0), ("With keys, and the sorting that follows", "keyed", 1):
-        row(name, all_figures[f"{topic} present"][column], all_figures[f"{topic} earlier"][column], ",.0f")
+    for name, kind in ("Without keys", "keyless"), ("With keys", "keyed"), ("With keys, and the sorting that follows", "keyed and merges"):
+        row(name, all_figures[f"{kind} present"], all_figures[f"{kind} earlier"], ",.0f")
     print(f"\nFrom a commit in PostgreSQL to the row, at worst: {all_figures['postgres']:.0f} s")

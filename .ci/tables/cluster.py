@@ -124,13 +124,13 @@ def connected_to(servers, console):
     """Makes the functions of this module use another cluster."""
     def connect(*addresses):
         global CATALOG
-        os.environ["BARNABAS_BOOTSTRAP"], CATALOG = addresses
+        os.environ["BARNABAS_BOOTSTRAP"], CATALOG, os.environ["REGISTRY"] = addresses
         CLIENT["bootstrap.servers"] = addresses[0]
         admin.cache_clear()
         catalog.cache_clear()
 
-    before = CLIENT["bootstrap.servers"], CATALOG
-    connect(servers, console.rstrip("/") + "/iceberg")
+    before = CLIENT["bootstrap.servers"], CATALOG, os.environ["REGISTRY"]
+    connect(servers, console.rstrip("/") + "/iceberg", console.rstrip("/") + "/schema-registry")
     try:
         yield
     finally:

@@ -1,5 +1,7 @@
 package io.barnabas.tables;
 
+import java.util.Map;
+
 import com.google.common.collect.Lists;
 import com.google.protobuf.ByteString;
 import io.barnabas.log.tier.rules.TransferWindow;
@@ -19,7 +21,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.apache.iceberg.DataFile;
 import org.apache.iceberg.RowDelta;
 import org.apache.iceberg.Schema;
@@ -44,13 +45,17 @@ final class LatestRows implements RowSink {
 
     /** A new row, and the row of the table that it has to be compared with: the live one, or else the newest deleted one. */
     private static final class Change {
+        /** A copy of the first row's sort key. The search passes all keys for each file, and the copies are adjacent in the heap. */
+        private final byte[] key;
+
         private SortBuffer.Entry entry;
         private byte @Nullable [] rival;
         private @Nullable String liveFile;
         private int livePosition;
 
         Change(SortBuffer.Entry entry) {
-            this.entry = entry;
+            this.key = entry.key().clone();
+this.entry = entry;
         }
     }
 
@@ -122,11 +127,15 @@ final class LatestRows implements RowSink {
         if (stored == null) {
             stored = context.filesOf(table);
         }
-        List<DataFile> files = Stream.concat(stored.data().stream(), added.stream())
-                .sorted(Comparator.comparingLong(DataFile::recordCount).reversed())
-                .toList();
-        for (DataFile file : files) {
-            FileFacts.Keys range = stored.factsOf(file).keys();
+        Map<FileFacts, DataFile> files = new TreeMap<>(
+                Comparator.comparingLong(FileFacts::rows).reversed().thenComparing(file -> file.name().id()));
+        files.putAll(stored.byFacts());
+        for (DataFile file : added) {
+            files.put(stored.factsOf(file), file);
+        }
+        for (Map.Entry<FileFacts, DataFile> entry : files.entrySet()) {
+            DataFile file = entry.getValue();
+            FileFacts.Keys range = entry.getKey().keys();
             List<Change> open = changes
                     .subList(firstBeyond(changes, range.lowest(), -1), firstBeyond(changes, range.highest(), 0))
                     .stream()
@@ -145,7 +154,7 @@ final class LatestRows implements RowSink {
     /** Returns the index of the first change whose comparison with a key is above a result. */
     private static int firstBeyond(List<Change> changes, ByteString bound, int result) {
         byte[] key = bound.toByteArray();
-        List<byte[]> keys = Lists.transform(changes, change -> change.entry.key());
+        List<byte[]> keys = Lists.transform(changes, change -> change.key);
         return -Collections.binarySearch(
                         keys, key, (one, _) -> Integer.signum(RowKey.compare(one, key)) > result ? 1 : -1)
                 - 1;
@@ -158,7 +167,7 @@ final class LatestRows implements RowSink {
             pages = new KeyPages(reader);
             context.cache().keyPages.put(file.location(), pages);
         }
-        pages.find(reader, Lists.transform(open, change -> change.entry.key()), window, (index, row, sortKey) -> {
+        pages.find(reader, open.stream().map(change -> change.key).toList(), window, (index, row, sortKey) -> {
             Change change = open.get(index);
             if (!deleted.contains((int) row)) {
                 change.rival = sortKey;

@@ -68,8 +68,8 @@ public final class PositionDeletes {
         GenericRecord row = GenericRecord.create(SCHEMA);
         for (Map.Entry<String, RoaringBitmap> one : positions.entrySet()) {
             row.set(0, new Utf8(one.getKey()));
-            for (long position : one.getValue()) {
-                row.set(1, position);
+            for (int position : one.getValue()) {
+row.set(1, (long) position);
                 writer.add(row);
             }
         }

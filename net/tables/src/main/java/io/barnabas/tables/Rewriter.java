@@ -18,7 +18,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -64,7 +63,7 @@ final class Rewriter {
     private final Omissions omissions;
     private final Schema schema;
     private final boolean keepsLatest;
-    private final Map<FileFacts, DataFile> byFacts = new LinkedHashMap<>();
+    
     private final List<DataFile> removed = new ArrayList<>();
     private final List<DataFile> added = new ArrayList<>();
     private final SortedMap<String, RoaringBitmap> deletes = new TreeMap<>();
@@ -96,11 +95,11 @@ final class Rewriter {
         this.omissions = omissions;
         this.schema = table.current().schema();
         this.keepsLatest = table.state().keepsLatest();
-        files.data().forEach(file -> byFacts.put(files.factsOf(file), file));
+        
     }
 
     List<FileFacts> files() {
-        return List.copyOf(byFacts.keySet());
+        return List.copyOf(files.byFacts().keySet());
     }
 
     /** Whether a file has an erased row, which may be a deleted one. */
@@ -115,7 +114,7 @@ final class Rewriter {
     }
 
     private DataFile fileOf(FileFacts file) {
-        return Objects.requireNonNull(byFacts.get(file));
+        return Objects.requireNonNull(files.byFacts().get(file));
     }
 
     /** After a failure, other rewrites can still be run. */
@@ -152,7 +151,7 @@ final class Rewriter {
         tally.removed.add(fileOf(file));
         tally.omittedRows += file.rows();
         tally.droppedRows += file.rows() - file.deleted();
-        tally.badRows += TableFiles.badRows(fileOf(file));
+        tally.badRows += file.badRows();
     }
 
     private Layout layout(boolean isSorted) {

@@ -1,5 +1,7 @@
 package io.barnabas.tables;
 
+import java.util.Collection;
+
 import com.google.protobuf.ByteString;
 import io.barnabas.tables.parquet.RowReader;
 import io.barnabas.tables.rules.FileFacts;
@@ -14,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.iceberg.DataFile;
 import org.apache.iceberg.DeleteFile;
@@ -28,11 +29,13 @@ import org.roaringbitmap.RoaringBitmap;
 
 /** The data files of a table's present snapshot, with their deleted rows. */
 final class TableFiles {
-    private static final Set<Integer> USED_STATISTICS =
-            Set.of(KafkaColumn.TIMESTAMP_ID, KafkaColumn.KEY_ID, KafkaColumn.ERROR_ID, KafkaColumn.SORT_KEY_ID);
+    
 
     private final TableVersion table;
-    private final List<DataFile> data = new ArrayList<>();
+    
+    /** The files are without their statistics, which would take most of the heap in a large table. */
+    private final Map<FileFacts, DataFile> data = new LinkedHashMap<>();
+
     private final Map<DeleteFile, Map<String, RoaringBitmap>> deleteFiles = new LinkedHashMap<>();
     private final Map<String, RoaringBitmap> deleted = new HashMap<>();
 
@@ -46,8 +49,7 @@ final class TableFiles {
         if (snapshot == null) {
             return;
         }
-        table.forEachFile(
-                snapshot.dataManifests(table.io()), file -> data.add((DataFile) file.copyWithStats(USED_STATISTICS)));
+        
         List<DeleteFile> deletes = new ArrayList<>();
         table.forEachFile(
                 snapshot.deleteManifests(table.io()), file -> deletes.add((DeleteFile) file.copyWithoutStats()));
@@ -62,9 +64,14 @@ final class TableFiles {
             positions.forEach((location, rows) ->
                     deleted.computeIfAbsent(location, _ -> new RoaringBitmap()).or(rows));
         }
+        table.forEachFile(snapshot.dataManifests(table.io()), file -> data.put(factsOf((DataFile) file), (DataFile) file.copyWithoutStats()));
     }
 
-    List<DataFile> data() {
+    Collection<DataFile> data() {
+        return data.values();
+    }
+
+    Map<FileFacts, DataFile> byFacts() {
         return data;
     }
 
@@ -89,7 +96,7 @@ final class TableFiles {
 
     /** Passes on the rows that a query would return. */
     void readLive(Schema schema, Consumer<StructLike> rows) throws IOException {
-        for (DataFile file : data) {
+        for (DataFile file : data()) {
             read(file, schema, (row, _, isDeleted) -> {
                 if (!isDeleted) {
                     rows.accept(row);
@@ -98,7 +105,8 @@ final class TableFiles {
         }
     }
 
-    FileFacts factsOf(DataFile file) {
+    /** @param file must have its statistics */
+FileFacts factsOf(DataFile file) {
         FileFacts.Times times = nulls(file, KafkaColumn.ERROR_ID).isEmpty()
                 ? FileFacts.Times.UNKNOWN
                 : new FileFacts.Times(
@@ -109,6 +117,7 @@ final class TableFiles {
                 FileFacts.size(file.fileSizeInBytes(), file.splitOffsets().size()),
                 file.recordCount(),
                 deletedIn(file).getLongCardinality(),
+badRows(file),
                 times,
                 new FileFacts.Keys(
                         nulls(file, KafkaColumn.KEY_ID).orElse(0L),

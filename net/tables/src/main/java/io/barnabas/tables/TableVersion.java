@@ -236,7 +236,7 @@ final class TableVersion implements TableOperations {
     }
 
     private static long filesIn(ManifestFile manifest) {
-        return manifest.addedFilesCount() + manifest.existingFilesCount();
+        return (long) manifest.addedFilesCount() + manifest.existingFilesCount();
     }
 
     private static long total(@Nullable Snapshot snapshot, String name) {

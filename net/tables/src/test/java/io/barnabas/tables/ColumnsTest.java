@@ -64,7 +64,7 @@ class ColumnsTest {
         avro("O", "{'name':'price','type':'long'}");
         avro("O", "{'name':'net','aliases':['price'],'type':'long'}");
         avro("O", "{'name':'price','type':'long'},{'name':'net','aliases':['price'],'type':'long'}");
-        for (char version : order.toCharArray()) {
+        for (int version : order.chars().toArray()) {
             send(
                     version - '0',
                     List.of("{'price':10}", "{'net':10}", "{'price':12,'net':10}")

@@ -164,9 +164,9 @@ class LatestTest {
 
     @Test
     void aKeyIsTheSameWithAnotherSchema() throws Exception {
-        String schema = "{\"type\":\"record\",\"name\":\"Key\",\"fields\":[{\"name\":\"id\",\"type\":\"%s\"}]}";
         for (String type : List.of("int", "long")) {
-            byte[] key = rig.encode(rig.register(SchemaType.AVRO, schema.formatted(type)), "{\"id\":7}");
+String schema = "{\"type\":\"record\",\"name\":\"Key\",\"fields\":[{\"name\":\"id\",\"type\":\"" + type + "\"}]}";
+            byte[] key = rig.encode(rig.register(SchemaType.AVRO, schema), "{\"id\":7}");
             rig.upload(0, new SimpleRecord(rig.nowMs, key, Rig.utf8("{\"v\":\"" + type + "\"}")));
             assertRows("{'_key':{'id':7},'v':'" + type + "'}");
         }

@@ -26,7 +26,7 @@ class PruningTest {
             for (int n = partition; n < records; n += partitions) {
                 byte[] value = new byte[valueBytes];
                 random.nextBytes(value);
-                String json = "{\"user\":\"user-%d\",\"text\":\"%s\"}"
+                String json = "{\"user\":\"user-%s\",\"text\":\"%s\"}"
                         .formatted(n % 500, Base64.getEncoder().encodeToString(value));
                 batch.add(new SimpleRecord(
                         rig.nowMs - spanMs + spanMs * n / records, Rig.utf8("user-" + n % 500), Rig.utf8(json)));

@@ -9,8 +9,9 @@ import java.time.LocalDate;
  *
  * @param size the result of {@link #size(long, int)}
  * @param deleted the rows that have position deletes
+ * @param badRows the rows that have an error
  */
-public record FileFacts(FileName name, long size, long rows, long deleted, Times times, Keys keys) {
+public record FileFacts(FileName name, long size, long rows, long deleted, long badRows, Times times, Keys keys) {
     /** The size at which a file is full. */
     public static final long TARGET_BYTES = 32 << 20;
 

@@ -35,9 +35,7 @@ class RulesTest {
         return new FileFacts(
                 new FileName(day, new UUID(random.nextLong(), 0), run, 0),
                 size,
-                1_000,
-                0,
-                new FileFacts.Times(day * DAY_MS, day * DAY_MS),
+                1_000, 0, 0, new FileFacts.Times(day * DAY_MS, day * DAY_MS),
                 new FileFacts.Keys(
                         0, ByteString.copyFrom(Longs.toByteArray(low)), ByteString.copyFrom(Longs.toByteArray(high))));
     }

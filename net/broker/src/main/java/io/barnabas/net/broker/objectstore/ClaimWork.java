@@ -97,8 +97,9 @@ final class ClaimWork {
             String key = StorageLayout.ERASED + listed.name();
             if (source.get(key).orElse(null) instanceof ObjectStore.Versioned erased) {
                 byte[] bytes = Utils.toArray(erased.bytes());
-                target.replace(key, target.get(key).map(ObjectStore.Versioned::version), bytes)
-                        .orElseThrow(() -> new IOException("the store has not taken the copy of " + key));
+                if (target.replace(key, target.get(key).map(ObjectStore.Versioned::version), bytes).isEmpty()) {
+                    throw new IOException("the store has not taken the copy of " + key);
+                }
             }
         }
         ObjectStore.requireMarker(objects);

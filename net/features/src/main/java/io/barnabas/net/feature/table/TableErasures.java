@@ -59,10 +59,9 @@ record TableErasures(Tables tables, ConverterOrders orders, TableJobs jobs) {
         if (found == null) {
             return new EraseStatus(ends, null);
         } else if (!request.dryRun()) {
-            orders.objects()
-                    .replace(ConverterMessages.ERASED + topic, Optional.ofNullable(found.replaces()), found.erased())
-                    .orElseThrow(() ->
-                            AdminException.unavailable("another erasure of topic '" + topic + "' has come first"));
+            if (orders.objects().replace(ConverterMessages.ERASED + topic, Optional.ofNullable(found.replaces()), found.erased()).isEmpty()) {
+                throw AdminException.unavailable("another erasure of topic '" + topic + "' has come first");
+            }
             orders.store(Map.of(TableSetup.ERASURE + request.id(), topic), List.of());
         }
         return new EraseStatus(ends, new Erased(found.records(), copies(image, topic, found.inLog())));
