@@ -216,7 +216,6 @@ def from_postgres():
 
 
 def report():
-    append()  # SHIM
     all_figures = json.loads(RESULTS.read_text())
     small, large = all_figures["small"], all_figures["large"]
 
