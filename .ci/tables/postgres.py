@@ -40,6 +40,9 @@ def database_and_worker():
         config.storage.topic=debezium-configs
         offset.storage.topic=debezium-offsets
         status.storage.topic=debezium-status
+        config.storage.replication.factor=-1
+        offset.storage.replication.factor=-1
+        status.storage.replication.factor=-1
         key.converter={JSON}
         value.converter={JSON}
         listeners={REST}
