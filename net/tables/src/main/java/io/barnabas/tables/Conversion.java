@@ -254,7 +254,8 @@ final class Conversion {
 
     private void add(int partition, LogRecord record) throws IOException {
         long timestampMs = KafkaColumn.timestampMs(record);
-        boolean isForgotten = erased.has(partition, record) || (timestampMs >= 0 && timestampMs < expiredBeforeMs);
+        boolean isForgotten =
+                erased.has(before.source(), partition, record) || (timestampMs >= 0 && timestampMs < expiredBeforeMs);
         StructLike row = isForgotten ? null : rows.of(partition, record);
         if (row == null) {
             return;

@@ -4,12 +4,9 @@ import io.barnabas.net.common.config.TopicConfigs;
 import io.barnabas.net.feature.table.shared.ConverterMessages.Outcome;
 import io.barnabas.net.feature.table.shared.Notice;
 import io.barnabas.net.feature.table.shared.Stage;
-import io.barnabas.net.feature.table.shared.TableState;
-import io.barnabas.net.feature.table.shared.TableState.Position;
 import io.barnabas.net.feature.table.shared.TableStore;
 import io.barnabas.net.feature.table.shared.TableStore.Lineup;
 import io.barnabas.net.feature.table.shared.TableStore.StoredBuild;
-import io.barnabas.tables.rules.KafkaColumn;
 import java.io.IOException;
 import java.util.EnumSet;
 import java.util.Map;
@@ -103,7 +100,7 @@ record ConversionRound(ConversionContext context, UpkeepSchedule schedule) {
             long lacking = stage.equals(Stage.CONFIRMED)
                             || (replaced == null && old.problem().isEmpty())
                     ? 0
-                    : lackingRows(replaced, round.table().state());
+                    : new RebuildLoss(context, round.table()).rowsOf(replaced);
             context.node().requirePermission(false, Map.of());
             context.tables()
                     .changeStage(
@@ -131,33 +128,5 @@ record ConversionRound(ConversionContext context, UpkeepSchedule schedule) {
                 notices,
                 null,
                 null);
-    }
-
-    /** Counts the rows whose offsets a rebuild has not read; -1 if that is not known. */
-    private long lackingRows(@Nullable TableVersion old, TableState rebuilt) {
-        try {
-            if (old == null || !old.agreesWithLog()) {
-                return -1;
-            }
-            if (old.state().positions().entrySet().stream()
-                    .allMatch(one -> rebuilt.positions().get(one.getKey()) instanceof Position position
-                            && position.gaps().isEmpty()
-                            && position.firstOffset() <= one.getValue().firstOffset()
-                            && position.nextOffset() >= one.getValue().nextOffset())) {
-                return 0;
-            }
-            long expiredBeforeMs = rebuilt.forgotten().expiredBeforeMs();
-            long[] lacking = {0};
-            context.filesOf(old).readLive(KafkaColumn.OWN_FIELDS, row -> {
-                Position position = rebuilt.positions().get(KafkaColumn.partition(row));
-                long timestampMs = KafkaColumn.timestampMs(row);
-                boolean isKept = position != null && position.covers(KafkaColumn.offset(row));
-                lacking[0] += isKept || (timestampMs >= 0 && timestampMs < expiredBeforeMs) ? 0 : 1;
-            });
-            return lacking[0];
-        } catch (IOException | RuntimeException _) {
-            // The old table is damaged, which may be the reason for the rebuild.
-            return -1;
-        }
     }
 }

@@ -31,9 +31,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.apache.iceberg.DataFile;
 import org.apache.iceberg.Schema;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the records of a key in the uploaded log and in all tables of a topic. The key is stored nowhere. */
 final class KeySearch {
@@ -48,7 +51,13 @@ final class KeySearch {
     private final RecordKeys keys;
     private final ByteBuffer bytes;
     private final Set<ByteBuffer> identities = new HashSet<>();
-    private final Set<Entry> found = new HashSet<>();
+    private final Set<Entry> found = new TreeSet<>(ErasedRecords.ORDER);
+
+    /** The names of the fields of the first key that may be another version of the wanted one. */
+    private List<String> similarFields = List.of();
+
+    private @Nullable TypedValue fields;
+    private ErasedRecords earlier = ErasedRecords.NONE;
 
     /** The first offset of each partition that the remote storage has. */
     private final Map<Integer, Long> starts = new HashMap<>();
@@ -62,6 +71,7 @@ final class KeySearch {
 
     Found run() throws IOException {
         findIdentities();
+        earlier = context.erased();
         for (Map.Entry<Integer, Long> end : search.ends().entrySet()) {
             if (end.getValue() > 0 && !context.order().topic().source().isEmpty()) {
                 searchLog(end.getKey(), end.getValue());
@@ -80,6 +90,7 @@ final class KeySearch {
         return new Found(
                 found.size(),
                 inLog,
+                similarFields,
                 after,
                 stored.map(ObjectStore.Versioned::version).orElse(null));
     }
@@ -94,6 +105,7 @@ final class KeySearch {
         try {
             TypedValue json = TypedJson.decode(bytes, Typing.KEY);
             if (json.isComplete()) {
+                fields = json;
                 identities.add(ByteBuffer.wrap(RowKey.ofValue(json.type(), json.value())));
             }
         } catch (SchemaException _) {
@@ -101,11 +113,21 @@ final class KeySearch {
         }
     }
 
-    private boolean matches(LogRecord record) throws IOException {
-        return record.key() instanceof ByteBuffer key
-                && (key.equals(bytes)
-                        || identities.contains(
-                                ByteBuffer.wrap(keys.of(record, key, true).identity())));
+    private boolean matches(LogRecord record, BooleanSupplier isErased) throws IOException {
+        if (!(record.key() instanceof ByteBuffer raw)) {
+            return false;
+        }
+        RecordKeys.Key key = keys.of(record, raw, true);
+        boolean matches = raw.equals(bytes) || identities.contains(ByteBuffer.wrap(key.identity()));
+        if (!matches
+                && similarFields.isEmpty()
+                && fields != null
+                && key.shown() instanceof TypedValue other
+                && RowKey.differOnlyInAddedFields(fields, other)
+                && !isErased.getAsBoolean()) {
+            similarFields = RowKey.namesOf(other.type());
+        }
+        return matches;
     }
 
     private void add(Entry entry) {
@@ -137,9 +159,10 @@ final class KeySearch {
                 : Math.min(
                         manifest.startOffset(), manifest.segments().getFirst().fromOffset());
         starts.put(partition, start);
+        String source = context.order().topic().source();
         UploadedLog.readAll(stored, Cursor.at(start), end, record -> {
-            if (matches(record)) {
-                add(Entry.of(partition, record));
+            if (matches(record, () -> earlier.has(source, partition, record))) {
+                add(Entry.of(source, partition, record));
             }
         });
     }
@@ -176,9 +199,11 @@ final class KeySearch {
                     return;
                 }
                 if ((keepsLatest && identities.contains(ByteBuffer.wrap(RowKey.identityOf(KafkaColumn.sortKey(row)))))
-                        || matches(new LogRecord(
-                                offset, -1, KafkaColumn.key(row), null, KafkaColumn.headers(row), 0, null))) {
-                    add(Entry.of(row));
+                        || matches(
+                                new LogRecord(
+                                        offset, -1, KafkaColumn.key(row), null, KafkaColumn.headers(row), 0, null),
+                                () -> earlier.has(table.state().source(), row))) {
+                    add(Entry.of(table.state().source(), row));
                 }
             });
         }

@@ -1,7 +1,5 @@
 package io.barnabas.tables;
 
-import java.util.Map;
-
 import com.google.common.collect.Lists;
 import com.google.protobuf.ByteString;
 import io.barnabas.log.tier.rules.TransferWindow;
@@ -18,6 +16,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -43,7 +42,7 @@ final class LatestRows implements RowSink {
     private @Nullable TableFiles stored;
     private @Nullable SortBuffer buffer;
 
-    /** A new row, and the row of the table that it has to be compared with: the live one, or else the newest deleted one. */
+    /** A new row, and the row of the table that it has to be compared with: the live one, or else the newest tombstone. */
     private static final class Change {
         /** A copy of the first row's sort key. The search passes all keys for each file, and the copies are adjacent in the heap. */
         private final byte[] key;
@@ -55,7 +54,7 @@ final class LatestRows implements RowSink {
 
         Change(SortBuffer.Entry entry) {
             this.key = entry.key().clone();
-this.entry = entry;
+            this.entry = entry;
         }
     }
 
@@ -98,8 +97,7 @@ this.entry = entry;
     }
 
     private boolean replaces(byte[] later, byte[] earlier) {
-        if (RowKey.partition(later) != RowKey.partition(earlier)
-                && context.settings().compacts()) {
+        if (!RowKey.compactTogether(later, earlier) && context.settings().compacts()) {
             notices.add(Notice.MOVED_KEYS);
         }
         return RowKey.replaces(later, earlier);
@@ -127,8 +125,9 @@ this.entry = entry;
         if (stored == null) {
             stored = context.filesOf(table);
         }
-        Map<FileFacts, DataFile> files = new TreeMap<>(
-                Comparator.comparingLong(FileFacts::rows).reversed().thenComparing(file -> file.name().id()));
+        Map<FileFacts, DataFile> files = new TreeMap<>(Comparator.comparingLong(FileFacts::rows)
+                .reversed()
+                .thenComparing(file -> file.name().id()));
         files.putAll(stored.byFacts());
         for (DataFile file : added) {
             files.put(stored.factsOf(file), file);
@@ -173,7 +172,9 @@ this.entry = entry;
                 change.rival = sortKey;
                 change.liveFile = file.location();
                 change.livePosition = (int) row;
-            } else if (change.liveFile == null && (change.rival == null || RowKey.isNewer(sortKey, change.rival))) {
+            } else if (change.liveFile == null
+                    && RowKey.isTombstone(sortKey)
+                    && (change.rival == null || RowKey.isNewer(sortKey, change.rival))) {
                 change.rival = sortKey;
             }
         });

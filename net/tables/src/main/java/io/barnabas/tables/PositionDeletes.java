@@ -69,7 +69,7 @@ public final class PositionDeletes {
         for (Map.Entry<String, RoaringBitmap> one : positions.entrySet()) {
             row.set(0, new Utf8(one.getKey()));
             for (int position : one.getValue()) {
-row.set(1, (long) position);
+                row.set(1, (long) position);
                 writer.add(row);
             }
         }

@@ -87,8 +87,9 @@ final class RecordRows {
         }
         RecordKeys.Key key = keys.of(record, bytes, false);
         noteForm(key.form());
-        byte[] sortKey = RowKey.sortKey(key.identity(), partition, KafkaColumn.timestampMs(record));
-        if (record.value() == null || event instanceof ChangeEvent.Delete) {
+        boolean isTombstone = record.value() == null || event instanceof ChangeEvent.Delete;
+        byte[] sortKey = RowKey.sortKey(key.identity(), bytes, isTombstone, partition, KafkaColumn.timestampMs(record));
+        if (isTombstone) {
             return KafkaColumn.tombstone(partition, record, sortKey);
         }
         Decoded row = decoded;
@@ -145,6 +146,9 @@ final class RecordRows {
         }
         if (notice != null) {
             notices.add(notice);
+        } else if (error != null && columns.all().children().size() > 1) {
+            // Without columns, these are rather binary values that begin like JSON or like a schema id.
+            notices.add(Notice.OMITTED_VALUES);
         }
         boolean keepsRaw = typed == null || !typed.isComplete() || error != null;
         return new Value(

@@ -63,7 +63,7 @@ final class Rewriter {
     private final Omissions omissions;
     private final Schema schema;
     private final boolean keepsLatest;
-    
+
     private final List<DataFile> removed = new ArrayList<>();
     private final List<DataFile> added = new ArrayList<>();
     private final SortedMap<String, RoaringBitmap> deletes = new TreeMap<>();
@@ -95,7 +95,6 @@ final class Rewriter {
         this.omissions = omissions;
         this.schema = table.current().schema();
         this.keepsLatest = table.state().keepsLatest();
-        
     }
 
     List<FileFacts> files() {
@@ -106,7 +105,7 @@ final class Rewriter {
     boolean hasErasedRow(FileFacts file) throws IOException {
         RowReader.Rows rows = table.reader(fileOf(file)).open(KafkaColumn.OWN_FIELDS);
         for (StructLike row = rows.next(); row != null; row = rows.next()) {
-            if (omissions.erased().has(row)) {
+            if (omissions.erased().has(table.state().source(), row)) {
                 return true;
             }
         }
@@ -213,7 +212,7 @@ final class Rewriter {
 
         private boolean keeps(StructLike next, boolean isDeleted) {
             long timestampMs = KafkaColumn.timestampMs(next);
-            boolean keeps = !omissions.erased().has(next)
+            boolean keeps = !omissions.erased().has(table.state().source(), next)
                     && (isDeleted
                             ? KafkaColumn.key(next) == null && timestampMs >= omissions.tombstonesFromMs()
                             : Objects.requireNonNull(file).ageOf(timestampMs) >= omissions.expiredBeforeMs());

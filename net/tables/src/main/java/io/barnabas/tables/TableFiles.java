@@ -1,7 +1,5 @@
 package io.barnabas.tables;
 
-import java.util.Collection;
-
 import com.google.protobuf.ByteString;
 import io.barnabas.tables.parquet.RowReader;
 import io.barnabas.tables.rules.FileFacts;
@@ -10,6 +8,7 @@ import io.barnabas.tables.rules.KafkaColumn;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,10 +28,9 @@ import org.roaringbitmap.RoaringBitmap;
 
 /** The data files of a table's present snapshot, with their deleted rows. */
 final class TableFiles {
-    
 
     private final TableVersion table;
-    
+
     /** The files are without their statistics, which would take most of the heap in a large table. */
     private final Map<FileFacts, DataFile> data = new LinkedHashMap<>();
 
@@ -49,7 +47,7 @@ final class TableFiles {
         if (snapshot == null) {
             return;
         }
-        
+
         List<DeleteFile> deletes = new ArrayList<>();
         table.forEachFile(
                 snapshot.deleteManifests(table.io()), file -> deletes.add((DeleteFile) file.copyWithoutStats()));
@@ -64,7 +62,9 @@ final class TableFiles {
             positions.forEach((location, rows) ->
                     deleted.computeIfAbsent(location, _ -> new RoaringBitmap()).or(rows));
         }
-        table.forEachFile(snapshot.dataManifests(table.io()), file -> data.put(factsOf((DataFile) file), (DataFile) file.copyWithoutStats()));
+        table.forEachFile(
+                snapshot.dataManifests(table.io()),
+                file -> data.put(factsOf((DataFile) file), (DataFile) file.copyWithoutStats()));
     }
 
     Collection<DataFile> data() {
@@ -106,7 +106,7 @@ final class TableFiles {
     }
 
     /** @param file must have its statistics */
-FileFacts factsOf(DataFile file) {
+    FileFacts factsOf(DataFile file) {
         FileFacts.Times times = nulls(file, KafkaColumn.ERROR_ID).isEmpty()
                 ? FileFacts.Times.UNKNOWN
                 : new FileFacts.Times(
@@ -117,7 +117,7 @@ FileFacts factsOf(DataFile file) {
                 FileFacts.size(file.fileSizeInBytes(), file.splitOffsets().size()),
                 file.recordCount(),
                 deletedIn(file).getLongCardinality(),
-badRows(file),
+                badRows(file),
                 times,
                 new FileFacts.Keys(
                         nulls(file, KafkaColumn.KEY_ID).orElse(0L),

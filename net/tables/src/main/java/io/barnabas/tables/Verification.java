@@ -90,7 +90,7 @@ final class Verification {
     boolean isCompared(StructLike row) {
         return offsets.get(KafkaColumn.partition(row)) instanceof RangeSet<Long> ranges
                 && ranges.contains(KafkaColumn.offset(row))
-                && !erased.has(row)
+                && !erased.has(state.source(), row)
                 && !mayHaveExpired(KafkaColumn.timestampMs(row));
     }
 
@@ -134,7 +134,8 @@ final class Verification {
         for (Range<Long> range : Objects.requireNonNull(offsets.get(partition)).asRanges()) {
             Cursor cursor = Cursor.at(range.lowerEndpoint());
             UploadedLog.readAll(context.partition(partition), cursor, range.upperEndpoint(), record -> {
-                if (!erased.has(partition, record) && !mayHaveExpired(KafkaColumn.timestampMs(record))) {
+                if (!erased.has(state.source(), partition, record)
+                        && !mayHaveExpired(KafkaColumn.timestampMs(record))) {
                     records.accept(record);
                 }
             });

@@ -119,7 +119,7 @@ class ColumnsTest {
                 .as("the digits that a double lacks are kept")
                 .map(String::isEmpty)
                 .containsExactly(true, false);
-        assertThat(rig.notices()).isEmpty();
+        assertThat(rig.notices()).containsExactly(Notice.OMITTED_VALUES);
     }
 
     @Test
@@ -135,6 +135,17 @@ class ColumnsTest {
                         "{'id':1790000000000000001,'items':[{'price':19.90}],'qty':{'a':1},'at':1000000,'zip':'1234','extra':'[1]'}",
                         "{'id_3':'none'}");
         assertThat(rig.notices()).containsExactly(Notice.SPLIT_FIELD);
+        assertThat(Stream.of("id", "id_2", "items.price", "items.element.price", "qty")
+                        .filter(rig.state().columns()::hasField))
+                .containsExactly("id", "items.price", "qty");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{'id':18446744073709551615}", "{'id':2,'text':'cut \\ud83d'}"})
+    void jsonThatItsColumnsCannotHoldIsReported(String json) throws Exception {
+        sendPlain("{'id':1}", json);
+        rig.convert();
+        assertThat(rig.notices()).containsExactly(Notice.OMITTED_VALUES);
     }
 
     @Test

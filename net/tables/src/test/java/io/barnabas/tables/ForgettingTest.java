@@ -24,6 +24,7 @@ import org.apache.avro.file.DataFileStream;
 import org.apache.avro.generic.GenericDatumReader;
 import org.apache.iceberg.StructLike;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -89,6 +90,7 @@ class ForgettingTest {
     }
 
     @ParameterizedTest
+    @Tag("cluster")
     @ValueSource(strings = {"append", "latest"})
     void anErasureSurvivesAKillAfterEachChangeOfTheStore(String mode) throws Exception {
         Rig prepared = withHistory(mode);
@@ -138,13 +140,30 @@ class ForgettingTest {
         rig.convert();
         assertThat(rig.raws()).containsExactly("later");
 
-        // Another table.url, and a log that has the first record again and another one at the second offset.
+        // Another table.url, and a log that has the first record again and at the second offset one that differs only
+        // in its key.
         rig.files.objects.keySet().removeIf(key -> key.startsWith("id/"));
         rig.source = "topics/orders/restored/";
-        rig.nowMs++;
         rig.upload(0, erased, rig.record("new", "too"));
         rig.convert();
         assertThat(rig.rows()).map(row -> row.at("/_kafka/key").asText()).containsExactly("new");
+        assertThat(rig.beginErasure("nobody")).isZero();
+        finish(rig);
+        assertThat(rig.raws()).containsExactly("too");
+    }
+
+    @Test
+    void aKeyWithMoreOrFewerFieldsIsReportedUntilItIsErased() throws Exception {
+        rig.upload(
+                0,
+                rig.record("{\"id\":7}", "a"),
+                rig.record("{\"id\":7,\"region\":\"\"}", "b"),
+                rig.record("{\"id\":8}", "c"));
+        assertThat(rig.similarFields("{\"id\":8}")).isEmpty();
+        assertThat(rig.similarFields("{\"id\":7}")).containsExactly("id", "region");
+        assertThat(rig.similarFields("{\"id\":7,\"region\":\"\"}")).containsExactly("id");
+        assertThat(rig.beginErasure("{\"id\":7}")).isOne();
+        assertThat(rig.similarFields("{\"id\":7,\"region\":\"\"}")).isEmpty();
     }
 
     @Test

@@ -9,18 +9,13 @@ import io.barnabas.net.schema.rules.SchemaType;
 import io.barnabas.seeds.Seeds;
 import io.barnabas.tables.rules.ChangeEvent;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.TreeSet;
-import org.apache.kafka.common.compress.Compression;
-import org.apache.kafka.common.record.TimestampType;
-import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.apache.kafka.common.record.internal.MemoryRecordsBuilder;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -48,16 +43,6 @@ class LatestTest {
         assertThat(rig.values()).containsExactlyInAnyOrder(rows);
         assertThat(rig.state().totals().rows()).isEqualTo(rows.length);
         assertThat(rig.verify().differences()).isEmpty();
-    }
-
-    /** Leaves only some offsets of partition 0, as compaction does. */
-    private void compact(Map<Long, SimpleRecord> kept) throws IOException {
-        long end = rig.partition(0).manifest().endOffset();
-        MemoryRecordsBuilder batch =
-                MemoryRecords.builder(ByteBuffer.allocate(1_000), Compression.NONE, TimestampType.CREATE_TIME, 0);
-        new TreeMap<>(kept).forEach(batch::appendWithOffset);
-        batch.overrideLastOffset(end - 1);
-        rig.partition(0).upload(List.of(batch.build().buffer()), List.of(), rig.nowMs);
     }
 
     @Test
@@ -119,6 +104,22 @@ class LatestTest {
     }
 
     @Test
+    void aDeletedRowFromTheFutureDoesNotHideItsKey() throws Exception {
+        rig.upload(0, new SimpleRecord(rig.nowMs + HOUR_MS, Rig.utf8("k"), Rig.utf8("{}")));
+        rig.upload(
+                0,
+                IntStream.range(0, 9)
+                        .mapToObj(i -> rig.record("other" + i, "{}"))
+                        .toArray(SimpleRecord[]::new));
+        rig.convert();
+        send(0, "k", null);
+        rig.convert();
+        send(1, "k", "{'v':'back'}");
+        rig.convert();
+        assertThat(rig.values()).contains("{'_key':'k','v':'back'}");
+    }
+
+    @Test
     void aRecordWithoutAKeyIsLeftOutAndReported() throws Exception {
         send(0, null, "{'v':'a'}");
         assertRows();
@@ -135,7 +136,7 @@ class LatestTest {
         SimpleRecord changed = rig.record("changed", "{'v':'d'}");
         rig.upload(0, rig.record("deleted", null), changed);
         rig.nowMs += 25 * HOUR_MS;
-        compact(Map.of(0L, stays, 4L, changed));
+        rig.compact(Map.of(0L, stays, 4L, changed));
         assertRows("{'_key':'stays','v':'a'}", "{'_key':'changed','v':'d'}");
         assertThat(rig.notices()).isEmpty();
     }
@@ -155,7 +156,7 @@ class LatestTest {
     void aComparisonNoticesAStaleRowAndAMissingOne() throws Exception {
         rig.upload(0, rig.record("a", "{'v':1}"), rig.record("b", null));
         rig.convert();
-        compact(Map.of(1L, rig.record("b", "{'v':2}")));
+        rig.compact(Map.of(1L, rig.record("b", "{'v':2}")));
         assertThat(rig.verify().differences())
                 .containsExactly(
                         "offset 0 of partition 0 has a row, and is not the last record of its key",
@@ -165,17 +166,18 @@ class LatestTest {
     @Test
     void aKeyIsTheSameWithAnotherSchema() throws Exception {
         for (String type : List.of("int", "long")) {
-String schema = "{\"type\":\"record\",\"name\":\"Key\",\"fields\":[{\"name\":\"id\",\"type\":\"" + type + "\"}]}";
+            String schema =
+                    "{\"type\":\"record\",\"name\":\"Key\",\"fields\":[{\"name\":\"id\",\"type\":\"" + type + "\"}]}";
             byte[] key = rig.encode(rig.register(SchemaType.AVRO, schema), "{\"id\":7}");
             rig.upload(0, new SimpleRecord(rig.nowMs, key, Rig.utf8("{\"v\":\"" + type + "\"}")));
             assertRows("{'_key':{'id':7},'v':'" + type + "'}");
         }
         send(0, "{ 'id': 7 }".replace('\'', '"'), null);
         assertRows();
-        assertThat(rig.notices()).isEmpty();
+        assertThat(rig.notices()).as("compaction would keep the deleted values").containsExactly(Notice.MOVED_KEYS);
         send(0, "7", null);
         rig.convert();
-        assertThat(rig.notices()).containsExactly(Notice.KEY_FORMS);
+        assertThat(rig.notices()).contains(Notice.KEY_FORMS);
     }
 
     @Test

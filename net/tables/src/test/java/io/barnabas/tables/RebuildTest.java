@@ -5,8 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barnabas.net.feature.table.shared.Notice;
 import io.barnabas.net.feature.table.shared.Stage;
 import io.barnabas.net.feature.table.shared.TableStore;
+import io.barnabas.net.schema.rules.SchemaType;
 import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The replacement of one build by another. */
 class RebuildTest {
@@ -46,6 +52,25 @@ class RebuildTest {
         rig.tables.changeStage(next, _ -> Stage.CONFIRMED);
         assertThat(rig.round().notices()).isEmpty();
         assertThat(rig.raws()).containsExactly("new");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"compaction", "no key", "no schema"})
+    void aRebuildWaitsWhateverHasTakenARowOrItsValues(String cause) throws Exception {
+        byte[] value = rig.encode(rig.register(SchemaType.AVRO, "\"int\""), "120");
+        SimpleRecord kept = rig.record("k", "kept");
+        rig.upload(0, new SimpleRecord(rig.nowMs, null, value), kept);
+        rig.convert();
+        switch (cause) {
+            case "compaction" -> rig.compact(Map.of(1L, kept));
+            case "no key" -> rig.mode = "latest";
+            default -> rig.schemas.clear();
+        }
+        rig.restart();
+        TableStore.StoredBuild next = request();
+        rig.nowMs += Duration.ofDays(1).toMillis();
+        rig.convert();
+        assertThat(rig.tables.stage(next)).isEqualTo(new Stage(Stage.Step.UNCONFIRMED, 1));
     }
 
     @Test

@@ -37,6 +37,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.iceberg.Schema;
@@ -45,8 +46,11 @@ import org.apache.iceberg.Table;
 import org.apache.iceberg.expressions.Expression;
 import org.apache.iceberg.types.Type;
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.MemoryRecordsBuilder;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.jspecify.annotations.Nullable;
 
 /** The stores, the registry and the node of one topic, in the heap. */
 final class Rig implements Node {
@@ -114,6 +118,17 @@ final class Rig implements Node {
 
     UploadedPartition partition(int partition) {
         return uploaded.computeIfAbsent(source + partition, _ -> new UploadedPartition(log, source, partition));
+    }
+
+    /** Leaves only some offsets of partition 0, as compaction does. */
+    void compact(Map<Long, SimpleRecord> kept) throws IOException {
+        long end = partition(0).manifest().endOffset();
+        MemoryRecordsBuilder batch =
+                MemoryRecords.builder(ByteBuffer.allocate(1_000), Compression.NONE, TimestampType.CREATE_TIME, 0);
+        new TreeMap<>(kept).forEach(batch::appendWithOffset);
+        batch.overrideLastOffset(end - 1);
+        partition(0).upload(List.of(batch.build().buffer()), List.of(), nowMs);
+        partition(0).change(manifest -> manifest.cleanedTo(end));
     }
 
     int register(SchemaType type, String text) {
@@ -193,13 +208,20 @@ final class Rig implements Node {
         return run(new ConverterMessages.Convert());
     }
 
-    /** Searches a key and stores its records as erased, as a node does. Returns their number; -1 if the search has failed. */
-    long beginErasure(String key) {
+    List<String> similarFields(String key) {
+        return Objects.requireNonNull(search(key)).similarFields();
+    }
+
+    private ConverterMessages.@Nullable Found search(String key) {
         Map<Integer, Long> ends = new HashMap<>();
         IntStream.range(0, partitions)
                 .forEach(id -> ends.put(id, partition(id).manifest().endOffset()));
-        ConverterMessages.Found found =
-                run(new ConverterMessages.Search(utf8(key), ends, false)).found();
+        return run(new ConverterMessages.Search(utf8(key), ends, false)).found();
+    }
+
+    /** Searches a key and stores its records as erased, as a node does. Returns their number; -1 if the search has failed. */
+    long beginErasure(String key) {
+        ConverterMessages.Found found = search(key);
         if (found == null) {
             return -1;
         }

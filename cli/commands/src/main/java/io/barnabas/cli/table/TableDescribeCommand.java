@@ -78,7 +78,8 @@ final class TableDescribeCommand extends ClientCommand implements Runnable {
                     rebuild.name() + " has " + Counts.of(rebuild.totals().rows(), "row")
                             + (rebuild.problem().isEmpty()
                                     ? " so far"
-                                    : ", and waits for 'barnabas table rebuild': " + rebuild.problem()));
+                                    : ", and waits for 'barnabas table rebuild "
+                                            + table.summary().name() + "': " + rebuild.problem()));
         }
         if (table.isOfDeletedTopic()) {
             fields.put("topic", "deleted");

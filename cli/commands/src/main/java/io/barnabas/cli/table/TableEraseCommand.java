@@ -34,7 +34,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Remove the rows of a key from all tables of a topic, and wait until no file has them.",
             "It covers the records that the topic has now, also after a rebuild. Later records stay, and so does the log. The"
-                    + " erasure goes on if you stop waiting. The exit code is 1 if no record had the key."
+                    + " erasure goes on if you stop waiting. The exit code is 1 if no record had the key, or if records remain whose key"
+                    + " has the same values with more or fewer fields."
         },
         mixinStandardHelpOptions = true,
         footer = {
@@ -101,10 +102,17 @@ final class TableEraseCommand extends ClientCommand implements Runnable {
                 confirmation.proceed(() ->
                         List.of("This removes the rows of " + records + " from the tables of topic " + topic + "."));
             } else {
-                say(out, "Found " + records + ". The erasure is stored, and goes on if you stop waiting");
+                if (result.records() > 0) {
+                    say(out, "Found " + records + ". The erasure is stored, and goes on if you stop waiting");
+                }
                 await(client, id, out);
             }
-            if (result.records() == 0) {
+            if (!result.similarFields().isEmpty()) {
+                throw new CommandFailedException(
+                        "other records have a key with these values and the fields "
+                                + Controls.line(String.join(", ", result.similarFields()))
+                                + ", as after a change of the key's schema; they stay until you erase that key too, with exactly these fields");
+            } else if (result.records() == 0) {
                 throw new CommandFailedException("neither the log nor a table of topic " + topic
                         + " has this key; check its" + " spelling and --key-format, unless it was erased before");
             } else if (!isDryRun) {

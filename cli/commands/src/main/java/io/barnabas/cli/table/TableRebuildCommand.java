@@ -52,8 +52,8 @@ final class TableRebuildCommand extends ClientCommand implements Runnable {
                 throw new CommandFailedException(
                         table.build() == 0
                                 ? "topic " + topic + " has no table yet"
-                                : "a table is rebuilt from its topic, which must exist and have the setting: 'barnabas topic alter "
-                                        + topic + " --config table.mode=append'");
+                                : "table " + table.name()
+                                        + " is off; give the name of a topic that has table.mode=append or table.mode=latest");
             }
             client.ask(AdminApis.TABLE_REBUILD, new Order(table.name(), table.build(), true, false));
             Details details = described.details();
@@ -75,9 +75,9 @@ final class TableRebuildCommand extends ClientCommand implements Runnable {
                 out.println(name + " is already being built. To begin again, first run 'barnabas table delete " + name
                         + "'");
             } else if (accepts || losses.isEmpty()) {
-                out.println(name + " replaces table " + table.name()
-                        + " when it has caught up; the present one then stays as " + table.name() + "@"
-                        + table.build());
+                out.println(name + " replaces table " + table.name() + " when it has caught up"
+                        + (accepts ? ", whatever rows it lacks" : "") + "; the present one then stays as "
+                        + table.name() + "@" + table.build());
             } else {
                 out.println("Building " + name + ". If it lacks rows of table " + table.name()
                         + ", it replaces that only after" + " 'barnabas table rebuild " + table.name() + " --yes'");

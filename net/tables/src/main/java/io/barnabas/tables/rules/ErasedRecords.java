@@ -1,5 +1,6 @@
 package io.barnabas.tables.rules;
 
+import com.google.common.hash.Hashing;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
 import java.io.ByteArrayOutputStream;
@@ -11,15 +12,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.apache.iceberg.StructLike;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The records of a topic that no table may have. Each is stored as its offset, with a hash of its timestamp and the size of its
- * value. So it stays erased in a copy of the log, but another record that gets its offset is not erased.
+ * The records of a topic that no table may have. Each is stored as its offset, with two hashes. So it stays erased in a copy of the
+ * log, but another record that gets its offset is not erased.
  */
 public final class ErasedRecords {
     /** Every round reads all of them. */
@@ -28,28 +31,52 @@ public final class ErasedRecords {
     public static final ErasedRecords NONE = new ErasedRecords(0, Map.of());
 
     private static final int VERSION = 1;
-    private static final Comparator<Entry> ORDER = Comparator.comparingInt(Entry::partition)
+    /** The entries of one record are equal in this order. */
+    public static final Comparator<Entry> ORDER = Comparator.comparingInt(Entry::partition)
             .thenComparingLong(Entry::offset)
             .thenComparingInt(Entry::check);
 
     private final int number;
     private final Map<Integer, Partition> partitions;
 
-    public record Entry(int partition, long offset, int check) {
-        public static Entry of(int partition, LogRecord record) {
+    /**
+     * An erased record.
+     *
+     * @param check a hash of its log's directory, its timestamp and the size of its value
+     * @param copyCheck finds it in another log, as after a restore. It has only one byte of a hash of the key, and one of the value,
+     *     so that neither can be guessed. It is 0 if only a table had the record
+     */
+    public record Entry(int partition, long offset, int check, int copyCheck) {
+        public static Entry of(String source, int partition, LogRecord record) {
             int size = record.value() instanceof ByteBuffer value ? value.remaining() : -1;
-            return new Entry(partition, record.offset(), checkOf(KafkaColumn.timestampMs(record), size));
+            long timestampMs = KafkaColumn.timestampMs(record);
+            int content = byteOf(record.key()) << Byte.SIZE | byteOf(record.value());
+            return new Entry(
+                    partition,
+                    record.offset(),
+                    hash(source.hashCode(), timestampMs, size),
+                    hash(content, timestampMs, size) | 1);
         }
 
-        public static Entry of(StructLike row) {
+        public static Entry of(String source, StructLike row) {
             return new Entry(
                     KafkaColumn.partition(row),
                     KafkaColumn.offset(row),
-                    checkOf(KafkaColumn.timestampMs(row), KafkaColumn.valueSize(row)));
+                    hash(source.hashCode(), KafkaColumn.timestampMs(row), KafkaColumn.valueSize(row)),
+                    0);
         }
 
-        private static int checkOf(long timestampMs, int valueSize) {
-            return Long.hashCode(timestampMs * 0x9E3779B97F4A7C15L + valueSize);
+        private static int byteOf(@Nullable ByteBuffer bytes) {
+            return bytes == null ? 0 : crcOf(bytes.duplicate()) & 0xFF;
+        }
+
+        private static int hash(int seed, long timestampMs, int valueSize) {
+            return Hashing.murmur3_32_fixed(seed)
+                    .newHasher()
+                    .putLong(timestampMs)
+                    .putInt(valueSize)
+                    .hash()
+                    .asInt();
         }
     }
 
@@ -57,19 +84,22 @@ public final class ErasedRecords {
     private static final class Partition {
         private final long[] offsets;
         private final int[] checks;
+        private final int[] copyChecks;
 
         Partition(int size) {
             offsets = new long[size];
             checks = new int[size];
+            copyChecks = new int[size];
         }
 
-        boolean has(Entry entry) {
-            int at = Arrays.binarySearch(offsets, entry.offset());
-            while (at > 0 && offsets[at - 1] == entry.offset()) {
+        boolean has(long offset, Supplier<Entry> wanted) {
+            int at = Arrays.binarySearch(offsets, offset);
+            while (at > 0 && offsets[at - 1] == offset) {
                 at--;
             }
-            for (; at >= 0 && at < offsets.length && offsets[at] == entry.offset(); at++) {
-                if (checks[at] == entry.check()) {
+            for (; at >= 0 && at < offsets.length && offsets[at] == offset; at++) {
+                Entry entry = wanted.get();
+                if (checks[at] == entry.check() || (entry.copyCheck() != 0 && copyChecks[at] == entry.copyCheck())) {
                     return true;
                 }
             }
@@ -87,18 +117,24 @@ public final class ErasedRecords {
         return number;
     }
 
-    public boolean has(int partition, LogRecord record) {
-        return partitions.get(partition) instanceof Partition entries && entries.has(Entry.of(partition, record));
+    public boolean has(String source, int partition, LogRecord record) {
+        return partitions.get(partition) instanceof Partition entries
+                && entries.has(record.offset(), () -> Entry.of(source, partition, record));
     }
 
-    public boolean has(StructLike row) {
-        return partitions.get(KafkaColumn.partition(row)) instanceof Partition entries && entries.has(Entry.of(row));
+    public boolean has(String source, StructLike row) {
+        return partitions.get(KafkaColumn.partition(row)) instanceof Partition entries
+                && entries.has(KafkaColumn.offset(row), () -> Entry.of(source, row));
     }
 
     public Stream<Entry> entries() {
         return partitions.entrySet().stream()
                 .flatMap(one -> IntStream.range(0, one.getValue().offsets.length)
-                        .mapToObj(i -> new Entry(one.getKey(), one.getValue().offsets[i], one.getValue().checks[i])));
+                        .mapToObj(i -> new Entry(
+                                one.getKey(),
+                                one.getValue().offsets[i],
+                                one.getValue().checks[i],
+                                one.getValue().copyChecks[i])));
     }
 
     /** Returns the stored form: Protobuf's varints, and a CRC-32C. */
@@ -117,6 +153,7 @@ public final class ErasedRecords {
             for (Entry entry : partition) {
                 out.writeUInt64NoTag(entry.offset() - previous);
                 out.writeFixed32NoTag(entry.check());
+                out.writeFixed32NoTag(entry.copyCheck());
                 previous = entry.offset();
             }
         }
@@ -146,6 +183,7 @@ public final class ErasedRecords {
             for (int i = 0; i < partition.offsets.length; i++) {
                 partition.offsets[i] = (i == 0 ? 0 : partition.offsets[i - 1]) + in.readUInt64();
                 partition.checks[i] = in.readFixed32();
+                partition.copyChecks[i] = in.readFixed32();
             }
             partitions.put(id, partition);
         }

@@ -1,5 +1,7 @@
 package io.barnabas.tables.rules;
 
+import com.google.common.collect.MapDifference;
+import com.google.common.collect.Maps;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import com.google.common.io.ByteArrayDataOutput;
@@ -8,14 +10,17 @@ import com.google.common.primitives.Longs;
 import io.barnabas.net.schema.format.typed.DataType;
 import io.barnabas.net.schema.format.typed.DataType.Field;
 import io.barnabas.net.schema.format.typed.DataType.Scalar;
+import io.barnabas.net.schema.format.typed.TypedValue;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.zip.CRC32C;
 import org.apache.iceberg.util.ByteBuffers;
 import org.jspecify.annotations.Nullable;
 
@@ -29,8 +34,8 @@ public final class RowKey {
 
     private static final int HASH_BYTES = 16;
 
-    /** A sort key is an identity, a partition and a timestamp. */
-    private static final int PLACE_BYTES = Integer.BYTES + Long.BYTES;
+    /** A sort key is an identity, a hash of the key's bytes, whether it is of a tombstone, a partition and a timestamp. */
+    private static final int PLACE_BYTES = Integer.BYTES + 1 + Integer.BYTES + Long.BYTES;
 
     private static final int END = 0;
     private static final int UNDECODED = 1;
@@ -62,9 +67,38 @@ public final class RowKey {
 
     /** Returns a hash that all keys with the same field names have. */
     public static int formOf(DataType type) {
+        return type instanceof DataType.Struct ? namesOf(type).hashCode() : 1;
+    }
+
+    /** Returns the sorted names of a key's fields. */
+    public static List<String> namesOf(DataType type) {
         return type instanceof DataType.Struct struct
-                ? struct.fields().stream().map(Field::name).sorted().toList().hashCode()
-                : 1;
+                ? struct.fields().stream().map(Field::name).sorted().toList()
+                : List.of();
+    }
+
+    /** Whether one key has all fields of another with their values, and more. */
+    public static boolean differOnlyInAddedFields(TypedValue first, TypedValue second) {
+        if (!(first.type() instanceof DataType.Struct one && second.type() instanceof DataType.Struct other)
+                || one.fields().size() == other.fields().size()) {
+            return false;
+        }
+        MapDifference<String, ByteBuffer> fields =
+                Maps.difference(identitiesOf(one, first.value()), identitiesOf(other, second.value()));
+        return !fields.entriesInCommon().isEmpty()
+                && fields.entriesDiffering().isEmpty()
+                && (fields.entriesOnlyOnLeft().isEmpty()
+                        || fields.entriesOnlyOnRight().isEmpty());
+    }
+
+    private static Map<String, ByteBuffer> identitiesOf(DataType.Struct type, @Nullable Object value) {
+        Map<String, ByteBuffer> identities = new HashMap<>();
+        for (int i = 0; value instanceof Object[] values && i < values.length; i++) {
+            identities.put(
+                    type.fields().get(i).name(),
+                    ByteBuffer.wrap(ofValue(type.fields().get(i).type(), values[i])));
+        }
+        return identities;
     }
 
     private byte[] bounded() {
@@ -150,9 +184,16 @@ public final class RowKey {
     }
 
     /** Returns the value of {@code _kafka.sort_key}, which has all that is needed to decide between two rows. */
-    public static byte[] sortKey(byte[] identity, int partition, long timestampMs) {
+    public static byte[] sortKey(
+            byte[] identity, ByteBuffer key, boolean isTombstone, int partition, long timestampMs) {
+        CRC32C encoding = new CRC32C();
+        if (identity[0] != UNDECODED) {
+            encoding.update(key.duplicate());
+        }
         return ByteBuffer.allocate(identity.length + PLACE_BYTES)
                 .put(identity)
+                .putInt((int) encoding.getValue())
+                .put((byte) (isTombstone ? 1 : 0))
                 .putInt(partition)
                 .putLong(timestampMs)
                 .array();
@@ -167,8 +208,19 @@ public final class RowKey {
         return Arrays.compareUnsigned(first, 0, first.length - PLACE_BYTES, second, 0, second.length - PLACE_BYTES);
     }
 
-    public static int partition(byte[] sortKey) {
-        return ByteBuffer.wrap(sortKey).getInt(sortKey.length - PLACE_BYTES);
+    private static int partition(byte[] sortKey) {
+        return ByteBuffer.wrap(sortKey).getInt(sortKey.length - Long.BYTES - Integer.BYTES);
+    }
+
+    public static boolean isTombstone(byte[] sortKey) {
+        return sortKey[sortKey.length - PLACE_BYTES + Integer.BYTES] == 1;
+    }
+
+    /** Whether compaction takes the records of one identity for those of one key. It compares the bytes within a partition. */
+    public static boolean compactTogether(byte[] first, byte[] second) {
+        int at = first.length - PLACE_BYTES;
+        return partition(first) == partition(second)
+                && Arrays.equals(first, at, at + Integer.BYTES, second, at, at + Integer.BYTES);
     }
 
     /** Whether a record that was read later replaces another of its key. Offsets order a partition, and timestamps the others. */

@@ -25,6 +25,7 @@ import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class RulesTest {
@@ -35,7 +36,10 @@ class RulesTest {
         return new FileFacts(
                 new FileName(day, new UUID(random.nextLong(), 0), run, 0),
                 size,
-                1_000, 0, 0, new FileFacts.Times(day * DAY_MS, day * DAY_MS),
+                1_000,
+                0,
+                0,
+                new FileFacts.Times(day * DAY_MS, day * DAY_MS),
                 new FileFacts.Keys(
                         0, ByteString.copyFrom(Longs.toByteArray(low)), ByteString.copyFrom(Longs.toByteArray(high))));
     }
@@ -75,9 +79,10 @@ class RulesTest {
 
     /** Each file stands for its keys by a sample of one key in 256 KB. */
     @Test
+    @Tag("search")
     void aGrowingTableOfRandomKeysHasFewFilesForEachKeyAndWritesEachRowAFewTimes() throws Exception {
         long bytesPerKey = 256 << 10;
-        Seeds.run("merges by key", 3, random -> {
+        Seeds.run("merges by key", Seeds.bound(1, 3), random -> {
             Map<FileFacts, List<Long>> files = new LinkedHashMap<>();
             Consumer<List<Long>> write = keys -> files.put(
                     file(TODAY, "r", keys.size() * bytesPerKey, keys.getFirst(), keys.getLast(), random), keys);
@@ -131,13 +136,17 @@ class RulesTest {
     void identitiesAndErasedRecordsKeepTheirForm() throws Exception {
         DataType type = new DataType.Struct(
                 "", List.of(new Field("n", Origin.VALUE, Scalar.INT), new Field("a", Origin.VALUE, Scalar.STRING)));
-        assertThat(HexFormat.of().formatHex(RowKey.sortKey(RowKey.ofValue(type, new Object[] {7, "x"}), 1, 2)))
-                .isEqualTo("080678000004800000000000000700edc2ecd7000000010000000000000002");
+        assertThat(HexFormat.of()
+                        .formatHex(RowKey.sortKey(
+                                RowKey.ofValue(type, new Object[] {7, "x"}), ByteBuffer.allocate(1), true, 1, 2)))
+                .isEqualTo("080678000004800000000000000700edc2ecd7527d535101000000010000000000000002");
         LogRecord record = new LogRecord(300, 5, null, ByteBuffer.allocate(3), List.of(), 0, null);
-        byte[] stored = HexFormat.of().parseHex("01020101ac02f30c616bb793f48b");
-        assertThat(HexFormat.of().formatHex(ErasedRecords.encode(2, Stream.of(ErasedRecords.Entry.of(1, record)))))
+        byte[] stored = HexFormat.of().parseHex("01020101ac020f4e03cd2348e7a19b350e2b");
+        assertThat(HexFormat.of()
+                        .formatHex(ErasedRecords.encode(2, Stream.of(ErasedRecords.Entry.of("log", 1, record)))))
                 .isEqualTo(HexFormat.of().formatHex(stored));
-        assertThat(ErasedRecords.decode(ByteBuffer.wrap(stored)).has(1, record)).isTrue();
+        assertThat(ErasedRecords.decode(ByteBuffer.wrap(stored)).has("log", 1, record))
+                .isTrue();
         stored[4] ^= 1;
         assertThatThrownBy(() -> ErasedRecords.decode(ByteBuffer.wrap(stored))).hasMessageContaining("checksum");
     }

@@ -97,7 +97,8 @@ final class ClaimWork {
             String key = StorageLayout.ERASED + listed.name();
             if (source.get(key).orElse(null) instanceof ObjectStore.Versioned erased) {
                 byte[] bytes = Utils.toArray(erased.bytes());
-                if (target.replace(key, target.get(key).map(ObjectStore.Versioned::version), bytes).isEmpty()) {
+                if (target.replace(key, target.get(key).map(ObjectStore.Versioned::version), bytes)
+                        .isEmpty()) {
                     throw new IOException("the store has not taken the copy of " + key);
                 }
             }

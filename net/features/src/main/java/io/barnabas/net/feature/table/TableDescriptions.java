@@ -23,6 +23,7 @@ import io.barnabas.net.feature.table.shared.Stage;
 import io.barnabas.net.feature.table.shared.TableState;
 import io.barnabas.net.feature.table.shared.TableStore;
 import io.barnabas.net.feature.table.shared.TableStore.StoredBuild;
+import io.barnabas.net.schema.format.typed.JsonTypes;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -126,13 +127,26 @@ final class TableDescriptions {
                 state.filter(_ -> mayRead)
                         .map(found -> found.columns().fieldsByPath())
                         .orElse(Map.of()),
-                state.map(found -> found.noticesSince(0).stream()
-                                .map(notice -> notice.text(found.topic()))
-                                .toList())
-                        .orElse(List.of()),
+                state.map(found -> notices(found, topic.filter(_ -> mayRead))).orElse(List.of()),
                 !stored.problem().isEmpty()
                         || (topic.isPresent() && state.filter(this::isBeyondLog).isPresent()),
                 staged.isEmpty() ? null : summary(Tables.nameOf(staged.get()), read(staged), Optional.empty()));
+    }
+
+    /** @param topic empty if its {@code table.columns} does not apply, or the user may not learn the names of fields */
+    private List<String> notices(TableState state, Optional<TopicInfo> topic) {
+        List<String> notices = new ArrayList<>();
+        if (TableSetup.erasures(broker.image()).containsValue(state.topic())) {
+            notices.add("may still have files with erased rows, because an erasure is not finished");
+        }
+        state.noticesSince(0).forEach(notice -> notices.add(notice.text(state.topic())));
+        topic.filter(_ -> state.totals().rows() > 0).stream()
+                .flatMap(found -> JsonTypes.parse(TopicConfigs.TABLE_COLUMNS.in(found.configs())).keySet().stream())
+                .filter(path -> !state.columns().hasField(path))
+                .sorted()
+                .forEach(path -> notices.add("has no field '" + path
+                        + "', which table.columns names; a path has the names in the JSON, not those of the columns"));
+        return notices;
     }
 
     /** Whether a table may have rows whose records are no longer in the log. */

@@ -59,18 +59,25 @@ record TableErasures(Tables tables, ConverterOrders orders, TableJobs jobs) {
         if (found == null) {
             return new EraseStatus(ends, null);
         } else if (!request.dryRun()) {
-            if (orders.objects().replace(ConverterMessages.ERASED + topic, Optional.ofNullable(found.replaces()), found.erased()).isEmpty()) {
+            if (orders.objects()
+                    .replace(ConverterMessages.ERASED + topic, Optional.ofNullable(found.replaces()), found.erased())
+                    .isEmpty()) {
                 throw AdminException.unavailable("another erasure of topic '" + topic + "' has come first");
             }
             orders.store(Map.of(TableSetup.ERASURE + request.id(), topic), List.of());
         }
-        return new EraseStatus(ends, new Erased(found.records(), copies(image, topic, found.inLog())));
+        return new EraseStatus(
+                ends, new Erased(found.records(), found.similarFields(), copies(image, topic, found.inLog())));
     }
 
     private Ends ends(MetadataImage image, String topic) throws IOException {
         String source = ConverterOrders.sourceOf(image, topic);
         if (tables.requireStore().builds(topic).isEmpty() && source.isEmpty()) {
             throw AdminException.notFound("there is no table '" + topic + "'; 'barnabas table list' shows the tables");
+        } else if (image.topic(topic).isEmpty() && isKept(image, topic)) {
+            throw AdminException.refused("topic '" + topic
+                    + "' can be undeleted, and its records would bring the key back; first run"
+                    + " 'barnabas topic undelete " + topic + "' or 'barnabas topic delete " + topic + " --erase'");
         } else if (TableSetup.erasures(image).size() >= MAX_UNFINISHED) {
             throw AdminException.refused(MAX_UNFINISHED + " erasures are not finished; 'barnabas status' says why");
         }
@@ -89,17 +96,24 @@ record TableErasures(Tables tables, ConverterOrders orders, TableJobs jobs) {
         return new Ends(source, offsets);
     }
 
+    private static boolean isKept(MetadataImage image, String topic) {
+        return image.keptTopics().byId().values().stream()
+                .anyMatch(kept -> kept.topic().name().equals(topic));
+    }
+
     private static List<String> copies(MetadataImage image, String topic, long inLog) {
         List<String> copies = new ArrayList<>();
+        if (isKept(image, topic)) {
+            copies.add("A deleted topic of this name was not searched. If you undelete it, erase the key again.");
+        }
         if (image.topic(topic).isEmpty()) {
-            copies.add(
-                    "The records of the deleted topic stay on the disks while 'barnabas topic list --deleted' shows it.");
+            copies.add("The backup of the deleted topic was not searched. If you restore it, erase the key again.");
         } else if (ConverterOrders.sourceOf(image, topic).isEmpty()) {
             copies.add(
                     "The log was not searched, because the topic is not tiered. A new table would get the key's records again.");
         } else if (inLog > 0) {
             copies.add("The log or its backup still has " + Words.count(inLog, "record")
-                    + " of the key, until retention, compaction or" + " 'barnabas partition trim' removes them.");
+                    + " of the key, until retention, compaction or a trim removes them.");
         }
         Duration kept = Duration.ofMillis(DynamicKeys.STORAGE_BACKUP_RETENTION_MS.in(NodeSettings.ofCluster(image)));
         copies.add("The backup keeps deleted records for " + Words.duration(kept)

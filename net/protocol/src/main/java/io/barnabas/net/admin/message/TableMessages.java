@@ -149,9 +149,11 @@ public final class TableMessages {
      * The result of a search.
      *
      * @param records those with the key, in the log or in any table
+     * @param similarFields the fields of a key that is not erased, and equals the given one but for fields that only one of them has;
+     *     empty if there is none
      * @param copies a sentence for each place that may still have them
      */
-    public record Erased(long records, List<String> copies) {}
+    public record Erased(long records, List<String> similarFields, List<String> copies) {}
 
     /** @param problem why files with the erased rows remain; empty if nothing is known to be wrong */
     public record ErasureProgress(boolean done, String problem) {}

@@ -86,6 +86,17 @@ public record Column(
         return fields;
     }
 
+    /** Whether a column below this one holds the field with a path of {@code table.columns}, which passes through arrays. */
+    public boolean hasField(String path) {
+        return children.stream()
+                .anyMatch(child -> type.equals(LIST)
+                        ? child.hasField(path)
+                        : child.names().stream()
+                                .anyMatch(field -> path.equals(field)
+                                        || (path.startsWith(field + ".")
+                                                && child.hasField(path.substring(field.length() + 1)))));
+    }
+
     private void forEachBelow(String prefix, BiConsumer<String, Column> action) {
         for (Column child : children) {
             action.accept(prefix + child.name, child);

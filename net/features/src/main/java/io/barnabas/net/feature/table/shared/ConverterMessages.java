@@ -6,6 +6,7 @@ import io.barnabas.net.admin.message.TableMessages;
 import io.barnabas.net.broker.objectstore.StorageLayout;
 import io.barnabas.net.schema.format.Candidates;
 import io.barnabas.net.schema.rules.Resolver;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -70,6 +71,7 @@ public final class ConverterMessages {
     public record Found(
             long records,
             long inLog,
+            List<String> similarFields,
             byte[] erased,
             @Nullable String replaces) {}
 

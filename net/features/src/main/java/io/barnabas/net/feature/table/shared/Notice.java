@@ -22,8 +22,8 @@ public enum Notice {
                     + " REPLICA IDENTITY FULL"),
     RECORDS_WITHOUT_KEY("leaves out records without a key"),
     MOVED_KEYS(
-            "has had a key in several partitions, where the newest timestamp counts; such a key can return after its deletion"
-                    + " if compaction has removed the tombstone"),
+            "has had a key in several partitions or encodings, of which compaction keeps each; a rebuild can bring such a key back"
+                    + " after its deletion, and 'barnabas table verify %s' can miss its row"),
     KEY_FORMS("has keys with different fields or encodings, which do not replace or delete each other");
 
     private final String text;

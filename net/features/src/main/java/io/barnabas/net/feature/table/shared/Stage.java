@@ -17,7 +17,7 @@ public record Stage(Step step, long lackingRows) {
     /** Says what a build lacks that is {@link Step#UNCONFIRMED}. */
     public String lack(String topic) {
         return (lackingRows < 0 ? "it may lack rows" : "it lacks " + Words.count(lackingRows, "row")) + " of table "
-                + topic + ", whose records are no longer in the log";
+                + topic + ", or their values, which the log and its schemas no longer give";
     }
 
     public enum Step {

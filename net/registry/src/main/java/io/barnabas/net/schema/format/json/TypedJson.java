@@ -9,6 +9,7 @@ import io.barnabas.net.schema.format.typed.DataType.Scalar;
 import io.barnabas.net.schema.format.typed.TypedValue;
 import io.barnabas.net.schema.format.typed.Typing;
 import io.barnabas.net.schema.format.value.Surrogates;
+import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -40,6 +41,7 @@ public final class TypedJson {
     private final Set<Declaration> enclosing = new HashSet<>();
     private long cells;
     private boolean isComplete = true;
+    private @Nullable String omission;
     private final Runnable onInexact = () -> isComplete = false;
 
     private interface Converter {
@@ -93,7 +95,7 @@ public final class TypedJson {
         TypedJson typed = new TypedJson(typing);
         Part part = typed.part(List.of(json), new Place(declared, "", null, 0));
         Object value = part.convert(json);
-        return new TypedValue(part.type(), value, typed.isComplete);
+        return new TypedValue(part.type(), value, typed.isComplete, typed.omission);
     }
 
     /** Returns a type that holds all values of one place, such as the elements of an array. */
@@ -170,6 +172,14 @@ public final class TypedJson {
     private Part scalar(JsonScalar scalar, Origin origin) {
         return new Part(scalar.type(), origin, json -> {
             Object value = scalar.conversion().convert(json, onInexact);
+            if (value instanceof Double rounded
+                    && json.isIntegralNumber()
+                    && (rounded.isInfinite()
+                            || (Math.abs(rounded) >= EXACT_IN_DOUBLE
+                                    && new BigDecimal(rounded).compareTo(json.decimalValue()) != 0))) {
+                omission =
+                        "a whole number is rounded to a double; table.columns can give its field the type decimal(38,0) or string";
+            }
             return scalar.type() == Scalar.STRING && value instanceof String text ? wellFormed(text) : value;
         });
     }
