@@ -229,7 +229,8 @@ class Judge:
         def agrees(item, cell, inner):
             return self.holds(one.fields, item, cell, inner, is_current) if one.fields else item == cell and isinstance(item, bool) == isinstance(cell, bool)
 
-        return any(isinstance(cell := row.get(column), list) and len(cell) == len(value) and all(map(agrees, value, cell, itertools.repeat(f"{path}{column}.element.")))
+        return any(isinstance(cell := row.get(column), list) and len(cell) == len(value)
+                   and all(map(agrees, value, cell, itertools.repeat(f"{path}{column}.element.")))
                    if one.is_list else agrees(value, row.get(column), f"{path}{column}.") for column in columns)
 
 
