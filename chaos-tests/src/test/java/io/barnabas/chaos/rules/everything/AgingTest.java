@@ -45,7 +45,7 @@ class AgingTest {
             sasl.oauthbearer.clock.skew.seconds log.message.timestamp.before.max.ms log.message.timestamp.after.max.ms
             delay.max.ms
             # Every plan shortens retention for the topics that have the feature. The others keep all records for the checks.
-            log.retention.ms log.retention.minutes log.retention.hours local.retention.ms
+            log.retention.ms log.retention.minutes log.retention.hours local.retention.ms table.retention.ms
             # These are zero, unlimited, overridden by a scaled setting, or without effect.
             log.cleaner.min.compaction.lag.ms log.cleaner.max.compaction.lag.ms log.roll.hours log.roll.jitter.ms
             log.segment.delete.delay.ms file.delete.delay.ms flush.ms remote.copy.lag.ms segment.jitter.ms
