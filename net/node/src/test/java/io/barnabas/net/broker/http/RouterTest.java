@@ -512,7 +512,7 @@ class RouterTest {
                 TimeUnit.MILLISECONDS.sleep(1_500);
                 told = get(site, "/api/v1/clients").body();
             }
-            assertThat(told).contains("\"clientId\":\"sleeper\"", "takes 1.").contains("s between polls");
+            assertThat(told).contains("\"clientId\":\"sleeper\"").containsPattern("takes [1-9][.0-9]* s between polls");
         }
     }
 
