@@ -108,6 +108,8 @@ final class TableEraseCommand extends ClientCommand implements Runnable {
                 await(client, id, out);
             }
             if (!result.similarFields().isEmpty()) {
+                result.copies().forEach(out::println);
+                out.flush();
                 throw new CommandFailedException(
                         "other records have a key with these values and the fields "
                                 + Controls.line(String.join(", ", result.similarFields()))
