@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One round for a topic. It finds or creates the build that serves, and the one that is to replace it, and converts both. The second
- * replaces the first when it has caught up, unless it lacks rows and nobody has confirmed that.
+ * replaces the first when it has caught up, and if it lacks rows, only after the user's confirmation.
  */
 record ConversionRound(ConversionContext context, UpkeepSchedule schedule) {
 
